@@ -92,6 +92,7 @@ delete_orphans() {
 # Usage: compile_tests, in the checkout's folder.
 compile_tests() {
   local began altered=()
+  tune_maven
   mkdir -p target
   began=$(mktemp target/compiled.XXXXXX)
   if [[ ! -f $tests_classpath || pom.xml -nt $tests_classpath ]]; then

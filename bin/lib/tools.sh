@@ -1,0 +1,85 @@
+# shellcheck shell=bash disable=SC2154
+# For bin/check: gets the programs that the tests need from Debian. Needs lib/run.sh.
+
+skipped=() # what can't be checked on this machine
+tools=$home/target/tools
+
+# Ends a check on CI. Elsewhere the check names the gap at its end. Usage: skip WHAT-IS-NOT-CHECKED WHAT-IS-NEEDED
+skip() {
+  [ "${CI:-}" != true ] || fail 1 "CI can't check $1: it needs $2"
+  skipped+=("$1 (needs $2)")
+}
+
+update_once() { [ -n "${updated:-}" ] || { apt-get update -qq && updated=yes; }; }
+
+# Installs the packages if the probe fails. Usage: need PROBE WHAT-IS-NOT-CHECKED PACKAGE...
+need() {
+  local probe=$1 unchecked=$2
+  shift 2
+  if eval "$probe" >/dev/null 2>&1; then return; fi
+  if [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null; then
+    echo "check: installing $*"
+    { update_once; DEBIAN_FRONTEND=noninteractive apt-get install -y -qq "$@"; } >/dev/null || true
+  fi
+  eval "$probe" >/dev/null 2>&1 || skip "$unchecked" "$*"
+}
+
+# Unpacks the packages, and the libraries of theirs that are not installed. Usage: unpack FOLDER PACKAGE...
+unpack() {
+  local to=$1 folder package libraries
+  shift
+  mapfile -t libraries < <(apt-get install --simulate --no-install-recommends "$@" |
+    sed -n 's/^Inst \(lib[^ ]*\) .*/\1/p' | grep -v '^libjs-')
+  folder=$(mktemp -d)
+  if (cd "$folder" && apt-get download -qq -o APT::Sandbox::User=root "$@" "${libraries[@]}"); then
+    mkdir -p "$to"
+    for package in "$folder"/*.deb; do dpkg-deb -x "$package" "$to"; done
+  fi
+  rm -rf "$folder"
+}
+
+# For packages whose installation would start a service. Returns whether the program is there afterwards.
+# Usage: fetch NAME/PROGRAM PACKAGE...; the files are unpacked below target/tools/NAME
+fetch() {
+  local program=$tools/$1 folder=$tools/${1%%/*}
+  shift
+  if ! [ -x "$program" ] && command -v apt-get >/dev/null; then
+    echo "check: fetching $*"
+    { unpack "$folder" "$@"; [ -x "$program" ] || { update_once && unpack "$folder" "$@"; }; } >/dev/null 2>&1 || true
+  fi
+  [ -x "$program" ]
+}
+
+need "/usr/bin/python3 -c 'import grpc, google.protobuf'" "the client in Python" python3-grpcio python3-protobuf
+need "command -v protoc && command -v grpc_python_plugin" "the client in Python" protobuf-compiler protobuf-compiler-grpc
+need "command -v nginx && command -v setpriv && ! nginx -v 2>&1 | grep -E 'nginx/1\.25\.[12]$'" "nginx in front of the nodes" nginx util-linux
+need "command -v shellcheck" "the shell scripts" shellcheck
+need "command -v zsh" "completion in zsh" zsh
+need "command -v gcc && echo '#include <stdio.h>' | gcc -E -" "disks that fail and clocks that jump" gcc libc6-dev
+need "command -v chromium-headless-shell && command -v chromedriver" "the pages in a browser" chromium-headless-shell chromium-driver
+need "command -v curl" "backups in another place" curl
+need "command -v npm" "the pages' scripts and the OpenAPI document" npm
+# The recommended package apache2 would start a service.
+need "ls /usr/lib/apache2/modules/mod_auth_{mellon,gssapi}.so" "signing in through Apache" \
+  --no-install-recommends apache2-bin libapache2-mod-auth-mellon libapache2-mod-auth-gssapi
+
+fetch sign-in/usr/sbin/shibd libapache2-mod-shib shibboleth-sp-common shibboleth-sp-utils opensaml-schemas \
+  xmltooling-schemas krb5-kdc krb5-admin-server krb5-user ||
+  skip "signing in with Shibboleth and Kerberos" "shibd and krb5-kdc"
+fetch slapd/usr/sbin/slapd slapd || skip "sign-in with a real LDAP directory" slapd
+
+# Newer releases of Debian have a package for the tool alone.
+promtool=$tools/prometheus/usr/bin/promtool
+if command -v promtool >/dev/null; then
+  promtool=$(command -v promtool)
+elif ! fetch prometheus/usr/bin/promtool promtool && ! fetch prometheus/usr/bin/promtool prometheus; then
+  skip "Prometheus' alerts" promtool
+fi
+
+if [ "$(id -u)" = 0 ]; then
+  need "command -v ip" "links that are cut" iproute2
+  fetch mail/usr/sbin/postfix postfix dovecot-core dovecot-imapd ||
+    skip "mails through a real server" "postfix and dovecot-imapd"
+else
+  skip "links that are cut, disks that are full, and mails through a real server" root
+fi
