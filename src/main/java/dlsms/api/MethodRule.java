@@ -1,8 +1,8 @@
 package dlsms.api;
 
 /**
- * What is the same for all calls of a method, whichever way they come. Described at the method in proto/, by the option
- * of the same name: its comments say what the constants mean.
+ * The properties that all calls of a method share, over gRPC and HTTP. They come from the method's option {@code rule}
+ * in proto/, whose comments explain the constants.
  */
 public record MethodRule(Effect effect, Callers callers, Time time) {
 
@@ -14,7 +14,7 @@ public record MethodRule(Effect effect, Callers callers, Time time) {
         ANSWERS
     }
 
-    /** Who may call it. */
+    /** The callers that are allowed. */
     public enum Callers {
         ANYBODY,
         SIGNED_IN,

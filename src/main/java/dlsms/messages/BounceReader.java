@@ -25,7 +25,7 @@ public final class BounceReader implements AutoCloseable {
     private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
     private static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
 
-    /** What a report turned out to be. The names stand in a metric. */
+    /** The meaning of a delivery report. A metric uses these names as labels. */
     public enum Finding {
         /** The address doesn't exist, and is marked. */
         UNKNOWN_ADDRESS,

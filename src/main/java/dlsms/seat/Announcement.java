@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Whom one step of staff has affected, and who of them has been told. A step may be many log entries, because the pages
- * close seats one by one.
+ * The people whom one action of staff has affected, and those of them who have been told. An action may be many log
+ * entries, because the pages close seats one by one.
  *
  * @param number counts the announcements
- * @param firstIndex of the step's first log entry
+ * @param firstIndex of the action's first log entry
  * @param time of its last entry
  * @param told those for whom a mail server or a push service has accepted a message
  */
 public record Announcement(
         int number, long firstIndex, long lastIndex, Instant time, String reason, UserSet people, UserSet told) {
 
-    /** One more replaces the oldest. */
+    /** The state keeps this many. A further one replaces the oldest. */
     public static final int ANNOUNCEMENTS_MAX = 20;
 
     /** Entries with the same reason belong to one step if they follow each other within this time. */

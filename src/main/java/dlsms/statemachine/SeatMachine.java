@@ -36,7 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Applies committed entries to the seats, exactly once. The loop's thread, but where a method says otherwise. */
+/** Applies committed entries to the seats, exactly once. Confined to the main loop's thread unless a method says otherwise. */
 public final class SeatMachine implements StateMachine {
 
     private final SeatRecords records;
@@ -56,7 +56,7 @@ public final class SeatMachine implements StateMachine {
     private final AtomicReference<UpgradeHold> upgradeHoldHeard = new AtomicReference<>(UpgradeHold.NONE);
     private final List<Runnable> whenChanged = new CopyOnWriteArrayList<>();
 
-    /** What other threads may see: as of the last entry of an {@link #apply}. */
+    /** The part of the state that other threads may read, as of the last entry of an {@link #apply}. */
     private record Published(
             AppliedState applied,
             Optional<Instant> nextDue,
@@ -64,7 +64,7 @@ public final class SeatMachine implements StateMachine {
             Optional<Cluster> cluster,
             int messages) {}
 
-    /** Loads what the records hold. @throws CorruptDataException where they can't be read */
+    /** Loads the state from the records. @throws CorruptDataException if they can't be read */
     public SeatMachine(SeatRecords records, Policy policy) {
         this(records, policy, RequestDeduplicator.REQUEST_IDS_MAX);
     }
@@ -78,9 +78,9 @@ public final class SeatMachine implements StateMachine {
     }
 
     /**
-     * Forgets its memory and reads what the records hold now.
+     * Replaces the state in memory with the one in the records.
      *
-     * @throws CorruptDataException where they can't be read
+     * @throws CorruptDataException if they can't be read
      */
     @Override
     public void reload() {
@@ -104,10 +104,10 @@ public final class SeatMachine implements StateMachine {
     }
 
     /**
-     * Writes what all the entries change in one batch, with the index of the last.
+     * Writes the changes of all entries in one batch, together with the last entry's index.
      *
-     * @throws CorruptDataException for no command
-     * @throws DiskException where they can't be written: memory holds them all the same, until {@link #reload}
+     * @throws CorruptDataException if an entry holds no valid command
+     * @throws DiskException if the batch can't be written; the changes stay in memory until {@link #reload}
      */
     @Override
     public List<AppliedProposal> apply(List<LogEntry> committed) {
@@ -122,7 +122,7 @@ public final class SeatMachine implements StateMachine {
         try {
             write();
         } catch (DiskException e) {
-            // Memory holds them, written or not: who reads it is to hear of which state that is.
+            // The changes are in memory although the write failed, so readers must see the matching index.
             published = published(published.nextDrop());
             throw e;
         }
@@ -138,8 +138,7 @@ public final class SeatMachine implements StateMachine {
         if (position.index() != applied.position().index() + 1) {
             throw new IllegalStateException("entry " + entry + " can't be applied after " + applied.position());
         }
-        // A new leader's time may be a little behind the old one's: in the state it goes back by an operator's word
-        // only.
+        // A new leader's time may be a little behind the old one's. Only an operator can set the state's time back.
         long stampMicros = Math.max(applied.stampMicros(), entry.stampMicros());
         SeatAnswer answer = switch (entry.kind()) {
             case NOOP, MEMBERS -> new SeatAnswer(new Outcome.Done(), position);
@@ -159,7 +158,7 @@ public final class SeatMachine implements StateMachine {
         return answer;
     }
 
-    // One of a later entry is left for then: an entry before it is decided as on all other nodes.
+    // A hold from a later entry waits until then, so that all nodes decide the entries before it alike.
     private void takeUpgradeHold(long index) {
         UpgradeHold heard = upgradeHoldHeard.get();
         if (heard.index() <= index) {
@@ -265,12 +264,12 @@ public final class SeatMachine implements StateMachine {
         upgradeHoldHeard.accumulateAndGet(UpgradeHold.decode(report.upgradeHold()), UpgradeHold::newer);
     }
 
-    /** The cluster's, as of {@link #appliedIndex}. Any thread. */
+    /** The cluster's level, as of {@link #appliedIndex}. Any thread. */
     public Level level() {
         return published.applied().level();
     }
 
-    /** The newest that this node knows of, by itself or from others. Any thread. */
+    /** The newest hold that this node has applied or heard of from other nodes. Any thread. */
     public UpgradeHold upgradeHold() {
         return published.applied().upgradeHold().newer(upgradeHoldHeard.get());
     }
@@ -281,26 +280,26 @@ public final class SeatMachine implements StateMachine {
     }
 
     /**
-     * What {@link #state} shows of a branch's seats, free or taken, is the same wherever cluster, branch and this
-     * number are: the index of an entry since which nothing of it has changed. It says nothing about time, by which a
-     * seat becomes free without a change; and it may go back after a {@link #reload}. For queries on the loop's thread.
+     * Returns the index of an entry since which no seat or reservation of the branch has changed. Nodes of one cluster
+     * with the same version show the same seats as taken, except for seats that fall free as time passes. The version
+     * may decrease after a {@link #reload}. For queries on the loop's thread.
      */
     public long version(String branch) {
         return versions.of(branch);
     }
 
-    /** The same of all branches together. For queries on the loop's thread. */
+    /** The version of all branches together. For queries on the loop's thread. */
     public long version() {
         return versions.newest();
     }
 
-    /** The same of which seats there are, whoever has them. For queries on the loop's thread. */
+    /** The version of the seats themselves, without their reservations. For queries on the loop's thread. */
     public long catalogueVersion() {
         return versions.catalogue();
     }
 
     /**
-     * Has {@code listener} run on the loop's thread whenever there are new events on disk, and after a {@link #reload}.
+     * Runs {@code listener} on the loop's thread whenever there are new events on disk, and after a {@link #reload}.
      * It must return at once and never throw. Any thread.
      */
     public void whenChanged(Runnable listener) {
@@ -372,7 +371,7 @@ public final class SeatMachine implements StateMachine {
         return published.applied().eventsHash();
     }
 
-    /** For the rules: also what left the state by an entry that is not on disk yet. */
+    /** Finds a past reservation for the rules, also if the entry that ended it is not on disk yet. */
     private Optional<Reservation> pastSoFar(ReservationId id) {
         return id.value() < state.retention().next()
                 ? Optional.empty() // dropped, maybe by an entry that is not on disk yet
