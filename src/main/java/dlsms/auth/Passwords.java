@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +27,7 @@ import java.util.stream.Stream;
 public final class Passwords implements AutoCloseable {
 
     /** The work factor of new hashes. */
-    public static final int COST = 12;
+    private static final int COST = 12;
 
     /** The most bytes in UTF-8 that bcrypt uses. */
     public static final int PASSWORD_BYTES_MAX = 72;
@@ -38,11 +39,12 @@ public final class Passwords implements AutoCloseable {
     public static final int WAITING_PER_THREAD_MAX = 16;
 
     // Checked if there is no such user, so that the answer takes the same time.
-    private static final String NOBODY = "$2b$12$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
+    private static final String NOBODY = "$2b$%02d$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
 
     private final SecureRandom dice = new SecureRandom();
     private final ThreadPoolExecutor pool;
     private final int waitingMax;
+    private final int cost;
     private final AtomicLong tasks = new AtomicLong();
     private final Map<Lane, AtomicInteger> waiting = new EnumMap<>(Map.of(
             Lane.FIRST, new AtomicInteger(),
@@ -72,6 +74,12 @@ public final class Passwords implements AutoCloseable {
 
     /** @param threads at least one; half of the cores is sufficient */
     public Passwords(int threads) {
+        this(threads, COST);
+    }
+
+    /** @param cost a lower work factor, for tests that sign in often */
+    Passwords(int threads, int cost) {
+        this.cost = cost;
         waitingMax = threads * WAITING_PER_THREAD_MAX;
         pool = new ThreadPoolExecutor(
                 threads,
@@ -123,7 +131,7 @@ public final class Passwords implements AutoCloseable {
                 lane,
                 () -> new String(
                         BCrypt.with(BCrypt.Version.VERSION_2B)
-                                .hash(COST, Arrays.copyOf(salt, BCrypt.SALT_LENGTH), bytes),
+                                .hash(cost, Arrays.copyOf(salt, BCrypt.SALT_LENGTH), bytes),
                         StandardCharsets.US_ASCII));
     }
 
@@ -138,12 +146,16 @@ public final class Passwords implements AutoCloseable {
         pool.shutdownNow();
     }
 
-    private static boolean check(String typed, Optional<String> hash) {
+    private boolean check(String typed, Optional<String> hash) {
         byte[] password = typed.getBytes(StandardCharsets.UTF_8);
         boolean fits = password.length <= PASSWORD_BYTES_MAX;
         byte[] looked = fits ? password : Arrays.copyOf(password, PASSWORD_BYTES_MAX);
-        boolean verified =
-                BCrypt.verifyer().verify(looked, hash.orElse(NOBODY).getBytes(StandardCharsets.US_ASCII)).verified;
+        boolean verified = BCrypt.verifyer()
+                .verify(
+                        looked,
+                        hash.orElseGet(() -> String.format(Locale.ROOT, NOBODY, cost))
+                                .getBytes(StandardCharsets.US_ASCII))
+                .verified;
         return verified && fits && hash.isPresent();
     }
 

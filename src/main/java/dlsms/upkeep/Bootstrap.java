@@ -73,8 +73,13 @@ public final class Bootstrap implements AutoCloseable {
         gateway.readiness().watch(Readiness.Lack.ACCOUNTS, () -> !done.isDone());
     }
 
-    /** What there must be, besides the cluster itself. */
-    public record InitialData(boolean sampleData, Optional<FirstStaff> staff) {}
+    /** The records that a new cluster gets. @param sampleHash the password hash of the sample's users */
+    public record InitialData(boolean sampleData, Optional<FirstStaff> staff, String sampleHash) {
+
+        public InitialData(boolean sampleData, Optional<FirstStaff> staff) {
+            this(sampleData, staff, SampleData.PASSWORD_HASH);
+        }
+    }
 
     /** The first account, which can create others. */
     public record FirstStaff(String studentId, String name, String passwordHash) {
@@ -212,7 +217,7 @@ public final class Bootstrap implements AutoCloseable {
         }
         var missing = new ArrayList<SampleData.Missing>();
         if (wanted.sampleData()) {
-            missing.addAll(SampleData.missing(state));
+            missing.addAll(SampleData.missing(state, wanted.sampleHash()));
         }
         wanted.staff()
                 .filter(staff -> state.userByStudentId(staff.studentId()).isEmpty())

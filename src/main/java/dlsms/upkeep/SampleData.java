@@ -4,7 +4,6 @@ import dlsms.seat.Role;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatState;
-import dlsms.seat.User;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
 final class SampleData {
 
     // password123
-    private static final String PASSWORD_HASH = "$2b$12$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
+    static final String PASSWORD_HASH = "$2b$12$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
 
     private static final int FIRST_NUMBER = 2_021_001;
     static final String FIRST_STUDENT_ID = "S" + FIRST_NUMBER;
@@ -66,9 +65,9 @@ final class SampleData {
      * Lists the records to add, in order: all of them to a cluster that never had a seat or an account, and the rest
      * where another leader has begun. Records that people delete or change later are not added again.
      */
-    static List<Missing> missing(SeatState state) {
+    static List<Missing> missing(SeatState state, String passwordHash) {
         int accounts = state.lastIds().user(); // erased ones count, too
-        if (accounts >= NAMES.size() || !isBegunOrEmpty(state)) {
+        if (accounts >= NAMES.size() || !isBegunOrEmpty(state, passwordHash)) {
             return List.of();
         }
         var missing = new ArrayList<Missing>();
@@ -83,21 +82,20 @@ final class SampleData {
             String studentId = "S" + (FIRST_NUMBER + number);
             missing.add(new Missing(
                     "sample-user-" + studentId,
-                    new SeatCommand.Register(studentId, NAMES.get(number), PASSWORD_HASH, Role.STUDENT)));
+                    new SeatCommand.Register(studentId, NAMES.get(number), passwordHash, Role.STUDENT)));
         }
         return missing;
     }
 
-    private static boolean isBegunOrEmpty(SeatState state) {
+    private static boolean isBegunOrEmpty(SeatState state, String passwordHash) {
         if (state.seats().isEmpty()) {
             return state.lastIds().user() == 0;
         }
         return hasOnlySampleSeats(state)
-                && state.users().stream().allMatch(user -> user.staff() || user.isErased() || isOfSample(user));
-    }
-
-    private static boolean isOfSample(User user) {
-        return user.passwordHash().equals(PASSWORD_HASH);
+                && state.users().stream()
+                        .allMatch(user -> user.staff()
+                                || user.isErased()
+                                || user.passwordHash().equals(passwordHash));
     }
 
     private static List<SeatCommand.AddSeat> seats() {

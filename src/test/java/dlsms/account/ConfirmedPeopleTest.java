@@ -8,6 +8,7 @@ import ch.qos.logback.core.read.ListAppender;
 import dlsms.api.MethodRule;
 import dlsms.auth.Passwords;
 import dlsms.auth.Person;
+import dlsms.auth.QuickPasswords;
 import dlsms.auth.Tokens;
 import dlsms.gate.CallerAddress;
 import dlsms.seat.Actor;
@@ -44,7 +45,7 @@ class ConfirmedPeopleTest {
     private static final MethodRule READS =
             new MethodRule(MethodRule.Effect.READS, MethodRule.Callers.SIGNED_IN, MethodRule.Time.USUAL);
 
-    private final Passwords passwords = new Passwords(1);
+    private final Passwords passwords = QuickPasswords.pool();
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();
     private OneNode one;
     private Tokens tokens;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.auth.PasswordUse;
 import dlsms.auth.Passwords;
 import dlsms.auth.Person;
+import dlsms.auth.QuickPasswords;
 import dlsms.auth.Tokens;
 import dlsms.gate.CallerAddress;
 import dlsms.ldap.CampusDirectory;
@@ -34,7 +35,7 @@ class DirectoryLogInTest {
 
     private static final CallOrigin HERE = new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty());
 
-    private final Passwords passwords = new Passwords(1);
+    private final Passwords passwords = QuickPasswords.pool();
     private CampusDirectory directory;
     private OneNode one;
     private Tokens tokens;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.auth.Passwords;
 import dlsms.auth.Person;
+import dlsms.auth.QuickPasswords;
 import dlsms.auth.Tokens;
 import dlsms.gate.CallerAddress;
 import dlsms.seat.Actor;
@@ -47,7 +48,7 @@ class TakeOverTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) {
-        passwords = new Passwords(1);
+        passwords = QuickPasswords.pool();
         one = OneNode.withSampleData(folder);
         access = Access.of(one.gateway, new Tokens(one.secrets(), one.clock::now), passwords, false);
         people = new ConfirmedPeople(access.accounts());

@@ -47,6 +47,9 @@ public final class StrictAccounts implements AutoCloseable {
 
     public static final String SECRET = "of+this/test";
 
+    /** All services share it, because making one takes up to a second. */
+    private static final RSAKey KEY = newKey();
+
     private static final String ACCESS_TOKEN = "opaque";
     private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
@@ -59,7 +62,6 @@ public final class StrictAccounts implements AutoCloseable {
     final List<Map<String, String>> ends = new CopyOnWriteArrayList<>();
 
     private final HttpServer server;
-    private final RSAKey key;
     private final String back;
     private final Map<String, Map<String, String>> codes = new ConcurrentHashMap<>();
     private volatile Map<String, Object> claims = Map.of();
@@ -67,12 +69,12 @@ public final class StrictAccounts implements AutoCloseable {
     private volatile boolean signsUserInfo;
 
     /** @param back the registered redirect URI */
-    StrictAccounts(String back) throws IOException, JOSEException {
+    StrictAccounts(String back) throws IOException {
         this(back, HttpServer.create(HERE, 0));
     }
 
     /** With TLS. @param keys a folder of {@code dlsms certs} */
-    public static StrictAccounts secured(Path keys) throws GeneralSecurityException, IOException, JOSEException {
+    public static StrictAccounts secured(Path keys) throws GeneralSecurityException, IOException {
         var context = SSLContext.getInstance("TLS");
         context.init(new TlsFolder(keys).now().node().managers().getKeyManagers(), null, null);
         var server = HttpsServer.create(HERE, 0);
@@ -80,9 +82,8 @@ public final class StrictAccounts implements AutoCloseable {
         return new StrictAccounts("https://localhost/sign-in/done", server);
     }
 
-    private StrictAccounts(String back, HttpServer server) throws JOSEException {
+    private StrictAccounts(String back, HttpServer server) {
         this.back = back;
-        this.key = new RSAKeyGenerator(2048).keyID("1").generate();
         this.server = server;
         server.createContext("/", exchange -> {
             requests.add(exchange.getRequestURI().getPath());
@@ -93,6 +94,14 @@ public final class StrictAccounts implements AutoCloseable {
             }
         });
         server.start();
+    }
+
+    private static RSAKey newKey() {
+        try {
+            return new RSAKeyGenerator(2048).keyID("1").generate();
+        } catch (JOSEException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     public URI issuer() {
@@ -115,7 +124,7 @@ public final class StrictAccounts implements AutoCloseable {
         String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         switch (exchange.getRequestURI().getPath()) {
             case "/.well-known/openid-configuration" -> send(exchange, 200, metadata());
-            case "/keys" -> send(exchange, 200, new JWKSet(key).toJSONObject());
+            case "/keys" -> send(exchange, 200, new JWKSet(KEY).toJSONObject());
             case "/authorize" -> visit(exchange, form(exchange.getRequestURI().getRawQuery()));
             case "/token" -> token(exchange, form(body));
             case "/end" ->
@@ -244,7 +253,7 @@ public final class StrictAccounts implements AutoCloseable {
     private String signed(JWTClaimsSet told) throws JOSEException {
         var token = new SignedJWT(
                 new JWSHeader.Builder(JWSAlgorithm.RS256).keyID("1").build(), told);
-        token.sign(new RSASSASigner(key));
+        token.sign(new RSASSASigner(KEY));
         return token.serialize();
     }
 

@@ -7,6 +7,7 @@ import dlsms.auth.ActionLink;
 import dlsms.auth.ActionLinks;
 import dlsms.auth.PasswordUse;
 import dlsms.auth.Passwords;
+import dlsms.auth.QuickPasswords;
 import dlsms.auth.Tokens;
 import dlsms.auth.UniversityAccounts;
 import dlsms.auth.UniversityClient;
@@ -60,7 +61,7 @@ public final class WebNode implements AutoCloseable {
     public final OneNode one;
     public final SeatFeed feed;
 
-    private final Passwords passwords = new Passwords(1);
+    private final Passwords passwords = QuickPasswords.pool();
     private final Backups backups;
     private final GrpcApi api;
     private final Tokens tokens;

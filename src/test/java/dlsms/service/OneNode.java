@@ -2,6 +2,7 @@ package dlsms.service;
 
 import static org.awaitility.Awaitility.await;
 
+import dlsms.auth.QuickPasswords;
 import dlsms.cache.AnswerCache;
 import dlsms.cache.CacheSettings;
 import dlsms.imports.HoursImports;
@@ -57,6 +58,9 @@ public final class OneNode implements AutoCloseable {
 
     private static final AnswerCache.Settings IN_MEMORY =
             new AnswerCache.Settings(Optional.empty(), CacheSettings.DEFAULT);
+
+    private static final Bootstrap.InitialData SAMPLE =
+            new Bootstrap.InitialData(true, Optional.empty(), QuickPasswords.SAMPLE_HASH);
 
     static final AnswerCache.Settings NO_ROOM = new AnswerCache.Settings(
             Optional.empty(), new CacheSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 0, 0));
@@ -149,8 +153,7 @@ public final class OneNode implements AutoCloseable {
 
     /** The same, and all that happens goes to PostgreSQL, too. */
     public static OneNode withPostgres(Path folder, PostgresUrl url) {
-        var sample = new Bootstrap.InitialData(true, Optional.empty());
-        var node = new OneNode(Place.at(folder).with(url), List.of("n1"), sample, new NobodyElse(), IN_MEMORY);
+        var node = new OneNode(Place.at(folder).with(url), List.of("n1"), SAMPLE, new NobodyElse(), IN_MEMORY);
         node.bootstrap.done().join();
         return raised(node);
     }
@@ -168,7 +171,7 @@ public final class OneNode implements AutoCloseable {
     private static OneNode raised(OneNode node) {
         var raiser = new LevelRaiser(node.gateway, TreeMap::new);
         raiser.look(); // notes what must be known before the level is raised
-        await().pollDelay(Duration.ZERO).until(() -> {
+        await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(() -> {
             raiser.look();
             return node.machine.level() == Level.NEWEST;
         });
@@ -177,8 +180,7 @@ public final class OneNode implements AutoCloseable {
 
     /** Leads itself and has the sample data; nobody raises its level. */
     public static OneNode ofTheFirstLevel(Path folder) {
-        var node =
-                new OneNode(folder, List.of("n1"), new Bootstrap.InitialData(true, Optional.empty()), new NobodyElse());
+        var node = new OneNode(folder, List.of("n1"), SAMPLE, new NobodyElse());
         node.bootstrap.done().join();
         return node;
     }
@@ -198,16 +200,14 @@ public final class OneNode implements AutoCloseable {
                 usual.readsMax(),
                 usual.commandBytesMax());
         var place = new Place(folder, log -> new SlowLog(log, pace), limits, Optional.empty());
-        var sample = new Bootstrap.InitialData(true, Optional.empty());
-        var node = new OneNode(place, List.of("n1"), sample, new NobodyElse(), IN_MEMORY);
+        var node = new OneNode(place, List.of("n1"), SAMPLE, new NobodyElse(), IN_MEMORY);
         node.bootstrap.done().join();
         return node;
     }
 
     /** The same, with another cache than usual. */
     static OneNode cached(Path folder, AnswerCache.Settings place) {
-        var sample = new Bootstrap.InitialData(true, Optional.empty());
-        var node = new OneNode(Place.at(folder), List.of("n1"), sample, new NobodyElse(), place);
+        var node = new OneNode(Place.at(folder), List.of("n1"), SAMPLE, new NobodyElse(), place);
         node.bootstrap.done().join();
         return node;
     }

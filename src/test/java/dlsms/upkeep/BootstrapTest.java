@@ -2,6 +2,7 @@ package dlsms.upkeep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.auth.QuickPasswords;
 import dlsms.seat.Level;
 import dlsms.seat.Outcome;
 import dlsms.seat.Role;
@@ -114,7 +115,7 @@ class BootstrapTest {
     void whatALeaderHasBegunTheNextOneFinishes(@TempDir Path other) {
         List<SampleData.Missing> all;
         try (var one = OneNode.wanting(folder, NONE)) {
-            all = ok(one.gateway.read(CALL, SampleData::missing));
+            all = ok(one.gateway.read(CALL, state -> SampleData.missing(state, QuickPasswords.SAMPLE_HASH)));
             all.subList(0, 7).forEach(each -> propose(one, each.command()));
         }
         try (var one = OneNode.wanting(other, NONE)) {
