@@ -3,6 +3,8 @@ package dlsms.codec;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
+import dlsms.seat.AccountFlag;
+import dlsms.seat.AccountStanding;
 import dlsms.seat.NamedField;
 import dlsms.seat.Profile;
 import dlsms.seat.ProfileField;
@@ -13,14 +15,16 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads and writes texts and numbers in any message that has a field for each {@link NamedField}. */
+/** Reads and writes texts, numbers and flags in any message that has a field for each {@link NamedField}. */
 public final class NamedFieldCodec {
 
     private NamedFieldCodec() {}
 
-    public static void write(Profile profile, Message.Builder message) {
+    /** Writes the texts and flags of an account. */
+    public static void write(AccountStanding standing, Message.Builder message) {
+        standing.flags().forEach(flag -> message.setField(descriptor(message, flag), true));
         for (ProfileField field : ProfileField.values()) {
-            String text = profile.get(field);
+            String text = standing.profile().get(field);
             if (!text.isEmpty()) {
                 message.setField(descriptor(message, field), text);
             }
@@ -47,6 +51,11 @@ public final class NamedFieldCodec {
 
     static <F extends Enum<F> & NamedField> SortedMap<F, String> read(List<F> fields, Message message) {
         return read(fields, String.class, message);
+    }
+
+    /** Returns the flags of an account that the message has. A record has only those that are set. */
+    public static SortedMap<AccountFlag, Boolean> flags(Message message) {
+        return read(List.of(AccountFlag.values()), Boolean.class, message);
     }
 
     /** Returns the quantities of a seat that the message has. */

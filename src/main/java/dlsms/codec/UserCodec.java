@@ -63,10 +63,9 @@ public final class UserCodec {
 
     private static dlsms.wire.command.Standing encode(AccountStanding standing) {
         var record = dlsms.wire.command.Standing.newBuilder()
-                .setBlocked(standing.blocked())
                 .addAllNoShows(standing.noShows().stream().map(Micros::of).toList())
                 .addAllBranches(standing.branches());
-        NamedFieldCodec.write(standing.profile(), record);
+        NamedFieldCodec.write(standing, record);
         standing.profile().bounced().map(Micros::of).ifPresent(record::setBounced);
         standing.week().map(UserCodec::encode).ifPresent(record::setWeek);
         standing.identities().forEach(identity -> record.addIdentities(encode(identity)));
@@ -84,7 +83,7 @@ public final class UserCodec {
         return new AccountStanding(
                 NamedFieldCodec.read(standing)
                         .withBounce(ValueCodec.optional(standing.hasBounced(), standing.getBounced())),
-                standing.getBlocked(),
+                NamedFieldCodec.flags(standing).keySet(),
                 standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
                 ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
                 Optional.of(standing.getCode())
@@ -161,7 +160,7 @@ public final class UserCodec {
         change.name().ifPresent(encoded::setName);
         change.role().ifPresent(role -> encoded.setStaff(role == Role.STAFF).setOperator(role == Role.OPERATOR));
         NamedFieldCodec.write(change.texts(), encoded);
-        change.blocked().ifPresent(encoded::setBlocked);
+        NamedFieldCodec.write(change.flags(), encoded);
         change.studentId().ifPresent(encoded::setStudentId);
         change.branches()
                 .ifPresent(names -> encoded.setBranches(Branches.newBuilder().addAllNames(names)));
@@ -177,7 +176,7 @@ public final class UserCodec {
                 Optional.of(change.getName()).filter(any -> change.hasName()),
                 Optional.of(Role.of(change.getStaff(), change.getOperator())).filter(any -> change.hasStaff()),
                 NamedFieldCodec.read(ProfileField.values(), change),
-                Optional.of(change.getBlocked()).filter(any -> change.hasBlocked()),
+                NamedFieldCodec.flags(change),
                 change.getForgive(),
                 Optional.<List<String>>of(change.getBranches().getNamesList()).filter(any -> change.hasBranches()),
                 Optional.of(change.getStudentId()).filter(any -> change.hasStudentId()),

@@ -1,8 +1,10 @@
 package dlsms.imports;
 
+import dlsms.seat.AccountFlag;
 import dlsms.seat.ProfileField;
 import dlsms.sheet.Column;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 
@@ -72,8 +74,12 @@ final class PeopleColumns {
 
     static final Column BLOCKED = Column.of("blocked", "Is blocked", "Gesperrt", "Sperre", "停用", "已停用");
 
-    static final List<Column> ALL =
-            List.of(ID, NAME, FIRST, LAST, GROUP, STATUS, CARD, BLOCKED, EMAIL, LANGUAGE, MESSAGES);
+    static final List<Column> ALL = Stream.of(
+                    Stream.of(ID, NAME, FIRST, LAST, GROUP, STATUS, CARD, BLOCKED),
+                    ProfileField.ADDED.stream().map(PeopleColumns::of),
+                    AccountFlag.ADDED.stream().map(PeopleColumns::of))
+            .flatMap(Function.identity())
+            .toList();
 
     private PeopleColumns() {}
 
@@ -84,6 +90,12 @@ final class PeopleColumns {
             case EMAIL -> EMAIL;
             case LANGUAGE -> LANGUAGE;
             case MESSAGES -> MESSAGES;
+        };
+    }
+
+    static Column of(AccountFlag flag) {
+        return switch (flag) {
+            case BLOCKED -> BLOCKED;
         };
     }
 

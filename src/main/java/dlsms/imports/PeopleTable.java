@@ -1,6 +1,5 @@
 package dlsms.imports;
 
-import static dlsms.imports.PeopleColumns.BLOCKED;
 import static dlsms.imports.PeopleColumns.CARD;
 import static dlsms.imports.PeopleColumns.FIRST;
 import static dlsms.imports.PeopleColumns.GROUP;
@@ -10,6 +9,7 @@ import static dlsms.imports.PeopleColumns.NAME;
 import static dlsms.imports.PeopleColumns.STATUS;
 
 import dlsms.auth.OneTimeCodes;
+import dlsms.seat.AccountFlag;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.Calendars;
 import dlsms.seat.OneTimeCode;
@@ -116,7 +116,10 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
                     ProfileField.GROUP,
                     status.filter(text -> StudentStatus.of(text).isEmpty()));
         }
-        Optional<Boolean> blocked = rows.answer(line, BLOCKED)
+        for (AccountFlag flag : AccountFlag.values()) {
+            change = change.with(flag, rows.answer(line, PeopleColumns.of(flag)));
+        }
+        Optional<Boolean> blocked = change.blocked()
                 .or(() -> status.flatMap(StudentStatus::of)
                         .filter(StudentStatus.LEFT::equals)
                         .map(left -> true));
@@ -247,9 +250,14 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
                 new Cell(NAME.name(), user.name()),
                 new Cell(GROUP.name(), standing.group()),
                 new Cell(CARD.name(), standing.card()),
-                new Cell(BLOCKED.name(), standing.blocked() ? "yes" : "no")));
+                cell(standing, AccountFlag.BLOCKED)));
         ProfileField.ADDED.forEach(field -> cells.add(
                 new Cell(PeopleColumns.of(field).name(), standing.profile().get(field))));
+        AccountFlag.ADDED.forEach(flag -> cells.add(cell(standing, flag)));
         return List.copyOf(cells);
+    }
+
+    private static Cell cell(AccountStanding standing, AccountFlag flag) {
+        return new Cell(PeopleColumns.of(flag).name(), standing.has(flag) ? "yes" : "no");
     }
 }

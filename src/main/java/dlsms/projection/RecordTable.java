@@ -5,6 +5,7 @@ import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dlsms.hours.ZoneOffsets;
+import dlsms.seat.AccountFlag;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Offer;
@@ -217,12 +218,14 @@ final class RecordTable {
         return new Column<>(name, true, record -> value.apply(record).map(Cells::moment));
     }
 
-    /** Adds a column for each added text. Group and card are listed above, as {@code group} is a word of SQL. */
+    /** Adds a column for each added text and flag. Group and card are listed above, as {@code group} is a word of SQL. */
     private static List<Column<User>> withProfile(List<Column<User>> columns) {
         Stream<Column<User>> texts = ProfileField.ADDED.stream()
                 .map(field ->
                         text(field.field(), user -> user.standing().profile().get(field)));
-        return Stream.concat(columns.stream(), texts).toList();
+        Stream<Column<User>> flags = AccountFlag.ADDED.stream()
+                .map(flag -> flag(flag.field(), user -> user.standing().has(flag)));
+        return Stream.concat(columns.stream(), Stream.concat(texts, flags)).toList();
     }
 
     private static List<Column<Seat>> withDetails(List<Column<Seat>> columns) {

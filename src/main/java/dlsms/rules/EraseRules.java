@@ -1,5 +1,6 @@
 package dlsms.rules;
 
+import dlsms.seat.AccountFlag;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Erasing what is known of a person. Their number stays, and so does what was reserved under it. */
 final class EraseRules {
@@ -68,7 +70,7 @@ final class EraseRules {
     static User nobody(User user, Instant now) {
         var standing = new AccountStanding(
                 Profile.EMPTY,
-                true,
+                Set.of(AccountFlag.BLOCKED),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

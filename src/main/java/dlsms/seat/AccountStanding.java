@@ -3,12 +3,13 @@ package dlsms.seat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * How a user stands with the library.
  *
- * @param blocked staff have said that the user may not reserve
+ * @param flags those that are set
  * @param noShows when reservations began for which nobody came, those that still count
  * @param pausedUntil that happened too often: until then the user may not reserve
  * @param code with which the user can set a password
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
  */
 public record AccountStanding(
         Profile profile,
-        boolean blocked,
+        Set<AccountFlag> flags,
         List<Instant> noShows,
         Optional<Instant> pausedUntil,
         Optional<OneTimeCode> code,
@@ -38,7 +39,7 @@ public record AccountStanding(
 
     public static final AccountStanding NEW = new AccountStanding(
             Profile.EMPTY,
-            false,
+            Set.of(),
             List.of(),
             Optional.empty(),
             Optional.empty(),
@@ -49,6 +50,7 @@ public record AccountStanding(
             List.of());
 
     public AccountStanding {
+        flags = Set.copyOf(flags);
         noShows = List.copyOf(noShows);
         branches = List.copyOf(branches);
         identities = List.copyOf(identities);
@@ -65,6 +67,14 @@ public record AccountStanding(
         return profile.get(ProfileField.CARD);
     }
 
+    public boolean has(AccountFlag flag) {
+        return flags.contains(flag);
+    }
+
+    public boolean blocked() {
+        return has(AccountFlag.BLOCKED);
+    }
+
     /** Adds a no-show. @param start of the reservation @param forgotten no-shows up to then are dropped */
     public AccountStanding missed(Instant start, Instant forgotten) {
         return with(
@@ -73,35 +83,26 @@ public record AccountStanding(
                 pausedUntil);
     }
 
-    /** From now on they count anew. */
+    /** Begins a pause. No-shows count anew from now on. */
     public AccountStanding paused(Instant until) {
         return with(List.of(), Optional.of(until));
     }
 
-    /** No-shows and what came of them. */
+    /** Replaces the no-shows that count and the pause. */
     public AccountStanding with(List<Instant> counted, Optional<Instant> paused) {
         return new AccountStanding(
-                profile, blocked, counted, paused, code, signedOut, branches, week, identities, subscriptions);
+                profile, flags, counted, paused, code, signedOut, branches, week, identities, subscriptions);
     }
 
     public AccountStanding with(Optional<OneTimeCode> next) {
         return new AccountStanding(
-                profile, blocked, noShows, pausedUntil, next, signedOut, branches, week, identities, subscriptions);
+                profile, flags, noShows, pausedUntil, next, signedOut, branches, week, identities, subscriptions);
     }
 
     /** No browser shows notifications for the user any more: somebody else may have it now. */
     public AccountStanding signedOutAt(Instant moment) {
         return new AccountStanding(
-                profile,
-                blocked,
-                noShows,
-                pausedUntil,
-                code,
-                Optional.of(moment),
-                branches,
-                week,
-                identities,
-                List.of());
+                profile, flags, noShows, pausedUntil, code, Optional.of(moment), branches, week, identities, List.of());
     }
 
     /** Adds the use to its week. The count of an earlier week is dropped. */
@@ -116,7 +117,7 @@ public record AccountStanding(
     private AccountStanding withWeek(WeekUse next) {
         return new AccountStanding(
                 profile,
-                blocked,
+                flags,
                 noShows,
                 pausedUntil,
                 code,
@@ -137,7 +138,7 @@ public record AccountStanding(
 
     private AccountStanding withIdentities(List<ExternalIdentity> next) {
         return new AccountStanding(
-                profile, blocked, noShows, pausedUntil, code, signedOut, branches, week, next, subscriptions);
+                profile, flags, noShows, pausedUntil, code, signedOut, branches, week, next, subscriptions);
     }
 
     /** Adds a browser, or gives it other keys. Beyond {@link #SUBSCRIPTIONS_MAX} the oldest one is dropped. */
@@ -153,14 +154,14 @@ public record AccountStanding(
 
     public AccountStanding withSubscriptions(List<PushSubscription> next) {
         return new AccountStanding(
-                profile, blocked, noShows, pausedUntil, code, signedOut, branches, week, identities, next);
+                profile, flags, noShows, pausedUntil, code, signedOut, branches, week, identities, next);
     }
 
     /** Marks the mail address as one that doesn't exist. @param moment absent: the mark is removed */
     public AccountStanding withBounce(Optional<Instant> moment) {
         return new AccountStanding(
                 profile.withBounce(moment),
-                blocked,
+                flags,
                 noShows,
                 pausedUntil,
                 code,

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The texts that the library keeps about a user, besides name and student ID. A new constant needs fields of its name
@@ -38,9 +37,7 @@ public enum ProfileField implements TextField {
      * The fields that came after the first two. Older nodes hash a user without them, and programs that count the
      * columns of a list expect them at its end.
      */
-    public static final List<ProfileField> ADDED = Stream.of(values())
-            .filter(field -> field.since.compareTo(Level.ONE) > 0)
-            .toList();
+    public static final List<ProfileField> ADDED = VersionedField.added(values());
 
     /** How the library writes to users. They change these fields by themselves. */
     public static final List<ProfileField> WRITING = List.of(EMAIL, LANGUAGE, MESSAGES);

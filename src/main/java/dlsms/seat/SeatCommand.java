@@ -197,9 +197,7 @@ public sealed interface SeatCommand {
 
         @Override
         public Level since() {
-            return change.unlink()
-                    ? Level.TWO
-                    : VersionedField.since(change.texts().keySet());
+            return change.since();
         }
     }
 

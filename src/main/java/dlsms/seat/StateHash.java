@@ -106,6 +106,7 @@ final class StateHash {
         ProfileField.ADDED.stream()
                 .filter(field -> !standing.profile().get(field).isEmpty())
                 .forEach(field -> hash.add(field.name()).add(standing.profile().get(field)));
+        AccountFlag.ADDED.stream().filter(standing::has).forEach(flag -> hash.add(flag.name()));
         standing.code().ifPresent(code -> hash.add(code.hash()).add(Micros.of(code.until())));
         count(standing.noShows()).forEach(moment -> hash.add(Micros.of(moment)));
         add(standing.pausedUntil());

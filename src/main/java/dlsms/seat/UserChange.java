@@ -5,11 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A change of an account. What is absent stays as it is.
  *
  * @param texts the new texts by field; an empty one removes the text before
+ * @param flags those to set and those to clear
  * @param forgive whether no-shows and a pause that they caused are forgotten
  * @param branches where the user has the rights of staff
  * @param studentId with which the user signs in
@@ -19,7 +22,7 @@ public record UserChange(
         Optional<String> name,
         Optional<Role> role,
         SortedMap<ProfileField, String> texts,
-        Optional<Boolean> blocked,
+        SortedMap<AccountFlag, Boolean> flags,
         boolean forgive,
         Optional<List<String>> branches,
         Optional<String> studentId,
@@ -29,7 +32,7 @@ public record UserChange(
             Optional.empty(),
             Optional.empty(),
             new TreeMap<>(),
-            Optional.empty(),
+            new TreeMap<>(),
             false,
             Optional.empty(),
             Optional.empty(),
@@ -37,6 +40,7 @@ public record UserChange(
 
     public UserChange {
         texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
+        flags = Collections.unmodifiableSortedMap(new TreeMap<>(flags));
     }
 
     /** A change of who somebody is. */
@@ -53,38 +57,61 @@ public record UserChange(
 
     /** The same change with other texts. */
     public UserChange with(SortedMap<ProfileField, String> next) {
-        return new UserChange(name, role, next, blocked, forgive, branches, studentId, unlink);
+        return new UserChange(name, role, next, flags, forgive, branches, studentId, unlink);
     }
 
-    public UserChange blocked(Optional<Boolean> next) {
+    /** @param value absent: the change stays as it is */
+    public UserChange with(AccountFlag flag, Optional<Boolean> value) {
+        var next = new TreeMap<>(flags);
+        value.ifPresent(given -> next.put(flag, given));
+        return withFlags(next);
+    }
+
+    private UserChange withFlags(SortedMap<AccountFlag, Boolean> next) {
         return new UserChange(name, role, texts, next, forgive, branches, studentId, unlink);
     }
 
+    public UserChange blocked(Optional<Boolean> next) {
+        return with(AccountFlag.BLOCKED, next);
+    }
+
+    public Optional<Boolean> blocked() {
+        return Optional.ofNullable(flags.get(AccountFlag.BLOCKED));
+    }
+
     private UserChange name(Optional<String> next) {
-        return new UserChange(next, role, texts, blocked, forgive, branches, studentId, unlink);
+        return new UserChange(next, role, texts, flags, forgive, branches, studentId, unlink);
     }
 
     public UserChange role(Optional<Role> next) {
-        return new UserChange(name, next, texts, blocked, forgive, branches, studentId, unlink);
+        return new UserChange(name, next, texts, flags, forgive, branches, studentId, unlink);
     }
 
     public UserChange studentId(Optional<String> next) {
-        return new UserChange(name, role, texts, blocked, forgive, branches, next, unlink);
+        return new UserChange(name, role, texts, flags, forgive, branches, next, unlink);
     }
 
     /** The same change with other branches. */
     public UserChange at(Optional<List<String>> names) {
-        return new UserChange(name, role, texts, blocked, forgive, names, studentId, unlink);
+        return new UserChange(name, role, texts, flags, forgive, names, studentId, unlink);
     }
 
     /** The same change, which also removes the links to people at the university. */
     public UserChange unlinked() {
-        return new UserChange(name, role, texts, blocked, forgive, branches, studentId, true);
+        return new UserChange(name, role, texts, flags, forgive, branches, studentId, true);
     }
 
     /** The part of the change that a cluster of this level can store. */
     UserChange storedAt(Level level) {
-        return with(VersionedField.storedAt(level, texts));
+        return with(VersionedField.storedAt(level, texts)).withFlags(VersionedField.storedAt(level, flags));
+    }
+
+    /** Returns the oldest level at which a cluster can store the whole change. */
+    Level since() {
+        return unlink
+                ? Level.TWO
+                : VersionedField.since(Stream.<VersionedField>concat(texts.keySet().stream(), flags.keySet().stream())
+                        .toList());
     }
 
     public User of(User user) {
@@ -98,7 +125,9 @@ public record UserChange(
                 user.created(),
                 new AccountStanding(
                         before.profile().with(texts),
-                        blocked.orElse(before.blocked()),
+                        Stream.of(AccountFlag.values())
+                                .filter(flag -> flags.getOrDefault(flag, before.has(flag)))
+                                .collect(Collectors.toSet()),
                         forgive ? List.of() : before.noShows(),
                         forgive ? Optional.empty() : before.pausedUntil(),
                         studentId.filter(next -> !next.equals(user.studentId())).isPresent()
@@ -113,6 +142,6 @@ public record UserChange(
 
     /** Whether it takes rights away. */
     public boolean isHarsh() {
-        return role.filter(next -> next != Role.STAFF).isPresent() || blocked.orElse(false);
+        return role.filter(next -> next != Role.STAFF).isPresent() || blocked().orElse(false);
     }
 }

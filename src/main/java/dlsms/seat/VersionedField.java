@@ -2,8 +2,10 @@ package dlsms.seat;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A field that exists from a certain level on. */
 public interface VersionedField extends NamedField {
@@ -17,6 +19,13 @@ public interface VersionedField extends NamedField {
                 .map(VersionedField::since)
                 .max(Comparator.naturalOrder())
                 .orElse(Level.ONE);
+    }
+
+    /** Returns the fields that came after level 1. */
+    static <F extends VersionedField> List<F> added(F[] fields) {
+        return Stream.of(fields)
+                .filter(field -> field.since().compareTo(Level.ONE) > 0)
+                .toList();
     }
 
     /** The values that a cluster of this level can store. */

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -133,7 +134,7 @@ public final class RuleTrials {
         String group = user.standing().group();
         var standing = new AccountStanding(
                 Profile.of(field -> field == ProfileField.GROUP ? group : ""),
-                false,
+                Set.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

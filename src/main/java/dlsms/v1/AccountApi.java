@@ -151,7 +151,7 @@ final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
                 Optional.of(request.getName()).filter(any -> request.hasName()),
                 role(request.getRole()),
                 NamedFieldCodec.read(ProfileField.values(), request),
-                Optional.of(request.getBlocked()).filter(any -> request.hasBlocked()),
+                NamedFieldCodec.flags(request),
                 request.getForgiveNoShows(),
                 Optional.<List<String>>of(request.getStaffOf().getBranchesList())
                         .filter(any -> request.hasStaffOf()),
@@ -256,13 +256,12 @@ final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
                 .setName(user.name())
                 .setRole(role(user.role()))
                 .setCreateTime(Convert.timestamp(user.created()))
-                .setBlocked(user.standing().blocked())
                 .addAllStaffBranches(user.standing().branches())
                 .addAllNoShowTimes(user.standing().noShows().stream()
                         .map(Convert::timestamp)
                         .toList());
         user.standing().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
-        NamedFieldCodec.write(user.standing().profile(), message);
+        NamedFieldCodec.write(user.standing(), message);
         user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
         user.standing().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
         return message.build();

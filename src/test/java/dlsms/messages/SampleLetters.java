@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** SampleLetters for tests: on a Tuesday at 14:00 in Berlin, about seat A5. */
 public final class SampleLetters {
@@ -60,7 +61,7 @@ public final class SampleLetters {
         var profile = Profile.of(field -> field == ProfileField.LANGUAGE ? language : "");
         var standing = new AccountStanding(
                 profile,
-                false,
+                Set.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

@@ -1,5 +1,6 @@
 package dlsms.rules;
 
+import dlsms.seat.AccountFlag;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.Actor;
 import dlsms.seat.Outcome;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Closing seats of a {@link NaiveLibrary}: each reservation is given to the nearest seat that is free. */
 final class NaiveClosing {
@@ -112,7 +114,7 @@ final class NaiveClosing {
     private static AccountStanding nobodys(Instant now) {
         return new AccountStanding(
                 Profile.EMPTY,
-                true,
+                Set.of(AccountFlag.BLOCKED),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

@@ -135,7 +135,7 @@ final class NaiveWeeks {
         }
         library.replace(user.with(new AccountStanding(
                 standing.profile(),
-                standing.blocked(),
+                standing.flags(),
                 standing.noShows(),
                 standing.pausedUntil(),
                 standing.code(),

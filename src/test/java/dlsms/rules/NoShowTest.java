@@ -106,7 +106,7 @@ class NoShowTest {
                         Optional.empty(),
                         Optional.empty(),
                         new TreeMap<>(),
-                        Optional.empty(),
+                        new TreeMap<>(),
                         true,
                         Optional.empty(),
                         Optional.empty(),

@@ -3,6 +3,7 @@ package dlsms.rules;
 import dlsms.hours.OpenSpan;
 import dlsms.hours.SpecialDay;
 import dlsms.hours.ZoneOffsets;
+import dlsms.seat.AccountFlag;
 import dlsms.seat.Actor;
 import dlsms.seat.ExternalIdentity;
 import dlsms.seat.Level;
@@ -265,7 +266,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 from > 6 ? Optional.of("Name " + from) : Optional.empty(),
                 Optional.empty(),
                 texts(),
-                from % 4 == 0 ? Optional.of(length % 4 == 0) : Optional.empty(),
+                new TreeMap<>(from % 4 == 0 ? Map.of(AccountFlag.BLOCKED, length % 4 == 0) : Map.of()),
                 length % 3 == 0,
                 length % 2 == 0 ? Optional.of(from % 4 == 3 ? List.of() : List.of(branch())) : Optional.empty(),
                 kind == Kind.CHANGE_USER && length % 5 == 0

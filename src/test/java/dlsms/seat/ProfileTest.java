@@ -30,8 +30,9 @@ class ProfileTest {
 
     /** Records, commands and the API take a field from its name. */
     @ParameterizedTest
-    @EnumSource
-    void eachFieldIsInTheMessages(ProfileField field) {
+    @EnumSource(ProfileField.class)
+    @EnumSource(AccountFlag.class)
+    void eachFieldIsInTheMessages(NamedField field) {
         Stream.of(
                         Standing.getDescriptor(),
                         ChangeUser.getDescriptor(),
@@ -52,6 +53,19 @@ class ProfileTest {
         change(ProfileField.EMAIL, "");
         change(ProfileField.LANGUAGE, "");
         assertThat(profile()).isEqualTo(Profile.EMPTY);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFlagIsKeptUntilItIsCleared(AccountFlag flag) {
+        library.raiseLevel();
+        long without = library.state.hash();
+        library.does(new SeatCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(true))));
+        assertThat(library.state.hash()).isNotEqualTo(without);
+        change(ProfileField.CARD, "4711");
+        assertThat(library.state.user(ANN).orElseThrow().standing().flags()).containsExactly(flag);
+        library.does(new SeatCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(false))));
+        assertThat(library.state.user(ANN).orElseThrow().standing().flags()).isEmpty();
     }
 
     @Test
