@@ -659,9 +659,9 @@
         <configuration>
           <!-- Each class runs other code, so the second compiler would take two fifths of the processor time. -->
           <argLine>${jvm.flags} -Xmx1536m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
-          <!-- Much of the time tests wait, for a browser or a disk. With three, browsers' waits run into their limits. In
-               this order the last classes are short, so that both work until the end. -->
-          <forkCount>2</forkCount>
+          <!-- Tests often wait for a browser or a disk: two JVMs leave two cores idle for a third of the time. In this
+               order the last classes are short, so that all JVMs work until the end. -->
+          <forkCount>3</forkCount>
           <runOrder>alphabetical</runOrder>
           <includes>
             <include>**/*Test.java</include>
