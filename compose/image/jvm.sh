@@ -52,6 +52,9 @@ set_jvm_options() {
     -XX:MaxTenuringThreshold=1
     # Heap that each thread gets at first. The JVM would give 0.6 MB to each of the many threads of a start.
     -XX:TLABSize=64k
+    # The second compiler inlines less than usual. Otherwise it compiles the long call chains of Netty and gRPC again for
+    # each of their methods, and takes half of the processor time in a node's first minutes under load.
+    -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6
     # No file is written in the temporary folder during pauses.
     -XX:-UsePerfData
     # Tracking lost buffers took 2 % of the I/O thread. To look for them: -Dio.netty.leakDetection.level=simple
