@@ -83,7 +83,7 @@ public final class UserCodec {
         return new AccountStanding(
                 NamedFieldCodec.read(standing)
                         .withBounce(ValueCodec.optional(standing.hasBounced(), standing.getBounced())),
-                NamedFieldCodec.flags(standing).keySet(),
+                List.copyOf(NamedFieldCodec.flags(standing).keySet()),
                 standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
                 ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
                 Optional.of(standing.getCode())

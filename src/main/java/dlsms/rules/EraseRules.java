@@ -17,7 +17,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Erasing what is known of a person. Their number stays, and so does what was reserved under it. */
 final class EraseRules {
@@ -70,7 +69,7 @@ final class EraseRules {
     static User nobody(User user, Instant now) {
         var standing = new AccountStanding(
                 Profile.EMPTY,
-                Set.of(AccountFlag.BLOCKED),
+                List.of(AccountFlag.BLOCKED),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

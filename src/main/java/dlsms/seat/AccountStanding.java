@@ -3,13 +3,12 @@ package dlsms.seat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * How a user stands with the library.
  *
- * @param flags those that are set
+ * @param flags those that are set, in the order of their constants
  * @param noShows when reservations began for which nobody came, those that still count
  * @param pausedUntil that happened too often: until then the user may not reserve
  * @param code with which the user can set a password
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
  */
 public record AccountStanding(
         Profile profile,
-        Set<AccountFlag> flags,
+        List<AccountFlag> flags,
         List<Instant> noShows,
         Optional<Instant> pausedUntil,
         Optional<OneTimeCode> code,
@@ -39,7 +38,7 @@ public record AccountStanding(
 
     public static final AccountStanding NEW = new AccountStanding(
             Profile.EMPTY,
-            Set.of(),
+            List.of(),
             List.of(),
             Optional.empty(),
             Optional.empty(),
@@ -50,7 +49,7 @@ public record AccountStanding(
             List.of());
 
     public AccountStanding {
-        flags = Set.copyOf(flags);
+        flags = List.copyOf(flags);
         noShows = List.copyOf(noShows);
         branches = List.copyOf(branches);
         identities = List.copyOf(identities);

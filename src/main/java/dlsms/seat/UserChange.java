@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -127,7 +126,7 @@ public record UserChange(
                         before.profile().with(texts),
                         Stream.of(AccountFlag.values())
                                 .filter(flag -> flags.getOrDefault(flag, before.has(flag)))
-                                .collect(Collectors.toSet()),
+                                .toList(),
                         forgive ? List.of() : before.noShows(),
                         forgive ? Optional.empty() : before.pausedUntil(),
                         studentId.filter(next -> !next.equals(user.studentId())).isPresent()

@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -134,7 +133,7 @@ public final class RuleTrials {
         String group = user.standing().group();
         var standing = new AccountStanding(
                 Profile.of(field -> field == ProfileField.GROUP ? group : ""),
-                Set.of(),
+                List.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),

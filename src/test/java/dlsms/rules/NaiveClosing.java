@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Closing seats of a {@link NaiveLibrary}: each reservation is given to the nearest seat that is free. */
 final class NaiveClosing {
@@ -114,7 +113,7 @@ final class NaiveClosing {
     private static AccountStanding nobodys(Instant now) {
         return new AccountStanding(
                 Profile.EMPTY,
-                Set.of(AccountFlag.BLOCKED),
+                List.of(AccountFlag.BLOCKED),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
