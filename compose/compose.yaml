@@ -78,9 +78,9 @@ services:
     build:
       context: ..
       dockerfile: compose/Dockerfile
-    # It shows in its metrics how the last backup ended.
-    environment: {<<: *node-environment, DLSMS_ID: n1, DLSMS_BACKUPS: /backups}
-    volumes: ["n1-data:/data", "./private/node:/etc/dlsms:ro", "backups:/backups:ro"]
+    # It shows in its metrics how the last backup ended, and when nginx's certificate ends.
+    environment: {<<: *node-environment, DLSMS_ID: n1, DLSMS_BACKUPS: /backups, DLSMS_FRONT_CERTIFICATE: /front/front.crt}
+    volumes: ["n1-data:/data", "./private/node:/etc/dlsms:ro", "backups:/backups:ro", "./private/front:/front:ro"]
     networks: {cluster: {ipv4_address: 10.190.0.11}, stores: {}}
   n2:
     <<: *node

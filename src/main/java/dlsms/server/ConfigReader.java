@@ -9,6 +9,7 @@ import dlsms.messages.PushServices;
 import dlsms.messages.WebhookSettings;
 import dlsms.projection.PostgresUrl;
 import dlsms.raft.NodeId;
+import dlsms.tls.FrontCertificate;
 import dlsms.tls.ServerTrust;
 import java.io.IOException;
 import java.net.URI;
@@ -75,7 +76,14 @@ final class ConfigReader {
                         new MailOptions(this).read(),
                         checked(NodeOption.PUSH_SERVICES, PushServices::parse).orElseThrow(),
                         webhooks(),
-                        given(NodeOption.BACKUPS).map(text -> path(NodeOption.BACKUPS, text))));
+                        given(NodeOption.BACKUPS).map(text -> path(NodeOption.BACKUPS, text)),
+                        frontCertificate()));
+    }
+
+    private Optional<Path> frontCertificate() {
+        return given(NodeOption.FRONT_CERTIFICATE)
+                .map(text -> path(NodeOption.FRONT_CERTIFICATE, text))
+                .or(() -> tls().map(keys -> keys.folder().resolve(FrontCertificate.USUAL_NAME)));
     }
 
     private Optional<WebhookSettings> webhooks() {

@@ -227,6 +227,11 @@ public enum NodeOption {
             "FILE",
             "",
             "with rediss://: certificate of the authority that signed Redis' certificate, if Java doesn't know it"),
+    FRONT_CERTIFICATE(
+            "FILE",
+            "",
+            "certificate that nginx or Apache shows to users. Metrics and log tell when it ends. With --tls it is"
+                    + " front.crt in that folder"),
     BACKUPS("DIR", "", "folder of this machine's nightly backups. The metrics then show how the last one ended"),
     CONFIG("FILE", "", "properties file with these options, without their dashes");
 

@@ -2,6 +2,7 @@ package dlsms.server;
 
 import dlsms.raft.Member;
 import dlsms.raft.Membership;
+import dlsms.tls.FrontCertificate;
 import dlsms.tls.KeyAndCertificates;
 import dlsms.tls.SecurePorts;
 import dlsms.tls.TlsFolder;
@@ -79,15 +80,12 @@ final class NodeTls implements AutoCloseable {
         }
     }
 
-    static void watch(MeterRegistry registry, Optional<NodeTls> secured) {
+    static void watch(MeterRegistry registry, Optional<NodeTls> secured, Optional<FrontCertificate> front) {
         end(
                 registry,
                 "dlsms.tls.certificate.end.seconds",
                 () -> secured.map(each -> each.folder.now().end()));
-        end(
-                registry,
-                "dlsms.tls.front.end.seconds",
-                () -> secured.flatMap(each -> each.folder.now().frontEnd()));
+        end(registry, "dlsms.tls.front.end.seconds", () -> front.flatMap(FrontCertificate::end));
         FunctionCounter.builder(
                         "dlsms.tls.refused",
                         secured,

@@ -26,6 +26,7 @@ import dlsms.statemachine.PersonalNotices;
 import dlsms.storage.Outbox;
 import dlsms.storage.RocksDatabase;
 import dlsms.storage.RocksSnapshots;
+import dlsms.tls.FrontCertificate;
 import dlsms.transport.IoLoop;
 import dlsms.transport.PeerEvents;
 import dlsms.transport.PeerLinks;
@@ -154,7 +155,10 @@ public final class Server implements AutoCloseable {
 
     private NodeMetrics metrics() {
         var metrics = parts.own(new NodeMetrics(config.outside().backups()));
-        NodeTls.watch(metrics.registry(), secured);
+        Optional<FrontCertificate> front = config.outside().frontCertificate().map(FrontCertificate::new);
+        front.ifPresent(each -> parts.own(new PeriodicChecks(List.of(() -> each.look(Instant.now()))))
+                .start());
+        NodeTls.watch(metrics.registry(), secured, front);
         return metrics;
     }
 

@@ -102,6 +102,7 @@ public record ServerConfig(
      * @param pushServices of browsers, to which notifications go; none: people get none
      * @param webhooks absent: other systems are told nothing
      * @param backups folder in which another program writes backups
+     * @param frontCertificate file with the certificate that the web server in front shows to users
      */
     public record Outside(
             Optional<PostgresUrl> postgres,
@@ -110,7 +111,8 @@ public record ServerConfig(
             Optional<MailSettings> mail,
             PushServices pushServices,
             Optional<WebhookSettings> webhooks,
-            Optional<Path> backups) {}
+            Optional<Path> backups,
+            Optional<Path> frontCertificate) {}
 
     public record FirstStaff(String studentId, String password) {
 

@@ -8,7 +8,6 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,11 +27,8 @@ public final class TlsFolder {
 
     public static final String PUBLIC_KEY = "public.key";
 
-    /** The certificate that nginx shows to users. Nodes only watch when it ends. */
-    public static final String FRONT_CERTIFICATE = "front.crt";
-
-    private static final Duration WARN_BEFORE = Duration.ofDays(14);
-    private static final Duration WARN_EVERY = Duration.ofHours(12);
+    static final Duration WARN_BEFORE = Duration.ofDays(14);
+    static final Duration WARN_EVERY = Duration.ofHours(12);
 
     private static final Logger LOG = LoggerFactory.getLogger(TlsFolder.class);
 
@@ -48,13 +44,8 @@ public final class TlsFolder {
      * @param node key and certificate for connections to other nodes
      * @param callers key and certificate for all clients
      * @param authorities the authorities that sign for nodes
-     * @param frontEnd when the certificate of nginx ends, if it is here
      */
-    public record Material(
-            KeyAndCertificates node,
-            KeyAndCertificates callers,
-            List<X509Certificate> authorities,
-            Optional<Instant> frontEnd) {
+    public record Material(KeyAndCertificates node, KeyAndCertificates callers, List<X509Certificate> authorities) {
 
         /** The moment when the first certificate of this node expires. */
         public Instant end() {
@@ -63,14 +54,7 @@ public final class TlsFolder {
 
         /** The file whose certificate expires first. */
         private String firstFile() {
-            if (frontEnd.filter(front -> front.isBefore(end())).isPresent()) {
-                return FRONT_CERTIFICATE;
-            }
             return callers.end().isBefore(node.end()) ? PUBLIC_CERTIFICATE : CERTIFICATE;
-        }
-
-        private Instant firstEnd() {
-            return frontEnd.filter(front -> front.isBefore(end())).orElseGet(this::end);
         }
     }
 
@@ -116,13 +100,13 @@ public final class TlsFolder {
                         e.getMessage());
             }
         }
-        if (now.isAfter(material.firstEnd().minus(WARN_BEFORE)) && now.isAfter(nextWarning)) {
+        if (now.isAfter(material.end().minus(WARN_BEFORE)) && now.isAfter(nextWarning)) {
             nextWarning = now.plus(WARN_EVERY);
             LOG.warn(
                     "event=certificate-ends folder={} file={} at={} renew it before: no restart is needed",
                     folder,
                     material.firstFile(),
-                    material.firstEnd());
+                    material.end());
         }
     }
 
@@ -137,31 +121,18 @@ public final class TlsFolder {
         Path other = folder.resolve(PUBLIC_CERTIFICATE);
         KeyAndCertificates callers =
                 Files.exists(other) ? KeyAndCertificates.read(other, folder.resolve(PUBLIC_KEY)) : node;
-        return new Material(node, callers, Pem.certificates(folder.resolve(AUTHORITY)), frontEnd());
-    }
-
-    /** No node needs this certificate, so an unreadable one stops nothing. */
-    private Optional<Instant> frontEnd() {
-        Path front = folder.resolve(FRONT_CERTIFICATE);
-        try {
-            return Files.exists(front)
-                    ? Optional.of(KeyAndCertificates.end(Pem.certificates(front)))
-                    : Optional.empty();
-        } catch (IllegalArgumentException e) {
-            LOG.error("event=front-certificate-unreadable nobody watches when it ends: {}", e.getMessage());
-            return Optional.empty();
-        }
+        return new Material(node, callers, Pem.certificates(folder.resolve(AUTHORITY)));
     }
 
     private List<String> state() {
-        return Stream.of(AUTHORITY, CERTIFICATE, KEY, PUBLIC_CERTIFICATE, PUBLIC_KEY, FRONT_CERTIFICATE)
+        return Stream.of(AUTHORITY, CERTIFICATE, KEY, PUBLIC_CERTIFICATE, PUBLIC_KEY)
                 .map(folder::resolve)
                 .map(TlsFolder::state)
                 .toList();
     }
 
     // For a symbolic link this is the state of its target.
-    private static String state(Path file) {
+    static String state(Path file) {
         try {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
             return attributes.fileKey() + " " + attributes.size() + " " + attributes.lastModifiedTime();

@@ -8,11 +8,11 @@ import org.awaitility.Awaitility;
 import org.slf4j.LoggerFactory;
 
 /** Collects the log lines of the product, from level INFO on, until it is closed. */
-final class LogWatch implements AutoCloseable {
+public final class LogWatch implements AutoCloseable {
 
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
 
-    LogWatch() {
+    public LogWatch() {
         lines.start();
         ours().addAppender(lines);
         ours().setLevel(Level.INFO); // tests usually log warnings only
@@ -23,7 +23,7 @@ final class LogWatch implements AutoCloseable {
     }
 
     /** Waits for a line that begins with one text and contains another. */
-    void await(String begin, String part) {
+    public void await(String begin, String part) {
         Awaitility.await()
                 .until(() -> lines.list.stream()
                         .map(ILoggingEvent::getFormattedMessage)

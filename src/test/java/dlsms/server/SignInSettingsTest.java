@@ -3,6 +3,7 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.http.LogWatch;
 import dlsms.http.StrictAccounts;
 import dlsms.server.SignInSettings.Report;
 import dlsms.tls.Authority;
@@ -60,6 +61,18 @@ class SignInSettingsTest {
     void aWrongSecretIsSaid() throws Exception {
         options.put(NodeOption.OIDC_SECRET_FILE, file("another"));
         assertThat(report().problems()).singleElement().asString().contains("--oidc-secret-file", "invalid_client");
+    }
+
+    @Test
+    void aNodeThatStartsSaysItToo() throws Exception {
+        options.put(NodeOption.OIDC_SECRET_FILE, file("another"));
+        options.putAll(Map.of(NodeOption.ID, "n1", NodeOption.GRPC_PORT, "0", NodeOption.HTTP_PORT, "0"));
+        options.putAll(Map.of(NodeOption.DATA, folder.resolve("n1").toString(), NodeOption.SITE, "https://localhost"));
+        try (var log = new LogWatch();
+                var server = new Server(ServerConfig.read(options, Map.of()))) {
+            server.awaitReady();
+            log.await("event=sign-in-broken", "--oidc-secret-file");
+        }
     }
 
     @Test

@@ -121,24 +121,26 @@ class TlsFolderTest {
 
     @Test
     void theCertificateOfNginxIsWatched() throws Exception {
-        assertThat(new TlsFolder(node).now().frontEnd()).isEmpty();
+        var front = new FrontCertificate(node.resolve("front.crt"));
+        front.look(NOW);
+        assertThat(front.end()).isEmpty();
         Instant end = NOW.plus(Duration.ofDays(10)).truncatedTo(ChronoUnit.SECONDS);
         writeForServersOnly("front", end);
         var log = new ListAppender<ILoggingEvent>();
         log.start();
-        var logger = (Logger) LoggerFactory.getLogger(TlsFolder.class);
+        var logger = (Logger) LoggerFactory.getLogger(FrontCertificate.class);
         logger.addAppender(log);
         try {
-            var folder = new TlsFolder(node);
-            assertThat(folder.now().frontEnd()).contains(end);
-            folder.look(NOW);
-            folder.look(NOW);
+            front.look(NOW);
+            front.look(NOW);
+            assertThat(front.end()).contains(end);
             assertThat(log.list)
                     .singleElement()
                     .asString()
                     .contains("event=certificate-ends", "file=front.crt", "at=" + end);
             Files.writeString(node.resolve("front.crt"), "half a fi");
-            assertThat(new TlsFolder(node).now().frontEnd()).isEmpty();
+            front.look(NOW);
+            assertThat(front.end()).isEmpty();
             assertThat(log.list.getLast()).asString().contains("event=front-certificate-unreadable", "front.crt");
         } finally {
             logger.detachAppender(log);
