@@ -12,12 +12,14 @@ import dlsms.server.NodeOption;
 import dlsms.server.NodeProcess;
 import dlsms.server.Server;
 import dlsms.server.ServerConfig;
-import dlsms.wire.library.ChangeMemberRequest;
-import dlsms.wire.library.NewMember;
 import dlsms.wire.v1.CancelReservationRequest;
+import dlsms.wire.v1.CreateMemberRequest;
 import dlsms.wire.v1.CreateReservationRequest;
+import dlsms.wire.v1.DeleteMemberRequest;
 import dlsms.wire.v1.GetAvailabilityRequest;
 import dlsms.wire.v1.ListBranchesRequest;
+import dlsms.wire.v1.OperatorServiceGrpc;
+import dlsms.wire.v1.PromoteMemberRequest;
 import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.SeatServiceGrpc;
 import java.io.IOException;
@@ -211,15 +213,17 @@ final class TrainingCommand implements Callable<Integer> {
 
     /** Adds a node with an empty disk, which receives a snapshot, is promoted to a voter and removed again. */
     private void join(String addresses) {
-        var member = NewMember.newBuilder().setId(id(LATECOMER)).setAddress(address(LATECOMER));
+        var member = CreateMemberRequest.newBuilder().setId(id(LATECOMER)).setAddress(address(LATECOMER));
         try (LibraryClient client = client(addresses)) {
-            client.changeMember(ChangeMemberRequest.newBuilder().setAdd(member).build());
+            client.call(OperatorServiceGrpc.getCreateMemberMethod(), member.build());
             Server latecomer = NodeProcess.start(config(LATECOMER));
             try {
                 promote(client);
-                client.changeMember(ChangeMemberRequest.newBuilder()
-                        .setRemove(id(LATECOMER))
-                        .build());
+                client.call(
+                        OperatorServiceGrpc.getDeleteMemberMethod(),
+                        DeleteMemberRequest.newBuilder()
+                                .setMember(id(LATECOMER))
+                                .build());
             } finally {
                 latecomer.close();
             }
@@ -229,11 +233,11 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     private static void promote(LibraryClient client) {
-        var request = ChangeMemberRequest.newBuilder().setPromote(id(LATECOMER)).build();
+        var request = PromoteMemberRequest.newBuilder().setMember(id(LATECOMER)).build();
         Instant until = Instant.now().plus(PATIENCE_WITH_LATECOMER);
         while (true) {
             try {
-                client.changeMember(request);
+                client.call(OperatorServiceGrpc.getPromoteMemberMethod(), request);
                 return;
             } catch (ClusterError e) {
                 if (Instant.now().isAfter(until)) {

@@ -30,7 +30,7 @@ final class TableRows {
             "no", "n", "false", "f", "0", "off", "none", "nein", "falsch", "aus", "否", "无", "没有", "假", "错", "×", "✗",
             "✘", "☐", "-", "–", "—");
 
-    /** What stands where the bytes of a file mean no letter. */
+    /** Unicode's replacement character, which marks bytes that could not be decoded. */
     private static final char BROKEN = '\ufffd';
 
     private final List<ImportReport.Problem> problems = new ArrayList<>();
@@ -51,12 +51,12 @@ final class TableRows {
         problems.add(new ImportReport.Problem(line.row(), column.name(), text));
     }
 
-    /** Of the table as a whole. */
+    /** Reports a problem of the whole table. */
     void problem(String text) {
         problems.add(new ImportReport.Problem(0, "", text));
     }
 
-    /** Absent: the table says nothing of it. */
+    /** Returns empty if the cell is blank. */
     Optional<String> text(SheetFile.Line line, Column column, TextRule rule) {
         return text(line, column, rule::problem);
     }
@@ -98,7 +98,7 @@ final class TableRows {
         return YES.contains(answer) || NO.contains(answer) ? Optional.of(YES.contains(answer)) : Optional.empty();
     }
 
-    /** A time by the place's clocks. @param isEnd a date alone is the end of that day, not its begin */
+    /** A time by the place's clocks. @param isEnd a date alone is the end of that day, not its start */
     Optional<Instant> moment(SheetFile.Line line, Column column, Scope typed, boolean isEnd) {
         String cell = line.cell(column);
         Optional<Instant> moment = TimeCells.dateTime(cell, isEnd).map(zone(typed)::instant);
@@ -120,7 +120,7 @@ final class TableRows {
                 .zone();
     }
 
-    /** Two rows must not speak of the same. @param key empty: of nothing */
+    /** Reports a key that an earlier row has too. Empty keys are ignored. */
     void once(SheetFile.Line line, Column column, String key) {
         if (!key.isEmpty()) {
             Integer before = seen.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());

@@ -15,10 +15,15 @@ import java.util.Optional;
  * @param links the first one becomes the button
  */
 public record Letter(
-        String id, PersonalNotice notice, User reader, Optional<Place> place, Library library, List<Link> links) {
+        String id,
+        PersonalNotice notice,
+        User reader,
+        Optional<SeatLocation> place,
+        Library library,
+        List<Link> links) {
 
     /** The names that people know. Empty: there is none. */
-    public record Place(String seat, String area, String floor, String branch) {}
+    public record SeatLocation(String seat, String area, String floor, String branch) {}
 
     /** @param address of the pages, such as {@code https://seats.uni.example}; empty: not set */
     public record Library(String name, String address, ZoneId zone) {}

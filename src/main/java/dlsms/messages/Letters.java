@@ -72,9 +72,9 @@ final class Letters {
         return new Addressed(message, letter, Addresses.of(user, message));
     }
 
-    private Letter.Place place(Seat seat) {
+    private Letter.SeatLocation place(Seat seat) {
         Scope area = Scope.of(seat);
-        return new Letter.Place(
+        return new Letter.SeatLocation(
                 seat.shown(),
                 state.places().shown(area),
                 details(area).map(PlaceDetails::floor).orElse(""),

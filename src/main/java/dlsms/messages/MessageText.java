@@ -59,7 +59,7 @@ public record MessageText(String language, String subject, String advice, List<S
                 .toList();
     }
 
-    private static String place(Letter.Place place, MessageWords words, Map<String, String> values) {
+    private static String place(Letter.SeatLocation place, MessageWords words, Map<String, String> values) {
         String floor = NUMBER.matcher(place.floor()).matches()
                 ? words.say("floor", Map.of("floor", place.floor())).orElseThrow()
                 : place.floor();
@@ -74,7 +74,7 @@ public record MessageText(String language, String subject, String advice, List<S
         Map<String, String> values = new HashMap<>();
         PersonalNotice notice = letter.notice();
         ZoneId zone = letter.library().zone();
-        letter.place().map(Letter.Place::seat).ifPresent(seat -> put(values, "seat", seat));
+        letter.place().map(Letter.SeatLocation::seat).ifPresent(seat -> put(values, "seat", seat));
         // To those who wait, the seat itself is the reason.
         put(values, "reason", notice.kind() == PersonalNotice.Kind.SEAT_FREE ? "" : notice.reason());
         notice.until().ifPresent(until -> {

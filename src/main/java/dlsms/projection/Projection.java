@@ -45,7 +45,7 @@ public final class Projection implements AutoCloseable {
 
     /** As the projector has seen it last: asks nobody. @param clock to measure how long entries have waited */
     public ProjectionStatus status(InstantSource clock) {
-        Projector.Standing standing = projector.standing();
+        Projector.Situation standing = projector.standing();
         Optional<Long> index = standing.position().map(Position::applied);
         long lag =
                 index.map(at -> Math.max(0, source.applied().getAsLong() - at)).orElse(0L);
@@ -62,7 +62,7 @@ public final class Projection implements AutoCloseable {
     }
 
     // Where it is not known which entry waits, PostgreSQL has lacked it at least since the first failure.
-    private static Duration waited(Projector.Standing standing, Instant now) {
+    private static Duration waited(Projector.Situation standing, Instant now) {
         Optional<Instant> since = standing.waitsSince();
         if (since.isEmpty() && standing.state() == ProjectionState.AWAY) {
             return standing.failingSince()

@@ -46,8 +46,8 @@ final class Projector implements AutoCloseable {
     private Duration backoff = BACKOFF_MIN;
     private long saidSince = System.nanoTime() - REPEAT_NANOS;
 
-    private volatile Standing standing =
-            new Standing(ProjectionState.STANDBY, Optional.empty(), Optional.empty(), Optional.empty(), "");
+    private volatile Situation standing =
+            new Situation(ProjectionState.STANDBY, Optional.empty(), Optional.empty(), Optional.empty(), "");
 
     /**
      * The projector's situation, for other threads.
@@ -57,7 +57,7 @@ final class Projector implements AutoCloseable {
      * @param failingSince time of the first failure after the last success, by {@link System#nanoTime}
      * @param problem empty: none
      */
-    record Standing(
+    record Situation(
             ProjectionState state,
             Optional<Position> position,
             Optional<Instant> waitsSince,
@@ -98,7 +98,7 @@ final class Projector implements AutoCloseable {
     }
 
     /** Any thread. */
-    Standing standing() {
+    Situation standing() {
         return standing;
     }
 
@@ -232,7 +232,7 @@ final class Projector implements AutoCloseable {
     }
 
     private void projecting(Optional<Instant> waitsSince) {
-        standing = new Standing(ProjectionState.PROJECTING, known, waitsSince, Optional.empty(), "");
+        standing = new Situation(ProjectionState.PROJECTING, known, waitsSince, Optional.empty(), "");
     }
 
     private boolean isTimeToMove() {
@@ -316,7 +316,7 @@ final class Projector implements AutoCloseable {
 
     private void stand(ProjectionState state, String problem) {
         boolean leads = state != ProjectionState.STANDBY;
-        standing = new Standing(
+        standing = new Situation(
                 state,
                 known.or(standing::position).filter(position -> leads),
                 standing.waitsSince().filter(since -> leads),

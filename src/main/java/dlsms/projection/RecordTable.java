@@ -218,7 +218,7 @@ final class RecordTable {
         return new Column<>(name, true, record -> value.apply(record).map(Cells::moment));
     }
 
-    /** Adds a column for each added text and flag. Group and card are listed above, as {@code group} is a word of SQL. */
+    /** Appends the columns for texts and flags that came after level 1. */
     private static List<Column<User>> withProfile(List<Column<User>> columns) {
         Stream<Column<User>> texts = ProfileField.ADDED.stream()
                 .map(field ->
@@ -272,7 +272,7 @@ final class RecordTable {
         return columns.stream().map(column -> before + column.name()).collect(Collectors.joining(between));
     }
 
-    /** Writes a row, over the one that is there. Binds {@code epoch} and what {@link #bind} binds. */
+    /** Returns the SQL that inserts or updates a row. It needs {@code epoch} and the values of {@link #bind}. */
     String insert() {
         return insert;
     }

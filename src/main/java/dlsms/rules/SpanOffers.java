@@ -258,7 +258,7 @@ public final class SpanOffers {
     private boolean isFree(Seat seat, Slot span) {
         Slot rest = context.rest(span);
         return rest.end().isAfter(rest.start())
-                && isOpen(seat, rest) // first, for staff may have closed thousands of seats
+                && isOpen(seat, rest) // the cheapest check: staff may close thousands of seats
                 && !seat.isClosed(rest)
                 && context.state().overlapping(seat.id(), rest).isEmpty()
                 && context.state().offersOf(seat.id()).stream()

@@ -11,7 +11,7 @@ public enum AccountFlag implements VersionedField {
     /** Staff have said that the user may not reserve. */
     BLOCKED(Level.ONE);
 
-    /** The flags that older nodes don't hash. Lists have their columns at the end. */
+    /** The flags that came after level 1. Older releases don't hash them, and exports put their columns last. */
     public static final List<AccountFlag> ADDED = VersionedField.added(values());
 
     private final Level since;

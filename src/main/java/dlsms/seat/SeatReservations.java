@@ -9,16 +9,17 @@ import java.util.Optional;
  * The live reservations of one seat, by start. They never overlap one another, so their order by start is their order
  * by end, and a look-up needs one neighbour.
  *
- * <p>Immutable: a change makes another one that shares all runs but one or two with it, and costs the copy of a run.
+ * <p>They are stored in runs: small sorted arrays. A change returns a new instance that shares all runs except one or
+ * two with the old one.
  */
 final class SeatReservations {
 
     static final SeatReservations NONE = new SeatReservations(new Run[0], new long[0]);
 
-    /** So few that to copy them costs less than to look one up. */
+    /** The most reservations in a run. Copying so few costs less than a look-up. */
     private static final int RUN_MAX = 32;
 
-    /** None is empty. */
+    /** Each run holds at least one reservation. */
     private final Run[] runs;
 
     /** The first start of each run, so that a search reads only this array. */
@@ -71,7 +72,7 @@ final class SeatReservations {
         return runs.length == 0;
     }
 
-    /** Returns these and one more. @throws IllegalStateException if it overlaps one of them */
+    /** Returns a copy with this reservation. @throws IllegalStateException if it overlaps another */
     SeatReservations with(LiveReservation live) {
         if (overlapping(live.start, live.end).isPresent()) {
             throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " overlaps another");
@@ -90,7 +91,7 @@ final class SeatReservations {
         return replaced(at, run.part(0, half), run.part(half, run.size()));
     }
 
-    /** These but one. @throws IllegalStateException where it is none of them */
+    /** Returns a copy without this reservation. @throws IllegalStateException if it is not here */
     SeatReservations without(LiveReservation live) {
         int at = isEmpty() ? 0 : runOf(live.start);
         int place = isEmpty() ? -1 : runs[at].floor(live.start);

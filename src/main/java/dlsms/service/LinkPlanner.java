@@ -14,7 +14,7 @@ import dlsms.seat.Slot;
 import dlsms.seat.User;
 import dlsms.seat.WaitlistEntry;
 import dlsms.service.LinkedActions.Linked;
-import dlsms.service.LinkedActions.Place;
+import dlsms.service.LinkedActions.LinkedSeat;
 import dlsms.service.LinkedActions.State;
 import java.time.Instant;
 import java.util.List;
@@ -122,7 +122,7 @@ final class LinkPlanner {
 
     private Linked linked(Optional<Seat> seat, Optional<Slot> slot) {
         return new Linked(
-                link.action(), State.POSSIBLE, Optional.empty(), seat.map(each -> Place.of(state, each)), slot);
+                link.action(), State.POSSIBLE, Optional.empty(), seat.map(each -> LinkedSeat.of(state, each)), slot);
     }
 
     private LinkPlan nothing(Linked linked) {

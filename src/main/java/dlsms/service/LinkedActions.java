@@ -33,10 +33,10 @@ public final class LinkedActions {
     }
 
     /** The names of a seat and where it is, as people see them. */
-    public record Place(String seat, String area, String branch) {
+    public record LinkedSeat(String seat, String area, String branch) {
 
-        static Place of(SeatState state, Seat seat) {
-            return new Place(
+        static LinkedSeat of(SeatState state, Seat seat) {
+            return new LinkedSeat(
                     seat.shown(),
                     state.places().shown(Scope.of(seat)),
                     state.places().shown(new Scope(seat.branch(), "")));
@@ -54,7 +54,7 @@ public final class LinkedActions {
             ActionLink.Action action,
             State state,
             Optional<Problem> refused,
-            Optional<Place> place,
+            Optional<LinkedSeat> place,
             Optional<Slot> slot) {
 
         Linked done() {

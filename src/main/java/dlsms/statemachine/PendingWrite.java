@@ -54,7 +54,7 @@ final class PendingWrite {
         }
     }
 
-    // What leaves the state and is dropped at once must not come into the history after that.
+    // Reservations that this batch deletes must not be written to the history.
     private void drop(List<Reservation> dropped) {
         SortedSet<ReservationId> ids = new TreeSet<>();
         dropped.forEach(reservation -> ids.add(reservation.id()));
@@ -62,7 +62,7 @@ final class PendingWrite {
         past.keySet().removeAll(ids);
     }
 
-    /** These have left the state. */
+    /** Records reservations that move from the state to the history. */
     void forgot(List<Reservation> reservations) {
         forgotten.addAll(reservations);
         reservations.forEach(reservation -> past.put(reservation.id(), reservation));
@@ -89,7 +89,7 @@ final class PendingWrite {
         return eventsHash;
     }
 
-    // A completed one stays until it is forgotten.
+    // A completed reservation stays in the state for a day, and moves to the history then.
     private static Optional<Reservation> ended(SeatEvent event) {
         return event.changed()
                 .map(SeatEvent.Changed::record)

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a cluster to life: the leader has it given its id and its secret, then sample data if it is empty, and the
- * first of the staff if it is not there. Each by a command with a request id of its own, so leaders may change in the
- * middle of it. Another node does it where the leader was not asked to. Has one thread.
+ * Initializes a cluster: its id and secret, sample data if it is empty, and the first staff account. Each command has
+ * its own request id, so the leader may change meanwhile. A follower adds what the leader's options don't ask for. Has
+ * one thread.
  */
 public final class Bootstrap implements AutoCloseable {
 
@@ -58,14 +58,14 @@ public final class Bootstrap implements AutoCloseable {
     /** How much was missing when this node looked last and did not lead. */
     private volatile int missedBefore;
 
-    /** By name, what the rules have refused: it would be refused again. */
+    /** The names of the records that the rules have refused. They are not proposed again. */
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
 
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("bootstrap").daemon().factory());
 
-    /** The node is not ready from now on, until all is there. @param wants asked once, on this one's thread */
+    /** Keeps the node unready until the initial data exist. @param wants called once, on this class's thread */
     public Bootstrap(Gateway gateway, Supplier<InitialData> wants) {
         this.gateway = gateway;
         this.wants = wants;
@@ -122,7 +122,7 @@ public final class Bootstrap implements AutoCloseable {
         thread.shutdownNow();
     }
 
-    /** What another node adds as the leader comes here without a word. The loop's thread. */
+    /** Detects that another node has added the initial data. Runs on the main loop. */
     private void lookHere() {
         SeatState state = gateway.machine().state();
         if (!done.isDone() && state.cluster().isPresent() && missing(state).isEmpty()) {
@@ -130,7 +130,7 @@ public final class Bootstrap implements AutoCloseable {
         }
     }
 
-    // Linearizable, for a new leader may not have applied yet what the one before it added.
+    // The read is linearizable, because a new leader may not have applied its predecessor's entries yet.
     private void look() {
         CompletableFuture<Void> nextLeader = gateway.node().nextLeader(); // asked for first, so that none is missed
         gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::missing)
@@ -143,7 +143,7 @@ public final class Bootstrap implements AutoCloseable {
             when missing.isEmpty() -> done.complete(null);
             case Result.Ok<List<SampleData.Missing>>(var missing, var ignored)
             when gateway.node().leads() || missing.size() == missedBefore -> propose(missing, 0);
-            // The leader may have been asked for less, and then adds nothing.
+            // The leader's options may ask for less initial data.
             case Result.Ok<List<SampleData.Missing>>(var missing, var ignored) -> {
                 missedBefore = missing.size();
                 nextLeader
@@ -191,8 +191,8 @@ public final class Bootstrap implements AutoCloseable {
                 });
     }
 
-    // The same on all nodes, so that two leaders add nothing twice; and of the secret, so that no caller uses it first.
-    // Founding needs none: a second one changes nothing.
+    // The id derives from the cluster's secret, so all nodes agree on it and callers can't guess it. Founding needs no
+    // id, because a repetition changes nothing.
     private String requestId(SampleData.Missing missing) {
         return gateway.machine()
                 .cluster()
@@ -246,7 +246,7 @@ public final class Bootstrap implements AutoCloseable {
     }
 
     private Result<List<SampleData.Missing>> unknown(Throwable error) {
-        // A node that closes answers nothing more: that is no news.
+        // A closing node fails all reads, which needs no warning.
         if (!thread.isShutdown()) {
             LOG.warn("event=bootstrap-cannot-look", error);
         }

@@ -35,15 +35,16 @@ final class Nodes implements Contender {
 
     private final String name;
     private final Connections connections;
-    private final List<Place> places;
+    private final List<Endpoint> places;
     private final String token;
     private final Optional<RealCluster> own;
     private Optional<Nginx> nginx = Optional.empty();
 
     /** @param grpc HOST:PORT of the public port @param http the same of the one with the metrics; empty: not known */
-    record Place(String grpc, Optional<String> http, OptionalLong pid) {}
+    record Endpoint(String grpc, Optional<String> http, OptionalLong pid) {}
 
-    private Nodes(String name, Connections connections, List<Place> places, String token, Optional<RealCluster> own) {
+    private Nodes(
+            String name, Connections connections, List<Endpoint> places, String token, Optional<RealCluster> own) {
         this.name = name;
         this.connections = connections;
         this.places = places;
@@ -79,21 +80,21 @@ final class Nodes implements Contender {
         }
     }
 
-    private static Place place(RealNode node) {
+    private static Endpoint place(RealNode node) {
         var http = node.outLines().stream()
                 .filter(line -> line.startsWith("READY"))
                 .map(line -> line.replaceFirst(".* http=([^ ]*).*", "$1"))
                 .findFirst();
-        return new Place("127.0.0.1:" + node.grpcPort(), http, OptionalLong.of(node.pid()));
+        return new Endpoint("127.0.0.1:" + node.grpcPort(), http, OptionalLong.of(node.pid()));
     }
 
     /** @param http as many, or none @param token an operator's */
     static Nodes running(Connections connections, List<String> grpc, List<String> http, String token) {
-        var places = new ArrayList<Place>();
+        var places = new ArrayList<Endpoint>();
         for (int i = 0; i < grpc.size(); i++) {
             var address = grpc.get(i);
             boolean here = address.startsWith("127.") || address.startsWith("localhost:");
-            places.add(new Place(
+            places.add(new Endpoint(
                     address,
                     i < http.size() ? Optional.of(http.get(i)) : Optional.empty(),
                     here ? Sockets.listener(port(address)) : OptionalLong.empty()));
@@ -112,7 +113,7 @@ final class Nodes implements Contender {
     /** @param through all, leader, follower, nginx (which it starts before its own nodes), or HOST:PORT of a proxy */
     Route route(String through, int atLeast) {
         return switch (through) {
-            case "all" -> connections.route(places.stream().map(Place::grpc).toList(), atLeast);
+            case "all" -> connections.route(places.stream().map(Endpoint::grpc).toList(), atLeast);
             case "leader" -> connections.route(List.of(some(status -> leads(status))), atLeast);
             case "follower" -> connections.route(List.of(some(status -> !leads(status))), atLeast);
             case "nginx" -> connections.route(List.of("127.0.0.1:" + nginx().grpcPort()), atLeast);
@@ -140,7 +141,7 @@ final class Nodes implements Contender {
     private String some(Predicate<GetStatusResponse> wanted) {
         return places.stream()
                 .filter(place -> wanted.test(status(place)))
-                .map(Place::grpc)
+                .map(Endpoint::grpc)
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("there is no such node"));
     }
@@ -186,14 +187,14 @@ final class Nodes implements Contender {
     }
 
     // Whoever asks the port that is being measured waits behind those who measure; so the metrics are asked first.
-    private Sample sample(Place place, double sentBytes) {
+    private Sample sample(Endpoint place, double sentBytes) {
         return place.http()
                 .flatMap(MetricsPage::of)
                 .map(page -> sample(place, page, sentBytes))
                 .orElseGet(() -> askedSample(place, sentBytes));
     }
 
-    private static Sample sample(Place place, MetricsPage page, double sentBytes) {
+    private static Sample sample(Endpoint place, MetricsPage page, double sentBytes) {
         return new Sample(
                 place.grpc(),
                 page.sum("dlsms_raft_leads") == 1,
@@ -209,7 +210,7 @@ final class Nodes implements Contender {
     }
 
     // Where there is too much to do for an answer, what it costs is not known, but the rest is worth having.
-    private Sample askedSample(Place place, double sentBytes) {
+    private Sample askedSample(Endpoint place, double sentBytes) {
         try {
             var status = status(place);
             return new Sample(
@@ -227,11 +228,11 @@ final class Nodes implements Contender {
         }
     }
 
-    private static double rssBytes(Place place) {
+    private static double rssBytes(Endpoint place) {
         return place.pid().isPresent() ? ProcFs.rssBytes(place.pid().getAsLong()) : Double.NaN;
     }
 
-    private static SortedMap<String, Double> threadSeconds(Place place) {
+    private static SortedMap<String, Double> threadSeconds(Endpoint place) {
         return place.pid().isPresent() ? ProcFs.threadSeconds(place.pid().getAsLong()) : new TreeMap<>();
     }
 
@@ -239,7 +240,7 @@ final class Nodes implements Contender {
         return status.getNodeId().equals(status.getLeaderId());
     }
 
-    private GetStatusResponse status(Place place) {
+    private GetStatusResponse status(Endpoint place) {
         return OperatorServiceGrpc.newBlockingStub(connections.aside(place.grpc()))
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers(false)))
                 .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)

@@ -22,7 +22,7 @@ final class Rush implements Workload, AutoCloseable {
     private static final long LOOK_SECONDS_MAX = 120;
 
     private final Desk desk;
-    private final List<Place> places;
+    private final List<WantedSlot> places;
     private final int attemptsPerSlot;
     private final AtomicLong attempts = new AtomicLong();
     private final AtomicLong refusals = new AtomicLong();
@@ -38,13 +38,13 @@ final class Rush implements Workload, AutoCloseable {
         void look(int reservation, Consumer<ReservationDetail> found, Reply reply);
     }
 
-    private record Place(Hour hour, ConcurrentLinkedQueue<Integer> winners) {}
+    private record WantedSlot(Hour hour, ConcurrentLinkedQueue<Integer> winners) {}
 
     /** @param hours the slots, all different */
     Rush(Desk desk, List<Hour> hours, int attemptsPerSlot) {
         this.desk = desk;
         this.places = hours.stream()
-                .map(hour -> new Place(hour, new ConcurrentLinkedQueue<>()))
+                .map(hour -> new WantedSlot(hour, new ConcurrentLinkedQueue<>()))
                 .toList();
         this.attemptsPerSlot = attemptsPerSlot;
     }
@@ -70,7 +70,7 @@ final class Rush implements Workload, AutoCloseable {
         attempt(places.get((int) (attempts.getAndIncrement() / attemptsPerSlot % places.size())), reply);
     }
 
-    private void attempt(Place place, Reply reply) {
+    private void attempt(WantedSlot place, Reply reply) {
         desk.reserve(place.hour(), place.winners()::add, reply.instead(answer -> {
             if (answer.kind() == Answer.Kind.REFUSED && answer.retryMillis() > 0) {
                 refusals.incrementAndGet();
@@ -104,7 +104,7 @@ final class Rush implements Workload, AutoCloseable {
         return new ArrayList<>(problems);
     }
 
-    private void look(Place place, ConcurrentLinkedQueue<String> problems, CountDownLatch open) {
+    private void look(WantedSlot place, ConcurrentLinkedQueue<String> problems, CountDownLatch open) {
         int id = place.winners().element();
         desk.look(
                 id,

@@ -15,7 +15,7 @@ import java.util.Set;
  */
 final class FinalState {
     private final Map<Integer, Held> held = new HashMap<>();
-    private final Map<Place, Integer> unexplained = new HashMap<>();
+    private final Map<SeatStart, Integer> unexplained = new HashMap<>();
     private final Map<Integer, Ask.Reserve> made = new HashMap<>();
     private final Set<Integer> cancelled = new HashSet<>();
     private final Set<Integer> perhapsCancelled = new HashSet<>();
@@ -28,9 +28,9 @@ final class FinalState {
     record Held(int seat, Booking booking) {}
 
     /** Only the end of a reservation can change. */
-    private record Place(int seat, long start) {
-        static Place of(Held held) {
-            return new Place(held.seat(), held.booking().span().start());
+    private record SeatStart(int seat, long start) {
+        static SeatStart of(Held held) {
+            return new SeatStart(held.seat(), held.booking().span().start());
         }
     }
 
@@ -40,7 +40,7 @@ final class FinalState {
             if (held.put(each.booking().id(), each) != null) {
                 doubled.add("two reservations have one number: " + each);
             }
-            unexplained.merge(Place.of(each), 1, Integer::sum);
+            unexplained.merge(SeatStart.of(each), 1, Integer::sum);
         }
         history.forEach(this::note);
         history.forEach(this::compare);
@@ -65,7 +65,7 @@ final class FinalState {
         boolean done = call.told() instanceof Told.Done;
         if (call.ask() instanceof Ask.Reserve(Span span)) {
             if (call.told() instanceof Told.Reserved || !call.told().isKnown()) {
-                unexplained.computeIfPresent(new Place(call.seat(), span.start()), (place, times) -> times - 1);
+                unexplained.computeIfPresent(new SeatStart(call.seat(), span.start()), (place, times) -> times - 1);
             }
         } else if (call.ask() instanceof Ask.Cancel(int id)) {
             perhapsCancelled.add(id);
@@ -96,7 +96,7 @@ final class FinalState {
 
     private boolean isOf(Held found, int seat, Span span) {
         long end = found.booking().span().end();
-        return Place.of(found).equals(new Place(seat, span.start()))
+        return SeatStart.of(found).equals(new SeatStart(seat, span.start()))
                 && (end == span.end()
                         || ends.getOrDefault(found.booking().id(), Set.of()).contains(end));
     }

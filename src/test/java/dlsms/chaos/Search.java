@@ -24,7 +24,7 @@ final class Search {
     private final Undone undone;
     private final long[] marks;
     private final Set<Situation> seen = new HashSet<>();
-    private final Deque<Place> order = new ArrayDeque<>();
+    private final Deque<Frame> order = new ArrayDeque<>();
     private long taken;
     private int fewestLeft = Integer.MAX_VALUE;
     private List<Call> stuck = List.of();
@@ -32,7 +32,7 @@ final class Search {
     /** Sixty-four bits each of random marks and of hashes: two that differ look alike about never. */
     private record Situation(long taken, long state) {}
 
-    private record Place(int call, SeatModel.Step step, Iterator<Integer> others) {}
+    private record Frame(int call, SeatModel.Step step, Iterator<Integer> others) {}
 
     /** What came of it. */
     sealed interface Result {
@@ -102,7 +102,7 @@ final class Search {
         }
         taken += marks[call];
         undone.take(call);
-        order.push(new Place(call, step.get(), others));
+        order.push(new Frame(call, step.get(), others));
         return true;
     }
 

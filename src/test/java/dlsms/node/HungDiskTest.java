@@ -25,9 +25,9 @@ class HungDiskTest {
     private static final List<NodeId> MEMBERS = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    private record Place(Node node, BreakableLog log, ListMachine machine) {}
+    private record TestNode(Node node, BreakableLog log, ListMachine machine) {}
 
-    private final SortedMap<NodeId, Place> places = new TreeMap<>();
+    private final SortedMap<NodeId, TestNode> places = new TreeMap<>();
 
     @BeforeEach
     void start() {
@@ -37,7 +37,7 @@ class HungDiskTest {
             var log = new BreakableLog();
             var machine = new ListMachine();
             var ports = new NodePorts(log, new NoDisk(), machine, new Calls(id), Clock.system());
-            places.put(id, new Place(new Node(settings, ports), log, machine));
+            places.put(id, new TestNode(new Node(settings, ports), log, machine));
         }
         places.values().forEach(place -> place.node().start());
     }
@@ -54,7 +54,7 @@ class HungDiskTest {
     // Put back by heartbeats that go on from NodeLoop.turn while another thread writes: red, no other leads.
     @Test
     void bug14ALeaderWhoseDiskHangsIsReplacedAndFollowsWhenItGoesOn() {
-        Place old = hungLeader();
+        TestNode old = hungLeader();
 
         await().atMost(PATIENCE)
                 .until(() -> any(place -> place != old && applies(place, "without it")), Optional::isPresent);
@@ -66,8 +66,8 @@ class HungDiskTest {
     }
 
     /** A node that led as its disk began to hang. */
-    private Place hungLeader() {
-        Place leader = await().atMost(PATIENCE)
+    private TestNode hungLeader() {
+        TestNode leader = await().atMost(PATIENCE)
                 .until(() -> any(place -> applies(place, "before")), Optional::isPresent)
                 .orElseThrow();
         leader.log().hold = true;
@@ -76,15 +76,15 @@ class HungDiskTest {
         return leader;
     }
 
-    private Optional<Place> any(Predicate<Place> condition) {
+    private Optional<TestNode> any(Predicate<TestNode> condition) {
         return places.values().stream().filter(condition).findFirst();
     }
 
-    private static boolean applies(Place place, String command) {
+    private static boolean applies(TestNode place, String command) {
         return propose(place, command).join() instanceof AppliedProposal;
     }
 
-    private static CompletableFuture<ProposalOutcome> propose(Place place, String command) {
+    private static CompletableFuture<ProposalOutcome> propose(TestNode place, String command) {
         Deadline deadline = Deadline.in(Duration.ofSeconds(1), place.node().clock());
         return place.node().proposeHere(Rig.bytes(command), deadline);
     }

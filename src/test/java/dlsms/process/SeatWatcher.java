@@ -56,7 +56,7 @@ final class SeatWatcher implements AutoCloseable {
     private record Window(String start, String end) {}
 
     /** What nobody else asks for. @param asked in the question; @param taken by the reservation */
-    private record Place(int seat, Window asked, Window taken) {}
+    private record WatchedSeat(int seat, Window asked, Window taken) {}
 
     private SeatWatcher(ReservationLoad load, Random random) {
         this.ledger = load.ledger();
@@ -103,19 +103,19 @@ final class SeatWatcher implements AutoCloseable {
         return caller.call(node -> node.operator().addSeat(request).getSeat().getId());
     }
 
-    private Place place() {
+    private WatchedSeat place() {
         int seat = random.nextBoolean()
                 ? ownSeats.get(random.nextInt(ownSeats.size()))
                 : FIRST_SEAT + random.nextInt(LAST_SEAT - FIRST_SEAT + 1);
         if (random.nextInt(WINDOWS + 1) == 0) {
             var now = LocalDateTime.now(ZoneOffset.UTC).withNano(0);
-            return new Place(seat, new Window("", ""), window(now.minusMinutes(1), now.plusMinutes(10)));
+            return new WatchedSeat(seat, new Window("", ""), window(now.minusMinutes(1), now.plusMinutes(10)));
         }
         var window = windows.get(random.nextInt(WINDOWS));
-        return new Place(seat, window, window);
+        return new WatchedSeat(seat, window, window);
     }
 
-    private void comeAndGo(Place place) {
+    private void comeAndGo(WatchedSeat place) {
         expect(place, true);
         var reserved = reserve(place);
         if (reserved.isEmpty()) {
@@ -130,7 +130,7 @@ final class SeatWatcher implements AutoCloseable {
         cancel(reserved.orElseThrow()).ifPresent(done -> expect(place, true));
     }
 
-    private Optional<Reservation> reserve(Place place) {
+    private Optional<Reservation> reserve(WatchedSeat place) {
         var request = CreateReservationRequest.newBuilder()
                 .setUserId(USER)
                 .setSeatId(place.seat())
@@ -154,7 +154,7 @@ final class SeatWatcher implements AutoCloseable {
     }
 
     /** Whichever node is asked must have what this client was told before. */
-    private void expect(Place place, boolean available) {
+    private void expect(WatchedSeat place, boolean available) {
         var request = GetSeatsRequest.newBuilder()
                 .setBranch(branch(place.seat()))
                 .setStartTime(place.asked().start())

@@ -88,24 +88,24 @@ public final class OneNode implements AutoCloseable {
     private final AnswerCache<SeatList> cache;
 
     private OneNode(Path folder, List<String> members, Bootstrap.InitialData wanted, Peers peers) {
-        this(Place.at(folder), members, wanted, peers, IN_MEMORY);
+        this(Setup.at(folder), members, wanted, peers, IN_MEMORY);
     }
 
     /** Where it lives. @param log what its log is, made of the one on the disk @param postgres where there is one */
-    private record Place(
+    private record Setup(
             Path folder, UnaryOperator<LogStore> log, NodeSettings.Limits limits, Optional<PostgresUrl> postgres) {
 
-        static Place at(Path folder) {
-            return new Place(folder, UnaryOperator.identity(), NodeSettings.Limits.DEFAULT, Optional.empty());
+        static Setup at(Path folder) {
+            return new Setup(folder, UnaryOperator.identity(), NodeSettings.Limits.DEFAULT, Optional.empty());
         }
 
-        Place with(PostgresUrl url) {
-            return new Place(folder, log, limits, Optional.of(url));
+        Setup with(PostgresUrl url) {
+            return new Setup(folder, log, limits, Optional.of(url));
         }
     }
 
     private OneNode(
-            Place place, List<String> members, Bootstrap.InitialData wanted, Peers peers, AnswerCache.Settings cached) {
+            Setup place, List<String> members, Bootstrap.InitialData wanted, Peers peers, AnswerCache.Settings cached) {
         var self = new NodeId(members.getFirst());
         var all = new TreeSet<>(members.stream().map(NodeId::new).toList());
         database = new RocksDatabase(place.folder(), self);
@@ -153,7 +153,7 @@ public final class OneNode implements AutoCloseable {
 
     /** The same, and all that happens goes to PostgreSQL, too. */
     public static OneNode withPostgres(Path folder, PostgresUrl url) {
-        var node = new OneNode(Place.at(folder).with(url), List.of("n1"), SAMPLE, new NobodyElse(), IN_MEMORY);
+        var node = new OneNode(Setup.at(folder).with(url), List.of("n1"), SAMPLE, new NobodyElse(), IN_MEMORY);
         node.bootstrap.done().join();
         return raised(node);
     }
@@ -199,7 +199,7 @@ public final class OneNode implements AutoCloseable {
                 usual.proposalsBytesMax(),
                 usual.readsMax(),
                 usual.commandBytesMax());
-        var place = new Place(folder, log -> new SlowLog(log, pace), limits, Optional.empty());
+        var place = new Setup(folder, log -> new SlowLog(log, pace), limits, Optional.empty());
         var node = new OneNode(place, List.of("n1"), SAMPLE, new NobodyElse(), IN_MEMORY);
         node.bootstrap.done().join();
         return node;
@@ -207,7 +207,7 @@ public final class OneNode implements AutoCloseable {
 
     /** The same, with another cache than usual. */
     static OneNode cached(Path folder, AnswerCache.Settings place) {
-        var node = new OneNode(Place.at(folder), List.of("n1"), SAMPLE, new NobodyElse(), place);
+        var node = new OneNode(Setup.at(folder), List.of("n1"), SAMPLE, new NobodyElse(), place);
         node.bootstrap.done().join();
         return node;
     }

@@ -4,11 +4,11 @@ import dlsms.raft.Membership;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether all who live and are members have come to rest behind one leader. */
-final class Settled {
+/** Checks whether all living members follow one leader and have its log. */
+final class Convergence {
     private final List<SimulatedNode> healed;
 
-    Settled(List<SimulatedNode> healed) {
+    Convergence(List<SimulatedNode> healed) {
         this.healed = healed;
     }
 

@@ -68,7 +68,7 @@ interface Defect {
     }
 
     /** What is seen of a node after a turn. */
-    default Standing standing(Standing standing) {
+    default NodeObservation standing(NodeObservation standing) {
         return standing;
     }
 }

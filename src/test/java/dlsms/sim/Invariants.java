@@ -19,7 +19,7 @@ final class Invariants {
     private final VoteInvariants votes;
     private final History history;
     private final Punctuality punctuality;
-    private final SortedMap<NodeId, Standing> standings = new TreeMap<>();
+    private final SortedMap<NodeId, NodeObservation> standings = new TreeMap<>();
 
     Invariants(Watch watch, Disks disks, Membership founders, Timeline timeline) {
         this.watch = watch;
@@ -46,7 +46,7 @@ final class Invariants {
         return logs.committedMembership();
     }
 
-    void started(Standing standing) {
+    void started(NodeObservation standing) {
         standings.put(standing.id(), standing);
     }
 
@@ -57,7 +57,7 @@ final class Invariants {
     /** Before a write reaches the disk. */
     void writing(NodeId node, LogWrite write) {
         votes.writing(node, write.hardState());
-        Standing writer = standings.get(node);
+        NodeObservation writer = standings.get(node);
         logs.writing(node, writer.status().commitIndex(), write);
         if (writer.leads()) {
             write.entries().stream()
@@ -119,16 +119,16 @@ final class Invariants {
     }
 
     /** After a turn of a node whose disk has failed: what it knows is of before that. */
-    void turnedWithoutDisk(Standing after) {
+    void turnedWithoutDisk(NodeObservation after) {
         standings.put(after.id(), after);
         logs.turnedWithoutDisk(after.id());
     }
 
     /** After a turn. */
-    void turned(Standing after) {
-        Standing before = standings.put(after.id(), after);
+    void turned(NodeObservation after) {
+        NodeObservation before = standings.put(after.id(), after);
         votes.turned(before, after);
         logs.turned(before, after);
-        standings.values().stream().filter(Standing::leads).forEach(logs::leadersAreComplete);
+        standings.values().stream().filter(NodeObservation::leads).forEach(logs::leadersAreComplete);
     }
 }

@@ -143,7 +143,7 @@ final class LogInvariants {
     }
 
     /** After a turn. */
-    void turned(Standing before, Standing after) {
+    void turned(NodeObservation before, NodeObservation after) {
         leaderAppendsOnly(before, after);
         memoryIsDisk(after);
         commitsByOwnTerm(before, after);
@@ -154,7 +154,7 @@ final class LogInvariants {
     }
 
     // What earlier terms left may be committed though this leader does not know it yet; what it appended itself can't.
-    private void oneChangeAtATime(Standing leader) {
+    private void oneChangeAtATime(NodeObservation leader) {
         SimulatedDisk disk = disks.of(leader.id());
         long changes = disk.membershipsAfter(leader.status().commitIndex());
         long newestTerm = disk.positionAt(disk.membership().index()).term();
@@ -169,14 +169,14 @@ final class LogInvariants {
                         + "'s entries");
     }
 
-    private void leaderInstallsNothing(Standing before, Standing after) {
+    private void leaderInstallsNothing(NodeObservation before, NodeObservation after) {
         watch.holds(
                 LEADER_NEVER_INSTALLS,
                 !installed.remove(after.id()) || !before.sameReign(after),
                 () -> "leader " + after.id() + " has installed a snapshot");
     }
 
-    private void leaderAppendsOnly(Standing before, Standing after) {
+    private void leaderAppendsOnly(NodeObservation before, NodeObservation after) {
         Long lowest = lowestWritten.remove(after.id());
         boolean cut = lowest != null && lowest <= before.status().last().index();
         watch.holds(
@@ -185,7 +185,7 @@ final class LogInvariants {
                 () -> "leader " + after.id() + " rewrote its log from " + lowest + " on");
     }
 
-    private void memoryIsDisk(Standing after) {
+    private void memoryIsDisk(NodeObservation after) {
         SimulatedDisk disk = disks.of(after.id());
         boolean same = after.status().last().equals(disk.last())
                 && disk.holds(after.status().last().index(), after.status().lastChain())
@@ -196,7 +196,7 @@ final class LogInvariants {
                 () -> after.status() + " but the disk ends at " + disk.last() + " with " + disk.hardState());
     }
 
-    private void commitsByOwnTerm(Standing before, Standing after) {
+    private void commitsByOwnTerm(NodeObservation before, NodeObservation after) {
         long index = after.status().commitIndex();
         if (before.sameReign(after) && index > before.status().commitIndex()) {
             SimulatedDisk disk = disks.of(after.id());
@@ -208,7 +208,7 @@ final class LogInvariants {
         }
     }
 
-    private void commits(Standing before, Standing after) {
+    private void commits(NodeObservation before, NodeObservation after) {
         SimulatedDisk disk = disks.of(after.id());
         long index = after.status().commitIndex();
         long highest = committed.lastKey();
@@ -226,7 +226,7 @@ final class LogInvariants {
     }
 
     // By the members as they were in force when the leader counted.
-    private boolean held(Standing before, Standing after) {
+    private boolean held(NodeObservation before, NodeObservation after) {
         long index = after.status().commitIndex();
         long chain = disks.of(after.id()).chainAt(index);
         return !after.leads()
@@ -272,7 +272,7 @@ final class LogInvariants {
     }
 
     /** A leader of the same or a later term than that in which something was committed holds it. */
-    void leadersAreComplete(Standing leader) {
+    void leadersAreComplete(NodeObservation leader) {
         Committed newest = committed.get(committed.lastKey());
         SimulatedDisk disk = disks.of(leader.id());
         watch.holds(
@@ -282,7 +282,7 @@ final class LogInvariants {
                 () -> leader.id() + " leads term " + leader.status().term() + " without " + newest.position());
     }
 
-    private void matchesAreDurable(Standing leader) {
+    private void matchesAreDurable(NodeObservation leader) {
         if (!leader.leads()) {
             return;
         }
@@ -298,7 +298,7 @@ final class LogInvariants {
     }
 
     // A follower that has gone on to a later term may have cut what this leader knew of it.
-    private static boolean isThere(Standing leader, SimulatedDisk own, SimulatedDisk disk, long matchIndex) {
+    private static boolean isThere(NodeObservation leader, SimulatedDisk own, SimulatedDisk disk, long matchIndex) {
         return disk.hardState().term() > leader.status().term() || disk.agrees(own, matchIndex);
     }
 }

@@ -283,9 +283,9 @@ final class PlantedDefects {
     private static Defect oldTermsAreCounted() {
         return new Defect() {
             @Override
-            public Standing standing(Standing is) {
+            public NodeObservation standing(NodeObservation is) {
                 return is.leads()
-                        ? new Standing(
+                        ? new NodeObservation(
                                 is.id(), is.life(), withCommit(is.status(), agreed(is.status())), is.appliedIndex())
                         : is;
             }

@@ -228,7 +228,7 @@ final class SimulatedCluster {
         long untilMicros = timeline.nowMicros() + SETTLING_MICROS_MAX;
         log.line("settle with " + healed.stream().map(SimulatedNode::id).toList());
         probe.probe();
-        var settled = new Settled(healed);
+        var settled = new Convergence(healed);
         while (!(probe.isDone() && settled.holds()) && timeline.nowMicros() < untilMicros && timeline.next()) {}
         boolean holds = probe.isDone() && settled.holds();
         watch.holds(CONVERGENCE, holds, () -> settled.standings() + " don't settle, the probe: " + probe.isDone());

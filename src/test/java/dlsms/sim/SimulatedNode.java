@@ -80,9 +80,9 @@ final class SimulatedNode {
         return life.isPresent();
     }
 
-    Standing standing() {
+    NodeObservation standing() {
         Life now = life.orElseThrow();
-        var standing = new Standing(
+        var standing = new NodeObservation(
                 id(),
                 now.number() + reopenings,
                 now.node().status(),

@@ -66,7 +66,7 @@ final class VoteInvariants {
     }
 
     /** After a turn. */
-    void turned(Standing before, Standing after) {
+    void turned(NodeObservation before, NodeObservation after) {
         if (after.leads()) {
             long term = after.status().term();
             NodeId known = leaders.putIfAbsent(term, after.id());
@@ -87,7 +87,7 @@ final class VoteInvariants {
      * The log that a candidate says it has is on its disk. One that gave up in the same turn may have another by
      * now.
      */
-    private void claimIsDurable(Standing after, Optional<Message.RequestVote> claim) {
+    private void claimIsDurable(NodeObservation after, Optional<Message.RequestVote> claim) {
         boolean stands = after.status().role() == RaftStatus.RoleName.CANDIDATE;
         SimulatedDisk disk = disks.of(after.id());
         claim.filter(request -> stands && request.term() == after.status().term())
@@ -97,7 +97,7 @@ final class VoteInvariants {
                         () -> after.id() + " says " + request + ", its disk ends at " + disk.last()));
     }
 
-    private void neverBack(Standing before, Standing after) {
+    private void neverBack(NodeObservation before, NodeObservation after) {
         RaftStatus was = before.status();
         RaftStatus is = after.status();
         boolean ahead = is.term() >= was.term()

@@ -26,10 +26,10 @@ class ReturningPeerTest {
 
     @Test
     void whoConnectsIsConnectedToAtOnce() throws IOException {
-        try (var first = new Place(N1)) {
+        try (var first = new TestNode(N1)) {
             failOnce(first);
 
-            try (var second = new Place(N2)) {
+            try (var second = new TestNode(N2)) {
                 second.links.start(PeerEvents.UNHEARD);
 
                 await().atMost(Member.PATIENCE).until(() -> first.links.isConnected(N2));
@@ -38,7 +38,7 @@ class ReturningPeerTest {
     }
 
     /** The port of n2 accepts and says nothing, until the attempt is given up: the next one is an hour away. */
-    private void failOnce(Place first) throws IOException {
+    private void failOnce(TestNode first) throws IOException {
         try (var deaf = new ServerSocket()) {
             deaf.bind(addresses.get(N2));
             first.links.start(PeerEvents.UNHEARD);
@@ -48,13 +48,13 @@ class ReturningPeerTest {
         }
     }
 
-    private final class Place implements AutoCloseable {
+    private final class TestNode implements AutoCloseable {
 
         private final IoLoop io = new IoLoop();
         private final PeerLinks links;
         private final PeerServer server;
 
-        Place(NodeId self) throws IOException {
+        TestNode(NodeId self) throws IOException {
             var usual = TransportSettings.Limits.of(1 << 20, 1 << 20);
             var waits = new TransportSettings.Waits(NEVER, NEVER, Duration.ofMillis(100), NEVER, NEVER, NEVER);
             var limits = new TransportSettings.Limits(
