@@ -89,14 +89,21 @@ groups:
           runbook: docs/runbook.md#a-backup-failed
       - alert: MessagesWait
         expr: >-
-          max(dlsms_messages_waiting) > 0
-          and sum(increase(dlsms_messages_total{result="postponed"}[1h])) > 0
-          and sum(increase(dlsms_messages_total{result="sent"}[1h])) == 0
+          sum by (channel) (increase(dlsms_messages_total{result="postponed"}[1h])) > 0
+          and sum by (channel) (increase(dlsms_messages_total{result="sent"}[1h])) == 0
+          and on () max(dlsms_messages_waiting) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "People are told nothing: {{ $value }} messages wait, and none was sent for an hour"
+          summary: "Messages by {{ $labels.channel }} wait, and none was sent for an hour"
           runbook: docs/messages.md#when-mails-dont-arrive
+      - alert: WebhookOff
+        expr: max(dlsms_webhooks_off) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "A webhook was switched off, because it accepts no messages"
+          runbook: docs/messages.md#other-systems
       - alert: NoAgreedTime
         expr: dlsms_clock_agreed == 0 and on (node) dlsms_raft_leads == 1
         for: 15s

@@ -143,18 +143,25 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, node: n1}
             exp_annotations: {summary: "The certificate that n1 shows to users ends in 3d 0h 0m 0s. After that, nobody gets in", runbook: "docs/runbook.md#a-certificate-ends"}
-  - name: the mail server has been away for two hours
+  - name: the mail server has been away for two hours, while phones are told and a webhook is off
     interval: 1m
     input_series:
       - {series: 'dlsms_messages_waiting{node="n1"}', values: "7x180"}
       - {series: 'dlsms_messages_total{node="n1", channel="mail", result="postponed"}', values: "0+1x180"}
       - {series: 'dlsms_messages_total{node="n1", channel="mail", result="sent"}', values: "40x180"}
+      - {series: 'dlsms_messages_total{node="n1", channel="phone", result="sent"}', values: "0+5x180"}
+      - {series: 'dlsms_webhooks_off{node="n1"}', values: "1x180"}
     alert_rule_test:
       - eval_time: 2h
         alertname: MessagesWait
         exp_alerts:
+          - exp_labels: {severity: warning, channel: mail}
+            exp_annotations: {summary: "Messages by mail wait, and none was sent for an hour", runbook: "docs/messages.md#when-mails-dont-arrive"}
+      - eval_time: 2h
+        alertname: WebhookOff
+        exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "People are told nothing: 7 messages wait, and none was sent for an hour", runbook: "docs/messages.md#when-mails-dont-arrive"}
+            exp_annotations: {summary: "A webhook was switched off, because it accepts no messages", runbook: "docs/messages.md#other-systems"}
   - name: a greylisted mail waits while others are sent
     interval: 1m
     input_series:

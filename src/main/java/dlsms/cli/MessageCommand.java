@@ -30,7 +30,8 @@ final class MessageCommand {
                     ListWaitingMessagesRequest.getDefaultInstance());
             output.print(
                     () -> TextTable.of(HEADER, waiting.getMessagesList(), MessageCommand::row) + "\n"
-                            + waiting.getTotal() + " waiting",
+                            + waiting.getTotal() + " waiting, " + waiting.getSent() + " sent, " + waiting.getDropped()
+                            + " not sent (refused, too late or out of date)",
                     () -> Json.of(waiting));
             return ExitCode.OK.number();
         }
@@ -49,9 +50,7 @@ final class MessageCommand {
 
     @Command(
             name = "retry",
-            description =
-                    "Sends those whose last attempt has failed again at once, for example after the mail server was"
-                            + " repaired.")
+            description = "Sends those whose last attempt has failed again at once, instead of after a pause.")
     int retry(@Mixin ClusterOptions cluster, @Mixin Output output) {
         int all = 0;
         try (LibraryClient client = cluster.open()) {

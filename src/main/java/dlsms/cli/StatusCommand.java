@@ -8,6 +8,7 @@ import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.library.VotersAnswering;
 import dlsms.wire.v1.ListWaitingMessagesRequest;
 import dlsms.wire.v1.ListWaitingMessagesResponse;
+import dlsms.wire.v1.ListWebhooksRequest;
 import dlsms.wire.v1.MessageQueueServiceGrpc;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,23 +62,30 @@ final class StatusCommand implements Callable<Integer> {
         withoutMajority(statuses).ifPresent(this::warn);
         differingSecrets(statuses).ifPresent(this::warn);
         if (answers(statuses).stream().anyMatch(status -> !status.getLeaderId().isEmpty())) {
-            failedMessages().ifPresent(this::warn);
+            messageProblems().forEach(this::warn);
         }
         return exitCodeOf(statuses).number();
     }
 
-    private Optional<String> failedMessages() {
+    private List<String> messageProblems() {
         try (LibraryClient client = cluster.open()) {
             ListWaitingMessagesResponse waiting = client.call(
                     MessageQueueServiceGrpc.getListWaitingMessagesMethod(),
                     ListWaitingMessagesRequest.getDefaultInstance());
-            return waiting.getMessagesList().stream()
+            Stream<String> off = client
+                    .call(MessageQueueServiceGrpc.getListWebhooksMethod(), ListWebhooksRequest.getDefaultInstance())
+                    .getWebhooksList()
+                    .stream()
+                    .filter(webhook -> !webhook.getProblem().isEmpty())
+                    .map(webhook -> "webhook " + webhook.getName() + " is switched off: " + webhook.getProblem());
+            Stream<String> failed = waiting.getMessagesList().stream()
                     .filter(message -> message.getAttempts() > 0)
-                    .findFirst()
+                    .limit(1)
                     .map(first -> waiting.getTotal() + " messages to people wait, see 'dlsms message list': "
                             + first.getProblem());
+            return Stream.concat(failed, off).toList();
         } catch (ClusterError e) {
-            return Optional.empty(); // a node of an older release, or none that answers now
+            return List.of(); // a node of an older release, or none that answers now
         }
     }
 

@@ -112,11 +112,17 @@ public final class MessageCodec {
         return MessageProgressRecord.newBuilder()
                 .setReadTo(encode(progress.readTo()))
                 .setRemindedTo(Micros.of(progress.remindedTo()))
+                .setSent(progress.sent())
+                .setDropped(progress.dropped())
                 .build();
     }
 
     public static MessageProgress decode(MessageProgressRecord progress) {
-        return new MessageProgress(decode(progress.getReadTo()), Micros.toInstant(progress.getRemindedTo()));
+        return new MessageProgress(
+                decode(progress.getReadTo()),
+                Micros.toInstant(progress.getRemindedTo()),
+                progress.getSent(),
+                progress.getDropped());
     }
 
     static QueueMessages encode(SeatCommand.QueueMessages command) {

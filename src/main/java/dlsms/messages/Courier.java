@@ -17,6 +17,7 @@ import dlsms.statemachine.PersonalNotices;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,13 +49,14 @@ public final class Courier implements AutoCloseable {
     private static final long PAUSE_MILLIS = 1; // a round lasts until the next look
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
 
-    /** With 20,000 reservations in a second, two parts come together between two looks. */
+    /** The most batches of notices in one round. 20,000 reservations per second make two. */
     private static final int PARTS_MAX = 100;
 
     /** The position is stored at least this often, so that a new leader has little to read again. */
     private static final long ENTRIES_UNSTORED_MAX = 50_000;
 
     private static final Duration REMIND_EVERY = Duration.ofSeconds(15);
+    private static final Duration OVERDUE = Duration.ofMinutes(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Gateway gateway;
@@ -119,7 +122,7 @@ public final class Courier implements AutoCloseable {
     private void makeAll() {
         Optional<Position> position = position();
         for (int part = 0; part < PARTS_MAX && position.filter(this::make).isPresent(); part++) {
-            dispatch.look(); // nobody waits until all of it is read
+            dispatch.look(); // sending begins before the whole backlog is read
             position = position();
         }
         // After a clock was set back, the last time lies in the future.
@@ -133,23 +136,29 @@ public final class Courier implements AutoCloseable {
 
     /** Absent if no messages are to be made now. */
     private Optional<Position> position() {
-        // A leader that has slept may be none any more: a majority confirms it.
+        boolean catchesUp = catchesUp();
         long applied = gateway.appliedIndex();
+        // A leader that was paused may have been replaced, so a majority confirms this read.
         MessageQueue.Fill fill = read(state -> state.messages().fill());
-        if (fill.progress().isEmpty()) {
+        if (fill.progress().isEmpty() && !catchesUp) {
             // Nobody wants to hear of what happened before messages were switched on.
             propose(Optional.empty(), new MessageProgress(NoticeId.after(applied), gateway.now()));
         }
         return fill.progress().filter(any -> fill.forPeople() < WAITING_MAX).map(known -> new Position(known, applied));
     }
 
+    /** Whether old reservations still have to end, as after a restore. Their owners may have come long ago. */
+    private boolean catchesUp() {
+        Instant longAgo = gateway.now().minus(OVERDUE);
+        return gateway.machine().nextDue().filter(longAgo::isAfter).isPresent();
+    }
+
     /** Makes messages of one part of what has happened. Returns whether there is more. */
     private boolean make(Position position) {
         MessageProgress stored = position.progress();
         NoticeId from = later(stored.readTo(), lookedTo, position.applied());
-        PersonalNotices.Batch batch = rest.filter(left -> left.after().equals(from))
-                .map(Rest::batch)
-                .orElseGet(() -> notices.forMessages(from.index() - 1, gateway.machine()::hearsOfOwnReservations));
+        PersonalNotices.Batch batch =
+                rest.filter(left -> left.after().equals(from)).map(Rest::batch).orElseGet(() -> noticesFrom(from));
         List<PersonalNotice> next = batch.notices().stream()
                 .filter(notice -> notice.id().compareTo(from) > 0)
                 .limit(MESSAGES_PER_ENTRY_MAX)
@@ -159,7 +168,8 @@ public final class Courier implements AutoCloseable {
                 ? NoticeId.after(Math.max(batch.through(), from.index() - 1))
                 : next.getLast().id();
         rest = isWhole ? Optional.empty() : Optional.of(new Rest(to, batch));
-        List<QueuedMessage> messages = next.isEmpty() ? List.of() : read(state -> messages(state, next));
+        List<QueuedMessage> messages =
+                messages(next, (maker, notice) -> maker.of(notice, notice.id().toString()));
         List<Announcement.Part> affected = affected(next);
         if (!messages.isEmpty()
                 || !affected.isEmpty()
@@ -175,11 +185,28 @@ public final class Courier implements AutoCloseable {
         return to.index() <= position.applied();
     }
 
-    private List<QueuedMessage> messages(SeatState state, List<PersonalNotice> next) {
-        var maker = new MessageMaker(state, channels);
-        return next.stream()
-                .flatMap(notice -> maker.of(notice, notice.id().toString()))
-                .toList();
+    private PersonalNotices.Batch noticesFrom(NoticeId from) {
+        PersonalNotices.Batch batch = notices.forMessages(from.index() - 1, gateway.machine()::hearsOfOwnReservations);
+        if (batch.missed() > 0) {
+            LOG.warn("event=messages-missed after={} entries={}", from.index() - 1, batch.missed());
+        }
+        return batch;
+    }
+
+    /** @param leftOut the number of messages for each webhook whose queue is full */
+    private record Made(List<QueuedMessage> messages, Map<String, Integer> leftOut) {}
+
+    private <T> List<QueuedMessage> messages(List<T> sources, BiFunction<MessageMaker, T, Stream<QueuedMessage>> make) {
+        if (sources.isEmpty()) {
+            return List.of();
+        }
+        Made made = read(state -> {
+            var maker = new MessageMaker(state, channels);
+            return new Made(
+                    sources.stream().flatMap(each -> make.apply(maker, each)).toList(), maker.leftOut());
+        });
+        made.leftOut().forEach(dispatch::leftOut);
+        return made.messages();
     }
 
     private static List<Announcement.Part> affected(List<PersonalNotice> next) {
@@ -207,7 +234,7 @@ public final class Courier implements AutoCloseable {
         boolean isAny = false;
         for (int at = 0; at < due.size(); at += MESSAGES_PER_ENTRY_MAX) {
             List<Reminders.Reminder> part = due.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, due.size()));
-            List<QueuedMessage> messages = read(state -> reminders(state, part));
+            List<QueuedMessage> messages = messages(part, (maker, each) -> maker.of(each.notice(), each.id()));
             if (!messages.isEmpty()) {
                 propose(new SeatCommand.QueueMessages(messages));
                 isAny = true;
@@ -217,11 +244,6 @@ public final class Courier implements AutoCloseable {
             propose(Optional.of(readTo), new MessageProgress(readTo, time.end()));
         }
         remindedTo = time.end();
-    }
-
-    private List<QueuedMessage> reminders(SeatState state, List<Reminders.Reminder> part) {
-        var maker = new MessageMaker(state, channels);
-        return part.stream().flatMap(each -> maker.of(each.notice(), each.id())).toList();
     }
 
     /** What this thread has looked at as leader counts, unless the cluster was restored meanwhile. */

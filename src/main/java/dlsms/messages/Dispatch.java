@@ -84,18 +84,18 @@ public final class Dispatch implements AutoCloseable {
         return senders.keySet();
     }
 
-    /** Stores what became of messages, and begins to send others. */
+    /** Stores the results of finished attempts, and begins the next ones. */
     void look() {
         settle();
         Instant now = gateway.now();
         List<Ready> due = read(state -> Stream.of(MessageChannel.values())
-                .flatMap(channel ->
-                        senders.containsKey(channel) ? due(state, channel, now) : expired(state, channel, now))
+                .flatMap(channel -> works(channel) ? due(state, channel, now) : expired(state, channel, now))
                 .toList());
         List<String> useless = new ArrayList<>();
         for (Ready ready : due) {
             if (ready.letter().isEmpty()) {
                 useless.add(ready.message().id());
+                counts.dropped(ready.message().channel(), 1);
             } else if (underWay.get(ready.message().channel())
                     .add(ready.message().id())) {
                 threads.execute(() -> send(ready.letter().get()));
@@ -104,6 +104,16 @@ public final class Dispatch implements AutoCloseable {
         if (!useless.isEmpty()) {
             propose(new SeatCommand.SettleMessages(List.of(), useless, List.of()));
         }
+    }
+
+    private boolean works(MessageChannel channel) {
+        return senders.containsKey(channel) && !senders.get(channel).isAway();
+    }
+
+    /** Reports messages that were not made, because the webhook's queue is full. */
+    void leftOut(String webhook, int messages) {
+        LOG.warn("event=webhook-full name={} messages={}", webhook, messages);
+        counts.dropped(MessageChannel.WEBHOOK, messages);
     }
 
     /** @param letter absent if the message is of no use any more */
@@ -121,7 +131,7 @@ public final class Dispatch implements AutoCloseable {
                         message, message.usefulUntil().isAfter(now) ? letters.of(message) : Optional.empty()));
     }
 
-    /** Messages of a channel that was switched off. */
+    /** Finds the outdated messages of a channel that is switched off or away. */
     private static Stream<Ready> expired(SeatState state, MessageChannel channel, Instant now) {
         return state.messages().due(channel, now, EXPIRED_MAX).stream()
                 .filter(message -> !message.usefulUntil().isAfter(now))
@@ -177,12 +187,21 @@ public final class Dispatch implements AutoCloseable {
         }
         finished.forEach(attempt -> {
             underWay.get(attempt.message().channel()).remove(attempt.message().id());
-            counts.count(attempt.message().channel(), attempt.delivery());
+            count(attempt, dropped);
         });
         finished.stream()
                 .filter(attempt -> attempt.message().channel() == MessageChannel.WEBHOOK)
                 .forEach(attempt ->
                         look(attempt, dropped.contains(attempt.message().id())));
+    }
+
+    private void count(Attempt attempt, List<String> dropped) {
+        if (attempt.delivery() instanceof Delivery.Later
+                && dropped.contains(attempt.message().id())) {
+            counts.dropped(attempt.message().channel(), 1);
+        } else {
+            counts.count(attempt.message().channel(), attempt.delivery());
+        }
     }
 
     private void markIfUnknown(Attempt attempt) {
@@ -205,7 +224,8 @@ public final class Dispatch implements AutoCloseable {
                 yield Optional.empty();
             }
             case Delivery.Later(String problem, Duration pause) -> {
-                Instant until = gateway.now().plus(pause(message, pause));
+                // If the server is at fault, the message must be ready as soon as it works again.
+                Instant until = gateway.now().plus(works(message.channel()) ? pause(message, pause) : pause);
                 if (until.isAfter(message.usefulUntil())) {
                     LOG.warn("event=message-too-late id={} problem={}", message.id(), problem);
                     yield Optional.empty();

@@ -75,6 +75,11 @@ public final class MailSender implements Sender, AutoCloseable {
     }
 
     @Override
+    public boolean isAway() {
+        return outage.now().isPresent();
+    }
+
+    @Override
     public Delivery send(Letter letter, String target) {
         FutureTask<Delivery> running;
         synchronized (late) {

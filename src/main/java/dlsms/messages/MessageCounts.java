@@ -6,4 +6,7 @@ import dlsms.seat.MessageChannel;
 public interface MessageCounts {
 
     void count(MessageChannel channel, Delivery delivery);
+
+    /** Counts messages that are not sent, because they are too late or out of date, or their queue is full. */
+    default void dropped(MessageChannel channel, int messages) {}
 }

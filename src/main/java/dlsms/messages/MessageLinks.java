@@ -42,6 +42,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     CLOSED_THEN,
                     CHECK_IN_SOON,
                     ENDS_SOON,
+                    CLOSES_SOON,
                     OWN_RESERVED,
                     OWN_CHANGED,
                     OWN_CANCELLED -> link(words, "mine", "/#mine");

@@ -3,6 +3,7 @@ package dlsms.messages;
 import dlsms.seat.Cluster;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.MessageChoices;
+import dlsms.seat.MessageQueue;
 import dlsms.seat.Offer;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.QueuedMessage;
@@ -13,9 +14,13 @@ import dlsms.seat.User;
 import dlsms.seat.Webhook;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Decides which messages a notice becomes, and until when they are useful. Reads the state: the loop's thread. */
@@ -30,13 +35,14 @@ final class MessageMaker {
     private static final Duration SEAT_FREE = Duration.ofHours(1);
 
     /**
-     * While more messages wait for webhooks, no new ones are made for them. Operators can repeat what was left out. So
-     * a receiver that is away doesn't fill the queue for people.
+     * While more messages wait for webhooks, a webhook that has used its share of them gets no new ones. So a receiver
+     * that is away holds up neither people nor other receivers. Operators can repeat what was left out.
      */
     static final int WEBHOOK_MESSAGES_MAX = 20_000;
 
     private final SeatState state;
     private final Set<MessageChannel> channels;
+    private final SortedMap<String, Integer> leftOut = new TreeMap<>();
 
     /** @param channels the ones that this node can send over */
     MessageMaker(SeatState state, Set<MessageChannel> channels) {
@@ -65,13 +71,30 @@ final class MessageMaker {
     }
 
     private Stream<QueuedMessage> toWebhooks(PersonalNotice notice, String id) {
-        return channels.contains(MessageChannel.WEBHOOK)
-                        && !notice.kind().isOwn()
-                        && state.messages().size(MessageChannel.WEBHOOK) < WEBHOOK_MESSAGES_MAX
-                ? state.messages().webhooks().stream()
-                        .filter(Webhook::isOn)
-                        .map(webhook -> toWebhook(webhook.name(), notice, id, notice.time()))
-                : Stream.empty();
+        if (!channels.contains(MessageChannel.WEBHOOK) || notice.kind().isOwn()) {
+            return Stream.empty();
+        }
+        List<QueuedMessage> made = new ArrayList<>();
+        for (Webhook webhook : state.messages().webhooks()) {
+            if (webhook.isOn() && isFull(webhook)) {
+                leftOut.merge(webhook.name(), 1, Integer::sum);
+            } else if (webhook.isOn()) {
+                made.add(toWebhook(webhook.name(), notice, id, notice.time()));
+            }
+        }
+        return made.stream();
+    }
+
+    private boolean isFull(Webhook webhook) {
+        MessageQueue queue = state.messages();
+        return queue.size(MessageChannel.WEBHOOK) >= WEBHOOK_MESSAGES_MAX
+                && queue.sizeFor(webhook)
+                        >= WEBHOOK_MESSAGES_MAX / queue.webhooks().size();
+    }
+
+    /** Returns how many messages were not made for each webhook, because its queue is full. */
+    SortedMap<String, Integer> leftOut() {
+        return leftOut;
     }
 
     /** Webhooks get messages even if they are useless for people by then, because programs keep records of them. */
@@ -93,7 +116,7 @@ final class MessageMaker {
 
     static Instant usefulUntil(PersonalNotice notice) {
         return switch (notice.kind()) {
-            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON ->
+            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON ->
                 notice.until().orElse(notice.time().plus(SEAT_FREE));
             default ->
                 notice.reservation()
@@ -111,9 +134,20 @@ final class MessageMaker {
         return switch (notice.kind()) {
             case SEAT_FREE -> seatFree(notice);
             case CHECK_IN_SOON -> reservation(notice, Reservation.Status.CONFIRMED);
-            case ENDS_SOON -> reservation(notice, Reservation.Status.CHECKED_IN);
+            case ENDS_SOON, CLOSES_SOON ->
+                reservation(notice, Reservation.Status.CHECKED_IN).map(this::ending);
             default -> Optional.of(notice);
         };
+    }
+
+    /** Nobody is invited to stay longer if the place closes. */
+    private PersonalNotice ending(PersonalNotice notice) {
+        Instant end = notice.reservation().orElseThrow().slot().end();
+        boolean staysOpen = notice.seat()
+                .flatMap(state::seat)
+                .filter(seat -> state.calendars().at(seat).isOpen(end, end.plus(Duration.ofMinutes(1))))
+                .isPresent();
+        return notice.as(staysOpen ? PersonalNotice.Kind.ENDS_SOON : PersonalNotice.Kind.CLOSES_SOON);
     }
 
     private Optional<PersonalNotice> seatFree(PersonalNotice notice) {

@@ -1,6 +1,7 @@
 package dlsms.messages;
 
 import dlsms.seat.Announcement;
+import dlsms.seat.MessageProgress;
 import dlsms.seat.MessageQueue;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.QueuedMessage;
@@ -50,13 +51,22 @@ public final class MessageQueues {
         this.sender = sender;
     }
 
-    /** @param listed some of them, those with failed attempts first */
-    public record Waiting(List<QueuedMessage> listed, int total) {}
+    /** @param listed some of them, those with failed attempts first @param progress has the totals */
+    public record Waiting(List<QueuedMessage> listed, int total, Optional<MessageProgress> progress) {
+
+        /** Returns the first messages only. */
+        private Waiting shortened() {
+            return new Waiting(
+                    listed.stream().sorted(PROBLEMS_FIRST).limit(LISTED_MAX).toList(), total, progress);
+        }
+    }
 
     public CompletableFuture<Result<Waiting>> waiting(Call call) {
-        return gateway.read(call, state -> List.copyOf(state.messages().all()))
-                .thenCompose(result -> result.then(all -> gateway.aside(() -> Result.ok(new Waiting(
-                        all.stream().sorted(PROBLEMS_FIRST).limit(LISTED_MAX).toList(), all.size())))));
+        return gateway.read(call, state -> {
+                    MessageQueue queue = state.messages();
+                    return new Waiting(List.copyOf(queue.all()), queue.size(), queue.progress());
+                })
+                .thenCompose(result -> result.then(all -> gateway.aside(() -> Result.ok(all.shortened()))));
     }
 
     /** @param waiting number of people who haven't been told yet, and for whom a message waits */

@@ -32,7 +32,7 @@ record Notification(String id, Text text, String topic, String page, Instant use
         MessageText text = MessageText.of(letter);
         PersonalNotice notice = letter.notice();
         boolean isUrgent = switch (notice.kind()) {
-            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON -> true;
+            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON -> true;
             default -> false;
         };
         return new Notification(

@@ -28,6 +28,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                     PASSWORD_SET,
                     CHECK_IN_SOON,
                     ENDS_SOON,
+                    CLOSES_SOON,
                     OFFER_OVER -> Optional.empty();
         };
     }
@@ -39,7 +40,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                 .map(event -> new ReservationEvent(isOver, event, notice.time()));
     }
 
-    private static CalendarFile.Event event(Letter letter, Reservation reservation, Letter.Place place) {
+    private static CalendarFile.Event event(Letter letter, Reservation reservation, Letter.SeatLocation place) {
         String seat = MessageText.words(letter)
                 .say("seat", Map.of("seat", place.seat()))
                 .orElseThrow();

@@ -8,6 +8,11 @@ public interface Sender {
         return 100;
     }
 
+    /** Whether the channel's server has just failed, so that no message needs to be tried now. */
+    default boolean isAway() {
+        return false;
+    }
+
     /**
      * Returns after 30 seconds at the latest. An exception is a bug.
      *

@@ -35,9 +35,12 @@ final class MessageRules {
 
     private static Decision queue(RuleContext context, SeatCommand.QueueMessages command) {
         Optional<MessageProgress> progress = context.state().messages().progress();
+        Optional<MessageProgress> next = command.progress()
+                .map(moved -> progress.map(known -> moved.plus(known.sent(), known.dropped()))
+                        .orElse(moved));
         return command.progress().isEmpty()
                         || progress.map(MessageProgress::readTo).equals(command.after())
-                ? changed(command.progress(), command.messages(), List.of(), announced(context, command.affected()))
+                ? changed(next, command.messages(), List.of(), announced(context, command.affected()))
                 : Decision.of(new Outcome.Done());
     }
 
@@ -74,9 +77,12 @@ final class MessageRules {
         List<Announcement> told = queue.announcements().stream()
                 .flatMap(each -> each.after(sent).stream())
                 .toList();
+        Optional<MessageProgress> counted = queue.progress()
+                .filter(any -> !done.isEmpty())
+                .map(known -> known.plus(sent.size(), done.size() - sent.size()));
         return done.isEmpty() && postponed.isEmpty()
                 ? Decision.of(new Outcome.Done())
-                : changed(Optional.empty(), postponed, done, told);
+                : changed(counted, postponed, done, told);
     }
 
     private static Decision set(RuleContext context, Webhook webhook) {

@@ -50,7 +50,7 @@ public final class MessageChoices {
         private static Group of(PersonalNotice.Kind kind) {
             return switch (kind) {
                 case SEAT_FREE, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST, OFFER_OVER -> OFFERS;
-                case CHECK_IN_SOON, ENDS_SOON -> REMINDERS;
+                case CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON -> REMINDERS;
                 case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED -> RESERVATIONS;
                 case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY -> CHANGES;
                 case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET -> ACCOUNT;

@@ -23,6 +23,7 @@ public final class MessageQueue {
     // By time. A thousand others don't hold up an urgent one.
     private final Map<MessageChannel, NavigableSet<QueuedMessage>> urgent = new EnumMap<>(MessageChannel.class);
     private final Map<MessageChannel, NavigableSet<QueuedMessage>> others = new EnumMap<>(MessageChannel.class);
+    private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
     private final SortedMap<Integer, Announcement> announcements = new TreeMap<>();
     private Optional<MessageProgress> progress = Optional.empty();
     private List<Webhook> webhooks = List.of();
@@ -48,6 +49,7 @@ public final class MessageQueue {
         remove(message.id());
         byId.put(message.id(), message);
         lane(message).add(message);
+        count(message, 1);
     }
 
     public void restore(MessageProgress remembered) {
@@ -79,7 +81,20 @@ public final class MessageQueue {
     }
 
     private void remove(String id) {
-        Optional.ofNullable(byId.remove(id)).ifPresent(message -> lane(message).remove(message));
+        Optional.ofNullable(byId.remove(id)).ifPresent(message -> {
+            lane(message).remove(message);
+            count(message, -1);
+        });
+    }
+
+    private void count(QueuedMessage message, int change) {
+        if (message.channel() == MessageChannel.WEBHOOK) {
+            sizeByWebhook.merge(message.target(), change, (known, more) -> known + more == 0 ? null : known + more);
+        }
+    }
+
+    public int sizeFor(Webhook webhook) {
+        return sizeByWebhook.getOrDefault(webhook.name(), 0);
     }
 
     /** Absent if no message was ever made. */

@@ -30,6 +30,10 @@ public record PersonalNotice(
         return new PersonalNotice(id, user, kind, time, reservation, seat, Optional.of(moment), since, reason, wanted);
     }
 
+    public PersonalNotice as(Kind other) {
+        return new PersonalNotice(id, user, other, time, reservation, seat, until, since, reason, wanted);
+    }
+
     public PersonalNotice wanted(Slot slot) {
         return new PersonalNotice(id, user, kind, time, reservation, seat, until, since, reason, Optional.of(slot));
     }
@@ -70,6 +74,8 @@ public record PersonalNotice(
         CHECK_IN_SOON,
         /** The user's reservation ends soon. */
         ENDS_SOON,
+        /** The user's reservation ends soon, and the place closes then. */
+        CLOSES_SOON,
         /** The offered seat is no longer held for the user. */
         OFFER_OVER,
         /** The user has reserved a seat. Only those who want it for their calendar hear of this and what follows. */
@@ -81,7 +87,7 @@ public record PersonalNotice(
 
         /** Whether the user has to act within minutes. */
         public boolean isUrgent() {
-            return this == SEAT_FREE || this == CHECK_IN_SOON || this == ENDS_SOON;
+            return this == SEAT_FREE || this == CHECK_IN_SOON || this == ENDS_SOON || this == CLOSES_SOON;
         }
 
         /** Whether staff have changed or ended something that the user had reserved or waited for. */

@@ -45,6 +45,7 @@ final class StateHash {
     // Only clusters from level 2 on have messages.
     private void add(MessageProgress progress) {
         hash.add(progress.readTo().toString()).add(Micros.of(progress.remindedTo()));
+        hash.add(progress.sent()).add(progress.dropped());
     }
 
     private void add(Webhook webhook) {

@@ -17,6 +17,7 @@ final class MessageMetrics implements MessageCounts {
     private static final String SENT = "sent";
     private static final String POSTPONED = "postponed";
     private static final String REFUSED = "refused";
+    private static final String DROPPED = "dropped";
 
     private final MeterRegistry registry;
 
@@ -24,9 +25,10 @@ final class MessageMetrics implements MessageCounts {
     MessageMetrics(MeterRegistry registry, SeatMachine machine) {
         this.registry = registry;
         Gauge.builder("dlsms.messages.waiting", machine::messagesWaiting).register(registry);
+        Gauge.builder("dlsms.webhooks.off", machine::webhooksOff).register(registry);
         List.of(BounceReader.Finding.values()).forEach(this::counter);
         for (MessageChannel channel : MessageChannel.values()) {
-            List.of(SENT, POSTPONED, REFUSED).forEach(result -> counter(channel, result));
+            List.of(SENT, POSTPONED, REFUSED, DROPPED).forEach(result -> counter(channel, result));
         }
     }
 
@@ -38,6 +40,11 @@ final class MessageMetrics implements MessageCounts {
             case Delivery.Never never -> REFUSED;
         };
         counter(channel, result).increment();
+    }
+
+    @Override
+    public void dropped(MessageChannel channel, int messages) {
+        counter(channel, DROPPED).increment(messages);
     }
 
     void count(BounceReader.Finding finding) {

@@ -32,8 +32,13 @@ public final class PersonalNotices {
         this.outbox = outbox;
     }
 
-    /** What some entries caused. @param through the last one of them */
-    public record Batch(List<PersonalNotice> notices, long through) {}
+    /**
+     * The notices of some entries.
+     *
+     * @param through the index of the last entry
+     * @param missed the number of requested entries that the outbox no longer has
+     */
+    public record Batch(List<PersonalNotice> notices, long through, long missed) {}
 
     /** The notices of the next entries after {@code index}. Entries that the outbox has dropped are skipped. */
     public Batch after(long index) {
@@ -60,7 +65,7 @@ public final class PersonalNotices {
                         .ifPresent(notices::add);
             }
         }
-        return new Batch(notices, batch.through());
+        return new Batch(notices, batch.through(), batch.after() - index);
     }
 
     private static Optional<PersonalNotice> notice(OutboxEntry entry, SeatEvent event, NoticeId id) {
@@ -163,11 +168,12 @@ public final class PersonalNotices {
         };
     }
 
-    /** On the page the user sees until when the offer holds. */
+    /** Tells of an offer whose time has run out. Other notices tell of one that staff have ended early. */
     private static Optional<PersonalNotice> offerOver(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
         return changed.before()
                 .filter(any -> changed.cause() == Cause.OFFER_OVER)
                 .flatMap(before -> ((WaitlistEntry) before).offer())
+                .filter(offer -> !offer.until().isAfter(entry.stamp()))
                 .map(offer -> new PersonalNotice(
                         id,
                         ((WaitlistEntry) changed.record()).user(),

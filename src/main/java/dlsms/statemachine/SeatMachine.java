@@ -25,6 +25,7 @@ import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatState;
 import dlsms.seat.UpgradeHold;
 import dlsms.seat.UserId;
+import dlsms.seat.Webhook;
 import dlsms.storage.AppliedState;
 import dlsms.storage.LatestTimeReset;
 import dlsms.storage.SeatRecords;
@@ -36,7 +37,10 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Applies committed entries to the seats, exactly once. Confined to the main loop's thread unless a method says otherwise. */
+/**
+ * Applies committed entries to the seats, exactly once. Confined to the main loop's thread unless a method says
+ * otherwise.
+ */
 public final class SeatMachine implements StateMachine {
 
     private final SeatRecords records;
@@ -62,7 +66,8 @@ public final class SeatMachine implements StateMachine {
             Optional<Instant> nextDue,
             Optional<Instant> nextDrop,
             Optional<Cluster> cluster,
-            int messages) {}
+            int messages,
+            List<Webhook> webhooks) {}
 
     /** Loads the state from the records. @throws CorruptDataException if they can't be read */
     public SeatMachine(SeatRecords records, Policy policy) {
@@ -230,7 +235,8 @@ public final class SeatMachine implements StateMachine {
                 state.nextDue(),
                 nextDrop,
                 state.cluster(),
-                state.messages().size());
+                state.messages().size(),
+                state.messages().webhooks());
     }
 
     /** The numbers in the rules. Any thread. */
@@ -329,6 +335,11 @@ public final class SeatMachine implements StateMachine {
     /** How many messages to people wait to be sent. Any thread. */
     public int messagesWaiting() {
         return published.messages();
+    }
+
+    /** How many webhooks are switched off. Any thread. */
+    public long webhooksOff() {
+        return published.webhooks().stream().filter(each -> !each.isOn()).count();
     }
 
     /** The user's current role; absent if this node doesn't know the user yet. Any thread. */

@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import dlsms.grpc.Replies;
 import dlsms.messages.MessageQueues;
 import dlsms.seat.MessageChannel;
+import dlsms.seat.MessageProgress;
 import dlsms.wire.v1.Announcement;
 import dlsms.wire.v1.CreateWebhookRequest;
 import dlsms.wire.v1.DeleteWebhookRequest;
@@ -46,6 +47,9 @@ final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceI
                                 .map(MessageQueueApi::message)
                                 .toList())
                         .setTotal(waiting.total())
+                        .setSent(waiting.progress().map(MessageProgress::sent).orElse(0L))
+                        .setDropped(
+                                waiting.progress().map(MessageProgress::dropped).orElse(0L))
                         .build());
     }
 

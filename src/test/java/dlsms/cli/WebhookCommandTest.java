@@ -82,6 +82,7 @@ class WebhookCommandTest {
                 .until(() -> node.type("message", "retry").code() == 0
                         && !acceptedIds.isEmpty()
                         && node.type("message", "list").out().contains("\n0 waiting"));
+        assertThat(node.type("message", "list").out()).containsPattern(" waiting, [1-9][0-9]* sent, 0 not sent");
         assertThat(node.type("webhook", "replay", "sms", "--from", "2025-01-01T00:00")
                         .code())
                 .isZero();
@@ -90,6 +91,15 @@ class WebhookCommandTest {
         assertThat(node.type("webhook", "list").out()).contains(url);
         node.type("webhook", "remove", "sms");
         assertThat(node.type("webhook", "list").out()).doesNotContain(url);
+    }
+
+    @Test
+    void statusNamesAWebhookThatIsSwitchedOff() {
+        node.type("webhook", "add", "sms", url);
+        reserveUntilAMessageFails();
+        status = 410;
+        await().until(() -> node.type("message", "retry").code() == 0
+                && node.type("status").text().contains("webhook sms is switched off"));
     }
 
     @Test
@@ -110,6 +120,7 @@ class WebhookCommandTest {
             reserveUntilAMessageFails();
             browser.open(node.page("/staff?anew#messages"));
             browser.await(".table", "503");
+            browser.await(".totals", "Sent so far: 0.");
             browser.picture(Path.of("target/pictures/staff-messages.png"));
 
             status = 204;

@@ -5,14 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.hours.SpecialDay;
 import dlsms.seat.Actor;
-import dlsms.seat.MessageChannel;
-import dlsms.seat.MessageQueue;
 import dlsms.seat.Outcome;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.ProfileField;
 import dlsms.seat.QueuedMessage;
 import dlsms.seat.Reservation;
-import dlsms.seat.Role;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
@@ -20,120 +17,22 @@ import dlsms.seat.Slot;
 import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
 import dlsms.service.Call;
-import dlsms.service.OneNode;
-import dlsms.service.Result;
 import dlsms.statemachine.SeatAnswer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What happens to people becomes messages, over a real node. */
-class CourierTest {
-
-    private static final UserId ANN = new UserId(4);
-    private static final UserId BEN = new UserId(5);
-    private static final SeatId SEAT = new SeatId(7);
-
-    @TempDir
-    Path folder;
-
-    private OneNode node;
-    private Courier courier;
-    private final Recorder mail = new Recorder();
-
-    @BeforeEach
-    void open() {
-        node = OneNode.withSampleData(folder);
-        for (UserId user : List.of(ANN, BEN)) {
-            var change = UserChange.NONE
-                    .with(ProfileField.EMAIL, Optional.of("user" + user + "@uni.example"))
-                    .with(ProfileField.MESSAGES, Optional.of("reminders:mail"));
-            does(Actor.SYSTEM, new SeatCommand.ChangeUser(user, change));
-        }
-        courier = courier();
-    }
-
-    /** Messages are made of what happens from then on. */
-    private void switchOn() {
-        courier.look();
-    }
-
-    @AfterEach
-    void close() {
-        courier.close();
-        node.close();
-    }
-
-    private Courier courier() {
-        var dispatch = new Dispatch(
-                node.gateway,
-                Map.of(MessageChannel.MAIL, mail),
-                Optional.empty(),
-                (user, notice) -> List.of(),
-                (channel, delivery) -> {});
-        return new Courier(node.gateway, node.personalNotices(), dispatch);
-    }
-
-    private Outcome does(Actor actor, SeatCommand command) {
-        var call = new Call(actor, "", Duration.ofSeconds(20), Call.Freshness.LINEARIZABLE);
-        var result = node.gateway.propose(call, command, SeatAnswer::outcome).join();
-        assertThat(result).isInstanceOf(Result.Ok.class);
-        return Dispatch.value(result);
-    }
-
-    private Reservation reserve(UserId user, Instant start) {
-        var slot = new Slot(start, start.plus(Duration.ofHours(1)));
-        return ((Outcome.Reserved) does(Actor.SYSTEM, new SeatCommand.Reserve(user, SEAT, slot))).reservation();
-    }
-
-    private static Actor student(UserId user) {
-        return new Actor(user, Role.STUDENT, "");
-    }
-
-    private Instant inHours(int hours) {
-        return node.gateway.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(hours));
-    }
-
-    private void awaitLetters(PersonalNotice.Kind... kinds) {
-        await().untilAsserted(() -> {
-            courier.look();
-            assertThat(mail.letters)
-                    .extracting(letter -> letter.notice().kind())
-                    .containsExactly(kinds);
-        });
-    }
-
-    private <R> R read(Function<MessageQueue, R> query) {
-        return Dispatch.value(node.gateway
-                .read(Call.bySystem("", Duration.ofSeconds(20)), state -> query.apply(state.messages()))
-                .join());
-    }
-
-    private void awaitAllSent() {
-        await().untilAsserted(() -> {
-            courier.look();
-            assertThat(waiting()).isZero();
-        });
-    }
-
-    private int waiting() {
-        return read(MessageQueue::size);
-    }
+class CourierTest extends WithCourier {
 
     @Test
     void whoWaitsIsToldOfAFreeSeatOnce() {

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import biweekly.Biweekly;
 import biweekly.component.VEvent;
 import dlsms.seat.PersonalNotice;
+import dlsms.seat.Slot;
 import dlsms.sheet.CalendarFile;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import net.fortuna.ical4j.data.CalendarBuilder;
@@ -20,6 +22,9 @@ import org.junit.jupiter.api.Test;
 /** What two calendar libraries read in the mails about one reservation. */
 class MailCalendarTest {
 
+    private static final Slot LONGER =
+            new Slot(SampleLetters.TIME.start(), SampleLetters.TIME.end().plus(Duration.ofHours(1)));
+
     private static byte[] file(PersonalNotice.Kind kind, Duration later) {
         PersonalNotice notice = SampleLetters.notice(kind, 12, "");
         var then = new PersonalNotice(
@@ -27,7 +32,7 @@ class MailCalendarTest {
                 notice.user(),
                 kind,
                 notice.time().plus(later),
-                notice.reservation(),
+                notice.reservation().map(each -> later.isZero() ? each : each.in(LONGER)),
                 notice.seat(),
                 notice.until(),
                 notice.since(),
@@ -61,6 +66,7 @@ class MailCalendarTest {
                 .isSorted()
                 .doesNotHaveDuplicates();
         assertThat(events.getFirst().getDateStart().getValue()).isEqualTo(Date.from(SampleLetters.TIME.start()));
+        assertThat(events.get(1).getDateEnd().getValue()).isEqualTo(Date.from(LONGER.end()));
         assertThat(events.getFirst().getSummary().getValue()).isEqualTo("Seat A5 · Reading room");
         assertThat(read)
                 .allSatisfy(each ->
@@ -69,6 +75,8 @@ class MailCalendarTest {
 
     @Test
     void anotherLibraryReadsTheSame() throws Exception {
+        List<String> changes = new ArrayList<>();
+        List<Integer> sequences = new ArrayList<>();
         for (byte[] file : FILES) {
             Calendar calendar = new CalendarBuilder().build(new ByteArrayInputStream(file));
             assertThat(calendar.validate().hasErrors()).as(calendar.toString()).isFalse();
@@ -77,7 +85,12 @@ class MailCalendarTest {
             assertThat(value(event, Property.DTSTART)).isEqualTo("20261208T140000Z");
             assertThat(value(event, Property.ORGANIZER)).isEqualTo("mailto:seats@uni.example");
             assertThat(value(event, Property.ATTENDEE)).isEqualTo("mailto:ann@uni.example");
+            changes.add(calendar.getRequiredProperty(Property.METHOD).getValue() + " " + value(event, Property.DTEND));
+            sequences.add(Integer.parseInt(value(event, Property.SEQUENCE)));
         }
+        assertThat(changes)
+                .containsExactly("REQUEST 20261208T160000Z", "REQUEST 20261208T170000Z", "CANCEL 20261208T170000Z");
+        assertThat(sequences).isSorted().doesNotHaveDuplicates();
         assertThat(value(event(FILES.getLast()), Property.STATUS)).isEqualTo("CANCELLED");
     }
 

@@ -111,7 +111,7 @@ class MailWriterTest {
 
     @Test
     void whatPeopleTypedStaysText() throws Exception {
-        var place = new Letter.Place("A5\r\nBcc: all@uni.example", "<script>alert(1)</script>", "\"2\"", "K&R");
+        var place = new Letter.SeatLocation("A5\r\nBcc: all@uni.example", "<script>alert(1)</script>", "\"2\"", "K&R");
         PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 1, "{subject} $1 </p><img src=x>");
         MimeMessage mail = arrived(SampleLetters.of(notice, "en", place));
 

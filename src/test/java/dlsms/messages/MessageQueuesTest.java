@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dlsms.http.LogWatch;
 import dlsms.seat.MessageChannel;
+import dlsms.seat.PersonalNotice;
+import dlsms.seat.QueuedMessage;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -155,6 +159,32 @@ class MessageQueuesTest {
                     .noneMatch(message -> message.id().equals(ids.getFirst()));
         });
         assertThat(Dispatch.value(queues.webhooks(CALL).join())).allMatch(Webhook::isOn);
+    }
+
+    @Test
+    void aReceiverWithAFullQueueHoldsUpNoOther() {
+        add("away");
+        add("sms");
+        Instant later = node.gateway.now().plus(Duration.ofHours(1));
+        PersonalNotice old = SampleLetters.notice(PersonalNotice.Kind.BLOCKED, 1, "");
+        for (int from = 0; from < MessageMaker.WEBHOOK_MESSAGES_MAX; from += 2_000) {
+            List<QueuedMessage> waiting = IntStream.range(from, from + 2_000)
+                    .mapToObj(i -> MessageMaker.toWebhook("away", old, "old" + i, later)
+                            .postponed(later, "away"))
+                    .toList();
+            Dispatch.value(node.gateway
+                    .propose(CALL, new SeatCommand.QueueMessages(waiting), answer -> true)
+                    .join());
+        }
+        try (var log = new LogWatch()) {
+            reserve();
+            await().until(() -> {
+                courier.look();
+                return !ids.isEmpty();
+            });
+            assertThat(ids).singleElement().asString().endsWith("sms");
+            log.await("event=webhook-full", "name=away messages=1");
+        }
     }
 
     @Test

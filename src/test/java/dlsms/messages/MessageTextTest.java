@@ -118,7 +118,7 @@ class MessageTextTest {
     /** Else a Hebrew name would turn the number beside it to its other side. */
     @Test
     void namesFromRightToLeftStandApart() {
-        var place = new Letter.Place("אולם 5", "", "", "");
+        var place = new Letter.SeatLocation("אולם 5", "", "", "");
         PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "A seat has become available");
 
         assertThat(MessageText.of(SampleLetters.of(notice, "en", place)).subject())

@@ -103,7 +103,7 @@ class PushSenderTest {
                 "12-3-phone",
                 notice,
                 ann(),
-                Optional.of(new Letter.Place("A5", "Silent", "1", "Main")),
+                Optional.of(new Letter.SeatLocation("A5", "Silent", "1", "Main")),
                 new Letter.Library("", "https://seats.uni.example", ZoneOffset.UTC),
                 List.of(new Letter.Link("Take it", URI.create("https://seats.uni.example/do/t4-7-1"))));
         return sender.send(letter, browsers().getFirst().id());

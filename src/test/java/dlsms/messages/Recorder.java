@@ -12,6 +12,14 @@ final class Recorder implements Sender {
     final List<Letter> letters = new CopyOnWriteArrayList<>();
     private final Deque<Delivery> answers = new ArrayDeque<>();
 
+    /** Whether the server counts as away once a message has failed. */
+    volatile boolean staysAway;
+
+    @Override
+    public synchronized boolean isAway() {
+        return staysAway && answers.isEmpty();
+    }
+
     /** The next message isn't taken for now. */
     synchronized void failOnce(Duration pause) {
         answers.add(new Delivery.Later("greylisted", pause));

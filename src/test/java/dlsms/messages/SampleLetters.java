@@ -19,14 +19,13 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** SampleLetters for tests: on a Tuesday at 14:00 in Berlin, about seat A5. */
 public final class SampleLetters {
 
     static final Instant NOW = Instant.parse("2026-12-08T13:00:00Z");
     static final Slot TIME = new Slot(NOW.plus(Duration.ofHours(1)), NOW.plus(Duration.ofHours(3)));
-    static final Letter.Place PLACE = new Letter.Place("A5", "Reading room", "2", "Main library");
+    static final Letter.SeatLocation PLACE = new Letter.SeatLocation("A5", "Reading room", "2", "Main library");
     static final Letter.Library LIBRARY =
             new Letter.Library("University Library", "https://seats.uni.example", ZoneId.of("Europe/Berlin"));
 
@@ -44,7 +43,7 @@ public final class SampleLetters {
         return of(notice(kind, number, ""), language, PLACE);
     }
 
-    static Letter of(PersonalNotice notice, String language, Letter.Place place) {
+    static Letter of(PersonalNotice notice, String language, Letter.SeatLocation place) {
         boolean isAboutSeat = notice.seat().isPresent();
         return new Letter(
                 notice.id().index() + "-1-mail",
@@ -61,7 +60,7 @@ public final class SampleLetters {
         var profile = Profile.of(field -> field == ProfileField.LANGUAGE ? language : "");
         var standing = new AccountStanding(
                 profile,
-                Set.of(),
+                List.of(),
                 List.of(),
                 Optional.empty(),
                 Optional.empty(),
@@ -79,7 +78,8 @@ public final class SampleLetters {
             default -> true;
         };
         boolean isReserved = switch (kind) {
-            case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY, CHECK_IN_SOON, ENDS_SOON -> true;
+            case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON ->
+                true;
             default -> kind.isOwn();
         };
         var reservation = new Reservation(

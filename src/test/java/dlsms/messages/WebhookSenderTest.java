@@ -94,7 +94,7 @@ class WebhookSenderTest {
                 "12-3-webhook-sms",
                 notice,
                 reader,
-                Optional.of(new Letter.Place("A7", "Silent", "1", "Main")),
+                Optional.of(new Letter.SeatLocation("A7", "Silent", "1", "Main")),
                 new Letter.Library("", "", ZoneOffset.UTC),
                 List.of());
         return sender.send(letter, "sms");

@@ -135,7 +135,7 @@ interface SeatRecordsContract {
 
     @Test
     default void messagesStayUntilTheyAreSent() {
-        var progress = new MessageProgress(new NoticeId(7, 1), NOON);
+        var progress = new MessageProgress(new NoticeId(7, 1), NOON, 12, 3);
         var first = message("5-1-mail").postponed(NOON.plusSeconds(60), "greylisted");
         var added = new SeatEvent.MessagesChanged(
                 Optional.of(progress), List.of(first, message("6-1-mail"), message("7-1-phone")), List.of());

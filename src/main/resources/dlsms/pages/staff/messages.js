@@ -14,6 +14,8 @@ const state = {
   /** @type {Schemas['WaitingMessage'][]} */
   waiting: [],
   total: 0,
+  sent: 0,
+  dropped: 0,
   /** @type {Webhook[]} */
   webhooks: [],
   isKnown: false,
@@ -22,6 +24,7 @@ const state = {
 const refresh = () => look(async () => {
   const [queue, known] = await Promise.all([ask('/v1/waitingMessages'), ask('/v1/webhooks')]);
   Object.assign(state, { waiting: queue.messages, total: queue.total, webhooks: known.webhooks, isKnown: true });
+  Object.assign(state, { sent: Number(queue.sent ?? 0), dropped: Number(queue.dropped ?? 0) });
 });
 
 /** @type {import('./desk.js').Page} */
@@ -34,6 +37,7 @@ export const messages = {
     ${state.isKnown ? html`
       <p class="lead">${state.total ? count('staff.message-waits', 'staff.messages-wait', state.total)
     : say('staff.messages-none')}</p>
+      <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>
       ${failed().length ? queue() : nothing}
       ${webhooks()}` : nothing}`,
 };
