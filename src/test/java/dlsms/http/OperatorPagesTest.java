@@ -30,7 +30,7 @@ class OperatorPagesTest {
             browser.picture(StaffPagesTest.PICTURES.resolve("staff-operator.png"));
             assertThat(browser.barriers()).isEmpty();
             browser.press("nav a[href='#messages']");
-            browser.await("main", "All messages to people were sent.");
+            browser.await("main", "No message waits to be sent.");
             browser.press("nav a[href='#log']");
             browser.await(".log", "S2021001");
             browser.open(node.uri("/staff#people"));
