@@ -171,7 +171,18 @@ public final class Browser implements AutoCloseable {
     }
 
     public void press(String css) {
-        untilItCounts(() -> find(css).click());
+        untilItCounts(() -> await().until(() -> hits(find(css))));
+    }
+
+    /** The driver clicks at a place. If new data moves the element in that moment, the click misses it. */
+    private boolean hits(WebElement element) {
+        driver.executeScript(
+                "const aimedAt = arguments[0].closest('select') ?? arguments[0]; window.hasMissed = false;"
+                        + "addEventListener('click', event => { window.hasMissed = !aimedAt.contains(event.target); },"
+                        + " { capture: true, once: true });",
+                element);
+        element.click();
+        return !Boolean.TRUE.equals(driver.executeScript("return window.hasMissed"));
     }
 
     /** Presses Enter, wherever the page's focus is. */

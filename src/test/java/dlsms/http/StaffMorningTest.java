@@ -89,6 +89,16 @@ class StaffMorningTest {
         browser.awaitNo("dialog");
     }
 
+    @Test
+    void aPressThatMissesBecauseThePageMovedIsRepeated() {
+        StaffPagesTest.signIn(node, browser);
+        browser.await("h1", "Welcome");
+        browser.ask("addEventListener('mousedown', () => { document.querySelector('h1').style.height = '300px'; },"
+                + " { once: true })");
+        browser.press(".lead a");
+        browser.await("h1", "Seats");
+    }
+
     /** The browser's part of it: people need longer. */
     private static void time(String step, Runnable work) {
         long begin = System.nanoTime();
@@ -115,6 +125,7 @@ class StaffMorningTest {
         browser.fill("dialog [name=people]", "6");
         browser.pressText("Add");
         browser.await(".area-card h2", "4 seats");
+        browser.await(".seat-chip", "G4"); // the seats come after the heading, and move the areas below them
     }
 
     private void sixtySeatsOnAPlan() {
