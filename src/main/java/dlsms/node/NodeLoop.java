@@ -1,8 +1,8 @@
 package dlsms.node;
 
 import dlsms.raft.DiskHealth;
-import dlsms.raft.HardState;
 import dlsms.raft.Input;
+import dlsms.raft.LogEntry;
 import dlsms.raft.LogReadRequest;
 import dlsms.raft.Membership;
 import dlsms.raft.NodeId;
@@ -29,6 +29,7 @@ final class NodeLoop {
     private final LogStore log;
     private final StateMachine machine;
     private final Counters counters = new Counters();
+    private final DelayedEntries delayed = new DelayedEntries();
     private final ClusterClock time;
     private final Inbox inbox;
     private final Answers answers;
@@ -151,14 +152,18 @@ final class NodeLoop {
         disk.timed(() -> log.append(ready.hardState(), ready.entries())); // durable when it returns: a group commit
         peers.send(ready.promises()); // votes, vote requests and acknowledgements: only now
         noteDurable(ready);
-        List<AppliedProposal> applied =
-                disk.timed(() -> machine.apply(ready.committed())); // committed: change the seats
+        List<LogEntry> due = delayed.due(ready, mayDelay());
+        List<AppliedProposal> applied = disk.timed(() -> machine.apply(due)); // committed: change the seats
         proposals.complete(ready.proposalResults(), applied); // answer the proposals
         reads.complete(ready.reads()); // and the reads for which the state is recent enough
         answers.leave();
         load(ready.wanted()); // entries for a follower that is far behind; an input of the next turn
         snapshots.send(ready.snapshots()); // and snapshots for followers whose entries are no longer in the log
-        count(inputs, ready);
+        counters.turn(inputs.size(), ready.entries().size(), writes(ready), due.size());
+    }
+
+    private boolean mayDelay() {
+        return status.role() == RaftStatus.RoleName.FOLLOWER && !inbox.ticked() && reads.waiting() == 0;
     }
 
     private List<Input> happened() throws InterruptedException {
@@ -195,17 +200,8 @@ final class NodeLoop {
         wanted.ifPresent(entries -> inbox.addOwn(new Input.Loaded(log.read(entries))));
     }
 
-    private void count(List<Input> inputs, Ready ready) {
-        counters.turn(
-                inputs.size(),
-                ready.entries().size(),
-                writes(ready),
-                ready.committed().size());
-    }
-
     private static boolean writes(Ready ready) {
-        Optional<HardState> hardState = ready.hardState();
-        return hardState.isPresent() || !ready.entries().isEmpty();
+        return ready.hardState().isPresent() || !ready.entries().isEmpty();
     }
 
     /** Does a little of the periodic maintenance at each tick. */
@@ -250,6 +246,7 @@ final class NodeLoop {
     private void recover() {
         ports.disk().reopen();
         machine.reload();
+        delayed.forget();
         disk.timed(ports.disk()::probe);
         raft = restored();
         durableIndex = machine.appliedIndex();

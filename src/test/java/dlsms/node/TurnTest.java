@@ -42,6 +42,51 @@ class TurnTest {
         assertThat(rig.effects).containsExactly("append term 1 1", "send Appended>n2", "apply 1");
     }
 
+    @Test
+    void aBusyFollowerAppliesOncePerTick() {
+        Rig rig = followerWithDelayedEntries();
+        rig.forget();
+
+        rig.tick();
+
+        assertThat(rig.effects).containsSubsequence("apply 1 2");
+    }
+
+    @Test
+    void aFollowerAppliesAtOnceWhenTheLeaderHasNothingNew() {
+        Rig rig = followerWithDelayedEntries();
+
+        rig.appendFromN2(1, new LogPosition(1, 3), List.of(), 3);
+
+        assertThat(rig.effects.getLast()).isEqualTo("apply 1 2 3");
+    }
+
+    @Test
+    void aFollowerAppliesAtOnceWhenAReadWaits() {
+        Rig rig = followerWithDelayedEntries();
+
+        var read = rig.node.read(new ReadLevel.AtLeast(2), () -> "seen", Deadline.in(LONG, rig.clock));
+        rig.appendFromN2(1, new LogPosition(1, 3), List.of(noop(4)), 3);
+
+        assertThat(read).isCompletedWithValue(new ReadResult.Value<>("seen", 3));
+    }
+
+    /** The follower has three entries, and knows that two of them are committed. */
+    private static Rig followerWithDelayedEntries() {
+        var rig = new Rig(N1, N2, N3);
+        rig.appendFromN2(1, LogPosition.NONE, List.of(noop(1)), 0);
+        rig.appendFromN2(1, new LogPosition(1, 1), List.of(noop(2)), 1);
+        rig.appendFromN2(1, new LogPosition(1, 2), List.of(noop(3)), 2);
+        assertThat(rig.node.status().commitIndex()).isEqualTo(2);
+        assertThat(rig.state.appliedIndex()).isZero();
+        return rig;
+    }
+
+    private static LogEntry noop(long index) {
+        long chain = index == 1 ? 0 : noop(index - 1).chain();
+        return LogEntry.chained(chain, new LogPosition(1, index), LogEntry.Kind.NOOP, 0, new byte[0]);
+    }
+
     /** Real bug 2: a candidate that asks for votes before its own is durable may vote twice after a crash. */
     @Test
     void aCandidateAsksForVotesOnlyAfterItsOwnIsDurable() {
