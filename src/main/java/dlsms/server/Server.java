@@ -244,6 +244,7 @@ public final class Server implements AutoCloseable {
         }
         var looks = new ArrayList<Runnable>(List.of(
                 new StateComparison(gateway, links::reports, unfit)::look, level::look, new TimeZones(gateway)::look));
+        looks.add(new HeapGrowth()::look);
         if (config.sampleData()) {
             looks.add(new SampleRules(gateway)::look);
         }
