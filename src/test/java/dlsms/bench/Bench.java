@@ -53,6 +53,9 @@ public final class Bench implements Callable<Integer> {
                             + "HOST:PORT: a proxy before others")
     private List<String> through;
 
+    @Option(names = "--in-turns", description = "measures the workloads in turns, and compares the first with the others")
+    private boolean inTurns;
+
     @Mixin
     private Against against;
 
@@ -152,6 +155,10 @@ public final class Bench implements Callable<Integer> {
                 throw new IllegalArgumentException("--through nginx is for its own nodes; of others, its HOST:PORT");
             }
         }
+        checkCombinations();
+    }
+
+    private void checkCombinations() {
         if (niceness < 0 || niceness > 19) {
             throw new IllegalArgumentException("--nice is 0 to 19, not " + niceness);
         }
@@ -163,6 +170,9 @@ public final class Bench implements Callable<Integer> {
                         && onlookers.text().isEmpty()
                         && watchers.text().isEmpty())) {
             throw new IllegalArgumentException("--against starts all nodes itself, with nobody beside");
+        }
+        if (inTurns && (against.isWanted() || wanted().contains(RUSH))) {
+            throw new IllegalArgumentException("--in-turns can't be combined with --against or the workload rush");
         }
         if (!nodes.isEmpty() && tokenFile == null) {
             throw new IllegalArgumentException("--nodes needs --token-file");
@@ -203,15 +213,26 @@ public final class Bench implements Callable<Integer> {
         }
 
         private void run() throws InterruptedException {
+            if (inTurns) {
+                var lanes = wanted().stream()
+                        .map(name -> new Duel.Lane(way, servers, LibraryWorkloads.of(name, library), way))
+                        .toList();
+                new Duel(runner, report).run(lanes, WARMUP, measure.steps());
+            } else {
+                oneAfterAnother();
+            }
+            if (!nodes.isEmpty()) {
+                library.makeRoom(); // others use these nodes too
+            }
+        }
+
+        private void oneAfterAnother() throws InterruptedException {
             for (var name : wanted()) {
                 if (name.equals(RUSH)) {
                     rush();
                 } else {
                     measure(LibraryWorkloads.of(name, library));
                 }
-            }
-            if (!nodes.isEmpty()) {
-                library.makeRoom(); // others use these nodes too
             }
         }
 

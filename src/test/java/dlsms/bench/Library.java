@@ -108,16 +108,19 @@ public final class Library implements Rush.Desk {
         return AuthServiceGrpc.newBlockingStub(waiting).register(request);
     }
 
-    /** Waits: makes their accounts the first time, and sets the rules for booking. @param ruled else there are none */
+    /** Waits: makes their accounts the first time. @param ruled whether rules and opening hours are set for them */
     Students students(String name, Slots slots, boolean ruled) {
         while (students.size() < Students.COUNT) {
             students.add(register());
         }
+        return new Students(name, slots, route, students, () -> setRules(ruled));
+    }
+
+    private void setRules(boolean ruled) {
         BookingRulesServiceGrpc.newBlockingStub(waiting)
                 .setBookingRules(ruled ? Students.RULES : BookingRules.getDefaultInstance());
         OpeningHoursServiceGrpc.newBlockingStub(waiting)
                 .setOpeningHours(ruled ? Students.HOURS : OpeningHours.getDefaultInstance());
-        return new Students(name, slots, route, students);
     }
 
     private List<Integer> addSeats(int count) {

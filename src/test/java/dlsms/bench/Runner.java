@@ -53,6 +53,7 @@ final class Runner {
 
     /** Waits until the workload can go on for a while. */
     static void room(Workload workload) throws InterruptedException {
+        workload.prepare();
         if (workload.isFull()) {
             workload.makeRoom();
         }

@@ -62,11 +62,13 @@ final class Students implements Workload {
     private final String name;
     private final Library.Slots slots;
     private final Route route;
+    private final Runnable setRules;
     private final List<Person> people;
     private final AtomicLong turns = new AtomicLong();
 
     /** @param accounts with their tokens */
-    Students(String name, Library.Slots slots, Route route, List<RegisterResponse> accounts) {
+    Students(String name, Library.Slots slots, Route route, List<RegisterResponse> accounts, Runnable setRules) {
+        this.setRules = setRules;
         this.name = name;
         this.slots = slots;
         this.route = route;
@@ -121,6 +123,11 @@ final class Students implements Workload {
                             return Answer.DONE;
                         },
                         reply);
+    }
+
+    @Override
+    public void prepare() {
+        setRules.run();
     }
 
     @Override

@@ -7,6 +7,9 @@ interface Workload {
     /** Sends one call and returns at once; {@code reply} is told what came of it. */
     void send(Reply reply);
 
+    /** Makes the settings that it needs, which another workload on the same servers may have changed. Waits. */
+    default void prepare() {}
+
     /** Whether {@link #makeRoom} is needed soon. */
     default boolean isFull() {
         return false;
