@@ -28,6 +28,7 @@ public final class ApiKeys {
     private final Tokens tokens;
 
     public ApiKeys(Access access) {
+
         this.accounts = access.accounts();
         this.tokens = access.tokens();
     }
@@ -43,8 +44,20 @@ public final class ApiKeys {
 
     /** @param days for which it is good; 0: a year */
     public CompletableFuture<Result<ApiKey>> create(Call call, String name, Role role, int days) {
-        var change = UserChange.described(Optional.of(name), Optional.of(role), Optional.empty());
-        var lifetime = Duration.ofDays(days == 0 ? DAYS_USUAL : days);
+        return account(call, name, Optional.of(role), days)
+                .thenApply(result -> result.flatMap(user -> tokens.issue(user, lifetime(days))
+                        .map(key -> Result.ok(new ApiKey(user, key.text(), key.until())))
+                        .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET))));
+    }
+
+    /** @param days 0: a year */
+    public static Duration lifetime(int days) {
+        return Duration.ofDays(days == 0 ? DAYS_USUAL : days);
+    }
+
+    /** Finds or makes the account of a program that gets a key for so many days. @param role absent: it stays */
+    public CompletableFuture<Result<User>> account(Call call, String name, Optional<Role> role, int days) {
+        var change = UserChange.described(Optional.of(name), role, Optional.empty());
         return Inputs.check(
                         Inputs.required(TextRule.NAME, name),
                         Inputs.required(TextRule.STUDENT_ID, OwnIds.PROGRAM + name),
@@ -52,9 +65,6 @@ public final class ApiKeys {
                                 ? Optional.of(Failure.Invalid.of(
                                         Failure.Flaw.BAD_VALUE, "days", "days must be 1 to " + DAYS_MAX))
                                 : Optional.empty())
-                .then(fine -> accounts.put(call, OwnIds.PROGRAM + name, change))
-                .thenApply(result -> result.flatMap(user -> tokens.issue(user, lifetime)
-                        .map(key -> Result.ok(new ApiKey(user, key.text(), key.until())))
-                        .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET))));
+                .then(fine -> accounts.put(call, OwnIds.PROGRAM + name, change));
     }
 }

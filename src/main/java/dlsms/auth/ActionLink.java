@@ -20,7 +20,9 @@ public record ActionLink(Action action, UserId user, int target, Instant moment,
         GIVE_BACK('g'),
         /** Prolongs the reservation by half an hour, or by a quarter. */
         STAY_LONGER('s'),
-        LEAVE_WAITLIST('l');
+        LEAVE_WAITLIST('l'),
+        ACCEPT_INVITATION('y'),
+        DECLINE_INVITATION('n');
 
         private final char letter;
 

@@ -48,6 +48,7 @@ public final class ActionLinks {
             case SEAT_FREE -> ofOffer(notice);
             case CHECK_IN_SOON -> ofReservation(notice, Action.CHECK_IN, Action.GIVE_BACK);
             case ENDS_SOON -> ofReservation(notice, Action.STAY_LONGER);
+            case INVITED -> ofReservation(notice, Action.ACCEPT_INVITATION, Action.DECLINE_INVITATION);
             default -> List.of();
         };
     }

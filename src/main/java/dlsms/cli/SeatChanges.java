@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 final class SeatChanges {
 
     private static final Set<String> FEATURES =
-            new TreeSet<>(Set.of("power", "monitor", "window", "quiet", "accessible", "standing"));
+            new TreeSet<>(Set.of("power", "monitor", "window", "quiet", "accessible", "standing", "group_room"));
 
     @Option(names = "--label", paramLabel = "TEXT", description = "as it stands on the desk")
     private String label;

@@ -9,13 +9,15 @@ import dlsms.hours.ZoneOffsets;
 import dlsms.node.NodeTooOldException;
 import dlsms.raft.LogEntry;
 import dlsms.raft.Membership;
-import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Cluster;
 import dlsms.seat.Level;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.Micros;
+import dlsms.seat.PartyCommand;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.Proof;
 import dlsms.seat.ReservationId;
-import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
 import dlsms.seat.UserId;
@@ -38,7 +40,7 @@ import dlsms.wire.command.WebhookRecord;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.SortedMap;
+import java.util.Optional;
 
 /** Requests as bytes of the log, and back. Any thread. */
 public final class CommandCodec {
@@ -70,9 +72,22 @@ public final class CommandCodec {
     private static boolean differsByTry(SeatCommand command) {
         return command instanceof SeatCommand.Register
                 || command instanceof SeatCommand.Reserve reserve && reserve.late() // not below level 2
+                || hasProof(command) // a phone may change its network between two tries
+                || command instanceof PresenceCommand.Arrive
+                || command instanceof PresenceCommand.PassGate
                 || command instanceof SeatCommand.SetPassword
                 || command instanceof SeatCommand.InitializeCluster
                 || command instanceof SeatCommand.SetTimeBack; // to the moment of each attempt
+    }
+
+    private static boolean hasProof(SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
+            case SeatCommand.SitDown sitDown -> sitDown.proof().isPresent();
+            case SeatCommand.Move move -> move.proof().isPresent();
+            case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
+            default -> false;
+        };
     }
 
     private static int commandFrom(byte[] encoded) {
@@ -106,6 +121,7 @@ public final class CommandCodec {
         if (target.hasReserve()) {
             target.getReserveBuilder().clearLate();
         }
+        PresenceCodec.clearProofs(target);
         if (target.hasFound()) {
             target.clearFound().setFound(Found.getDefaultInstance());
         }
@@ -121,8 +137,9 @@ public final class CommandCodec {
             case SeatCommand.Register register -> target.setRegister(UserCodec.encode(register));
             case SeatCommand.AddSeat addSeat -> target.setAddSeat(SeatCodec.encode(addSeat));
             case SeatCommand.Reserve reserve -> target.setReserve(ReservationCodec.encode(reserve));
-            case SeatCommand.CheckIn(ReservationId id) ->
-                target.setCheckIn(CheckIn.newBuilder().setReservationId(id.value()));
+            case SeatCommand.CheckIn(ReservationId id, Optional<Proof> proof) ->
+                target.setCheckIn(
+                        CheckIn.newBuilder().setReservationId(id.value()).setProof(PresenceCodec.encode(proof)));
             case SeatCommand.Cancel(ReservationId id) ->
                 target.setCancel(Cancel.newBuilder().setReservationId(id.value()));
             case SeatCommand.JoinWaitlist join -> target.setJoinWaitlist(WaitlistCodec.encode(join));
@@ -160,14 +177,7 @@ public final class CommandCodec {
             case SeatCommand.EraseUser(UserId user) ->
                 target.setEraseUser(SetPassword.newBuilder().setUserId(user.value()));
             case SeatCommand.LinkPerson link -> target.setLinkPerson(UserCodec.encode(link));
-            case SeatCommand.QueueMessages queue -> target.setQueueMessages(MessageCodec.encode(queue));
-            case SeatCommand.SettleMessages settle -> target.setSettleMessages(MessageCodec.encode(settle));
-            case SeatCommand.SetWebhook(Webhook webhook) -> target.setSetWebhook(MessageCodec.encode(webhook));
-            case SeatCommand.RemoveWebhook(String name) ->
-                target.setRemoveWebhook(WebhookRecord.newBuilder().setName(name));
-            case SeatCommand.ChooseMessages choose -> target.setChooseMessages(UserCodec.encode(choose));
-            case SeatCommand.MarkAddress mark -> target.setMarkAddress(UserCodec.encode(mark));
-            case SeatCommand.Subscribe subscribe -> target.setSubscribe(SubscriptionCodec.encode(subscribe));
+            case SeatCommand.SinceTwo newer -> put(target, newer);
             case SeatCommand.SignOut(UserId user) ->
                 target.setSignOut(SetPassword.newBuilder().setUserId(user.value()));
             case SeatCommand.SetCode code -> target.setSetCode(UserCodec.encode(code));
@@ -176,11 +186,25 @@ public final class CommandCodec {
                 target.setSetPassword(
                         SetPassword.newBuilder().setUserId(user.value()).setPasswordHash(hash));
             case SeatCommand.ChangePlace change -> target.setChangePlace(PlaceCodec.encode(change));
-            case SeatCommand.SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values) ->
-                target.setSetBookingRules(PlaceCodec.encode(new BookingRules(0, scope, values)));
+            case SeatCommand.SetBookingRules set -> target.setSetBookingRules(PlaceCodec.encode(set));
             case SeatCommand.ChangeUser change -> target.setChangeUser(UserCodec.encode(change));
             case SeatCommand.SetOpeningHours hours -> target.setSetOpeningHours(HoursCodec.encode(hours));
             case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> target.setRenewTimeZone(HoursCodec.encode(zone));
+        }
+    }
+
+    private static void put(Command.Builder target, SeatCommand.SinceTwo command) {
+        switch (command) {
+            case MessagingCommand.QueueMessages queue -> target.setQueueMessages(MessageCodec.encode(queue));
+            case MessagingCommand.SettleMessages settle -> target.setSettleMessages(MessageCodec.encode(settle));
+            case MessagingCommand.SetWebhook(Webhook webhook) -> target.setSetWebhook(MessageCodec.encode(webhook));
+            case MessagingCommand.RemoveWebhook(String name) ->
+                target.setRemoveWebhook(WebhookRecord.newBuilder().setName(name));
+            case SeatCommand.ChooseMessages choose -> target.setChooseMessages(UserCodec.encode(choose));
+            case SeatCommand.MarkAddress mark -> target.setMarkAddress(UserCodec.encode(mark));
+            case SeatCommand.Subscribe subscribe -> target.setSubscribe(SubscriptionCodec.encode(subscribe));
+            case PresenceCommand presence -> PresenceCodec.put(target, presence);
+            case PartyCommand party -> PartyCodec.put(target, party);
         }
     }
 
@@ -219,7 +243,9 @@ public final class CommandCodec {
             case ADD_SEAT -> SeatCodec.decode(command.getAddSeat());
             case RESERVE -> ReservationCodec.decode(command.getReserve());
             case CHECK_IN ->
-                new SeatCommand.CheckIn(new ReservationId(command.getCheckIn().getReservationId()));
+                new SeatCommand.CheckIn(
+                        new ReservationId(command.getCheckIn().getReservationId()),
+                        PresenceCodec.proof(command.getCheckIn().getProof()));
             case CANCEL ->
                 new SeatCommand.Cancel(new ReservationId(command.getCancel().getReservationId()));
             case JOIN_WAITLIST -> WaitlistCodec.decode(command.getJoinWaitlist());
@@ -286,15 +312,24 @@ public final class CommandCodec {
             case LINK_PERSON -> UserCodec.decode(command.getLinkPerson());
             case QUEUE_MESSAGES -> MessageCodec.decode(command.getQueueMessages());
             case SETTLE_MESSAGES -> MessageCodec.decode(command.getSettleMessages());
-            case SET_WEBHOOK -> new SeatCommand.SetWebhook(MessageCodec.decode(command.getSetWebhook()));
+            case SET_WEBHOOK -> new MessagingCommand.SetWebhook(MessageCodec.decode(command.getSetWebhook()));
             case REMOVE_WEBHOOK ->
-                new SeatCommand.RemoveWebhook(command.getRemoveWebhook().getName());
+                new MessagingCommand.RemoveWebhook(command.getRemoveWebhook().getName());
+            case ARRIVE -> PresenceCodec.decode(command.getArrive());
+            case PASS_GATE -> PresenceCodec.decode(command.getPassGate());
+            case REPORT_EMPTY -> PresenceCodec.decode(command.getReportEmpty());
+            case SEE_SCREEN -> new PresenceCommand.SeeScreen(PresenceCodec.decode(command.getSeeScreen()));
+            case SUSPEND_PRESENCE ->
+                new PresenceCommand.SuspendPresence(PresenceCodec.decode(command.getSuspendPresence()));
+            case CHANGE_PARTY -> PartyCodec.decode(command.getChangeParty());
+            case ANSWER_INVITATION -> PartyCodec.decode(command.getAnswerInvitation());
+            case DECIDE_APPROVAL -> PartyCodec.decode(command.getDecideApproval());
             default -> throw unknown(command);
         };
     }
 
     private static SeatCommand decode(BookingRules rules) {
-        return new SeatCommand.SetBookingRules(rules.scope(), rules.values());
+        return new SeatCommand.SetBookingRules(rules.scope(), rules.values(), rules.terms());
     }
 
     private static RuntimeException unknown(Command command) {

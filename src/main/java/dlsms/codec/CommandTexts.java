@@ -3,12 +3,18 @@ package dlsms.codec;
 import dlsms.hours.ZoneOffsets;
 import dlsms.seat.Cluster;
 import dlsms.seat.Level;
+import dlsms.seat.MessagingCommand;
+import dlsms.seat.PartyCommand;
+import dlsms.seat.PartyWish;
+import dlsms.seat.Passage;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.Proof;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Role;
+import dlsms.seat.RuleTerms;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
-import dlsms.seat.Slot;
 import dlsms.seat.UserId;
 import dlsms.seat.WaitlistId;
 import dlsms.seat.Webhook;
@@ -39,9 +45,11 @@ final class CommandTexts {
                 "add seat in " + line(seat.branch()) + " / " + line(seat.area()) + (seat.power() ? ", power" : "")
                         + (seat.monitor() ? ", monitor" : "")
                         + (seat.maintenance() ? ", maintenance" : "");
-            case SeatCommand.Reserve(UserId user, SeatId seat, Slot slot, boolean late) ->
-                "reserve seat " + seat + " for user " + user + " from " + slot.start() + " to " + slot.end();
-            case SeatCommand.CheckIn(ReservationId id) -> "check in reservation " + id;
+            case SeatCommand.Reserve reserve ->
+                "reserve seat " + reserve.seat() + " for user " + reserve.user() + " from "
+                        + reserve.slot().start() + " to " + reserve.slot().end() + party(reserve.party());
+            case SeatCommand.CheckIn checkIn ->
+                "check in reservation " + checkIn.reservation() + proof(checkIn.proof());
             case SeatCommand.Cancel(ReservationId id) -> "cancel reservation " + id;
             case SeatCommand.JoinWaitlist(
                     UserId user,
@@ -80,42 +88,42 @@ final class CommandTexts {
         };
     }
 
-    private static String describe(SeatCommand.OfMessages command) {
+    private static String describe(MessagingCommand command) {
         return switch (command) {
-            case SeatCommand.QueueMessages queue ->
+            case MessagingCommand.QueueMessages queue ->
                 "queue " + queue.messages().size() + " messages to people"
                         + queue.progress()
                                 .map(progress -> ", made of what happened before " + progress.readTo())
                                 .orElse(" once more");
-            case SeatCommand.SettleMessages settle ->
+            case MessagingCommand.SettleMessages settle ->
                 "finish " + (settle.sent().size() + settle.dropped().size()) + " messages to people, and postpone "
                         + settle.postponed().size();
-            case SeatCommand.SetWebhook(Webhook webhook) ->
+            case MessagingCommand.SetWebhook(Webhook webhook) ->
                 (webhook.isOn() ? "set" : "switch off") + " webhook " + line(webhook.name());
-            case SeatCommand.RemoveWebhook(String name) -> "remove webhook " + line(name);
+            case MessagingCommand.RemoveWebhook(String name) -> "remove webhook " + line(name);
         };
     }
 
     private static String describe(SeatCommand.SinceOne command) {
         return switch (command) {
             case SeatCommand.ChangeEnd(ReservationId id, Instant end) -> "end reservation " + id + " at " + end;
-            case SeatCommand.Move(ReservationId id, SeatId seat) -> "move reservation " + id + " to seat " + seat;
+            case SeatCommand.Move move -> "move reservation " + move.reservation() + " to seat " + move.seat();
             case SeatCommand.ReserveSeveral several ->
                 "reserve " + several.wanted().size() + " seats or times for user " + several.user();
             case SeatCommand.SetTimeBack(Instant now) -> "set the time back to " + now;
-            case SeatCommand.SitDown(UserId user, SeatId seat, Instant end) ->
-                "seat user " + user + " on seat " + seat + " until " + end;
+            case SeatCommand.SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) ->
+                "seat user " + user + " on seat " + seat + " until " + end + proof(proof);
             case SeatCommand.StepAway(ReservationId id) -> "leave the seat of reservation " + id + " for a while";
             case SeatCommand.End(ReservationId id) -> "end reservation " + id;
             case SeatCommand.ChangeSeat change ->
                 "change seat " + change.seat() + ": " + line(change.change().toString());
             case SeatCommand.SetPassword(UserId user, String hidden) -> "set the password of user " + user;
             case SeatCommand.EraseUser(UserId user) -> "erase user " + user;
-            case SeatCommand.OfMessages messages -> describe(messages);
+            case SeatCommand.SinceTwo newer -> describe(newer);
             case SeatCommand.LinkPerson link ->
                 "link " + line(link.studentId()) + " to " + line(link.identity().subject()) + " at "
                         + line(link.identity().issuer());
-            case SeatCommand.OwnMessages own -> describe(own);
+
             case SeatCommand.SignOut(UserId user) -> "sign user " + user + " out everywhere";
             case SeatCommand.SetCode code -> "let user " + code.user() + " set a password with a code";
             case SeatCommand.ImportUsers users -> "import " + users.users().size() + " users";
@@ -124,12 +132,52 @@ final class CommandTexts {
                 "change " + line(change.scope().branch()) + ": "
                         + line(change.change().toString());
             case SeatCommand.SetBookingRules rules ->
-                "set the rules for booking" + place(rules.scope()) + ": " + rules.values();
+                "set the rules for booking" + place(rules.scope()) + ": " + rules.values() + terms(rules.terms());
             case SeatCommand.ChangeUser change ->
                 "change user " + change.user() + ": " + line(change.change().toString());
             case SeatCommand.SetOpeningHours hours -> describe(hours);
             case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> "renew the time zone " + line(zone.zone());
         };
+    }
+
+    private static String describe(SeatCommand.SinceTwo command) {
+        return switch (command) {
+            case SeatCommand.OwnMessages own -> describe(own);
+            case MessagingCommand messages -> describe(messages);
+            case PresenceCommand.Arrive arrive ->
+                "user " + arrive.user() + " scanned a screen" + place(arrive.place()) + " at " + arrive.time();
+            case PresenceCommand.PassGate(UserId user, Passage passage, var recent) ->
+                "user " + user + (passage.entered() ? " entered " : " left ") + line(passage.branch()) + " at "
+                        + passage.time();
+            case PresenceCommand.ReportEmpty report ->
+                "report seat " + report.seat() + " as empty" + proof(report.proof());
+            case PresenceCommand.SeeScreen(Scope place) -> "note that a screen works" + place(place);
+            case PresenceCommand.SuspendPresence(Scope area) -> "ask for no code" + place(area);
+            case PartyCommand.ChangeParty change ->
+                "change the party of reservation " + change.reservation() + party(change.party());
+            case PartyCommand.AnswerInvitation answer ->
+                (answer.accepted() ? "confirm" : "decline") + " reservation " + answer.reservation() + " for user "
+                        + answer.guest();
+            case PartyCommand.DecideApproval decide ->
+                (decide.approved() ? "approve" : "refuse") + " reservation " + decide.reservation();
+        };
+    }
+
+    private static String proof(Optional<Proof> proof) {
+        return proof.map(kind -> ", proven by " + kind.field()).orElse("");
+    }
+
+    private static String party(PartyWish party) {
+        return party.isAlone()
+                ? ""
+                : ", " + party.people() + " people, " + party.guests().size() + " guests";
+    }
+
+    private static String terms(RuleTerms terms) {
+        return (terms.texts().isEmpty() ? "" : " " + line(terms.texts().toString()))
+                + terms.days()
+                        .map(days -> " from " + days.first() + " to " + days.last())
+                        .orElse("");
     }
 
     private static String describe(SeatCommand.SetOpeningHours hours) {

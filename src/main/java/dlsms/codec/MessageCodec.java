@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dlsms.seat.Announcement;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.MessageProgress;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.Micros;
 import dlsms.seat.NoticeId;
 import dlsms.seat.PersonalNotice;
@@ -125,7 +126,7 @@ public final class MessageCodec {
                 progress.getDropped());
     }
 
-    static QueueMessages encode(SeatCommand.QueueMessages command) {
+    static QueueMessages encode(MessagingCommand.QueueMessages command) {
         var target = QueueMessages.newBuilder();
         command.progress().map(MessageCodec::encode).ifPresent(target::setProgress);
         command.after().map(MessageCodec::encode).ifPresent(target::setAfter);
@@ -135,7 +136,7 @@ public final class MessageCodec {
     }
 
     static SeatCommand decode(QueueMessages command) {
-        return new SeatCommand.QueueMessages(
+        return new MessagingCommand.QueueMessages(
                 command.hasAfter() ? Optional.of(decode(command.getAfter())) : Optional.empty(),
                 command.hasProgress() ? Optional.of(decode(command.getProgress())) : Optional.empty(),
                 command.getMessagesList().stream().map(MessageCodec::decode).toList(),
@@ -211,7 +212,7 @@ public final class MessageCodec {
                 webhook.getProblem());
     }
 
-    static SettleMessages encode(SeatCommand.SettleMessages command) {
+    static SettleMessages encode(MessagingCommand.SettleMessages command) {
         var target = SettleMessages.newBuilder().addAllSent(command.sent()).addAllDropped(command.dropped());
         command.postponed()
                 .forEach(each -> target.addPostponed(PostponedMessage.newBuilder()
@@ -222,11 +223,11 @@ public final class MessageCodec {
     }
 
     static SeatCommand decode(SettleMessages command) {
-        return new SeatCommand.SettleMessages(
+        return new MessagingCommand.SettleMessages(
                 command.getSentList(),
                 command.getDroppedList(),
                 command.getPostponedList().stream()
-                        .map(each -> new SeatCommand.Postponed(
+                        .map(each -> new MessagingCommand.Postponed(
                                 each.getId(), Micros.toInstant(each.getUntil()), each.getProblem()))
                         .toList());
     }

@@ -67,6 +67,8 @@ public final class OutcomeCodec {
         rejected.limit().ifPresent(limit -> rejection.setLimit(limit.max()).setLimitName(limit.name()));
         rejected.possibleFrom().map(Micros::of).ifPresent(rejection::setPossibleFrom);
         rejected.item().ifPresent(rejection::setItem);
+        rejected.setting()
+                .ifPresent(named -> rejection.setSettingName(named.name()).setSetting(named.value()));
         return rejection.build();
     }
 
@@ -118,7 +120,10 @@ public final class OutcomeCodec {
                         .filter(any -> rejection.hasLimit())
                         .map(max -> new Refusal.Limit(limitName(rejection, refusal), max)),
                 ValueCodec.optional(rejection.hasPossibleFrom(), rejection.getPossibleFrom()),
-                Optional.of(rejection.getItem()).filter(any -> rejection.hasItem()));
+                Optional.of(rejection.getItem()).filter(any -> rejection.hasItem()),
+                Optional.of(rejection.getSettingName())
+                        .filter(name -> !name.isEmpty())
+                        .map(name -> new Refusal.Setting(name, rejection.getSetting())));
     }
 
     // The first release names a limit only where the refusal has none of its own.

@@ -3,18 +3,22 @@ package dlsms.codec;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.LibraryDetail;
+import dlsms.seat.Micros;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlanShape;
+import dlsms.seat.RuleTerms;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.wire.command.AreaPlan;
 import dlsms.wire.command.ChangePlace;
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** What staff have set for branches and areas, except for opening hours ({@link HoursCodec}). */
 final class PlaceCodec {
@@ -28,19 +32,40 @@ final class PlaceCodec {
                 .setArea(rules.scope().area())
                 .setGroup(rules.scope().group());
         rules.values().forEach((rule, value) -> record.putValues(rule.name(), value));
-        return record.build();
+        rules.terms().texts().forEach((rule, text) -> record.putTexts(rule.name(), text));
+        rules.terms()
+                .days()
+                .ifPresent(days -> record.setFirstDay(days.first().toEpochDay())
+                        .setLastDay(days.last().toEpochDay()));
+        rules.since().forEach((rule, moment) -> record.putSince(rule.name(), Micros.of(moment)));
+        return record.setExplanation(rules.terms().explanation()).build();
+    }
+
+    static dlsms.wire.command.BookingRules encode(SeatCommand.SetBookingRules command) {
+        return encode(new BookingRules(0, command.scope(), command.values(), command.terms(), new TreeMap<>()));
     }
 
     /** @throws CorruptDataException where a rule is none that is known */
     static BookingRules decode(dlsms.wire.command.BookingRules record) {
-        var values = new TreeMap<BookingRule, Integer>();
-        record.getValuesMap()
-                .forEach((name, value) -> values.put(
-                        BookingRule.of(name)
-                                .orElseThrow(() -> new CorruptDataException("no rule for booking is called " + name)),
-                        value));
+        Optional<RuleTerms.Days> days = record.hasFirstDay()
+                ? Optional.of(new RuleTerms.Days(
+                        LocalDate.ofEpochDay(record.getFirstDay()), LocalDate.ofEpochDay(record.getLastDay())))
+                : Optional.empty();
         return new BookingRules(
-                record.getNumber(), new Scope(record.getBranch(), record.getArea(), record.getGroup()), values);
+                record.getNumber(),
+                new Scope(record.getBranch(), record.getArea(), record.getGroup()),
+                byRule(record.getValuesMap(), Function.identity()),
+                new RuleTerms(byRule(record.getTextsMap(), Function.identity()), days, record.getExplanation()),
+                byRule(record.getSinceMap(), Micros::toInstant));
+    }
+
+    private static <S, V> SortedMap<BookingRule, V> byRule(Map<String, S> stored, Function<S, V> read) {
+        var values = new TreeMap<BookingRule, V>();
+        stored.forEach((name, value) -> values.put(
+                BookingRule.of(name)
+                        .orElseThrow(() -> new CorruptDataException("no rule for booking is called " + name)),
+                read.apply(value)));
+        return values;
     }
 
     static dlsms.wire.command.PlaceDetails encode(PlaceDetails details) {
@@ -53,6 +78,10 @@ final class PlaceCodec {
                 .setContact(details.contact())
                 .setPlan(encode(details.plan()));
         details.library().forEach((detail, value) -> record.putLibrary(detail.name(), value));
+        details.screensOff().ifPresent(off -> {
+            record.setScreensOffSince(Micros.of(off.since()));
+            off.until().map(Micros::of).ifPresent(record::setScreensOffUntil);
+        });
         return record.build();
     }
 
@@ -64,7 +93,10 @@ final class PlaceCodec {
                 record.getFloor(),
                 record.getContact(),
                 decode(record.getPlan()),
-                library(record.getLibraryMap()));
+                library(record.getLibraryMap()),
+                ValueCodec.optional(record.hasScreensOffSince(), record.getScreensOffSince())
+                        .map(since -> new PlaceDetails.ScreensOff(
+                                since, ValueCodec.optional(record.hasScreensOffUntil(), record.getScreensOffUntil()))));
     }
 
     /** @throws CorruptDataException where a detail is none that is known */

@@ -1,6 +1,7 @@
 package dlsms.codec;
 
 import dlsms.seat.Micros;
+import dlsms.seat.Party;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationDetails;
 import dlsms.seat.ReservationId;
@@ -35,7 +36,18 @@ public final class ReservationCodec {
                 .details()
                 .origin()
                 .ifPresent(first -> record.setFirstId(first.id().value()).setFirstCreated(Micros.of(first.created())));
+        put(record, reservation.details());
         return record.build();
+    }
+
+    private static void put(ReservationRecord.Builder record, ReservationDetails details) {
+        record.setProof(PresenceCodec.encode(details.proof())).setUncounted(details.uncounted());
+        details.report()
+                .ifPresent(
+                        report -> record.setReported(Micros.of(report.time())).setReportOpen(report.isOpen()));
+        if (!details.party().equals(Party.NONE)) {
+            record.setParty(PartyCodec.encode(details.party()));
+        }
     }
 
     /** @throws CorruptDataException where the status is none that is known */
@@ -57,7 +69,12 @@ public final class ReservationCodec {
                 record.getFirstId() == 0
                         ? Optional.empty()
                         : Optional.of(new ReservationDetails.Origin(
-                                new ReservationId(record.getFirstId()), Micros.toInstant(record.getFirstCreated()))));
+                                new ReservationId(record.getFirstId()), Micros.toInstant(record.getFirstCreated()))),
+                PresenceCodec.proof(record.getProof()),
+                record.getUncounted(),
+                ValueCodec.optional(record.hasReported(), record.getReported())
+                        .map(time -> new ReservationDetails.EmptyReport(time, record.getReportOpen())),
+                record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE);
     }
 
     static ReservationStatus encode(Reservation.Status status) {
@@ -83,10 +100,13 @@ public final class ReservationCodec {
     }
 
     static Reserve encode(SeatCommand.Reserve command) {
-        return encode(new SeatCommand.SeatTime(command.seat(), command.slot()))
+        var reserve = encode(new SeatCommand.SeatTime(command.seat(), command.slot()))
                 .setUserId(command.user().value())
-                .setLate(command.late())
-                .build();
+                .setLate(command.late());
+        if (!command.party().isAlone()) {
+            reserve.setParty(PartyCodec.encode(command.party()));
+        }
+        return reserve.build();
     }
 
     private static Reserve.Builder encode(SeatCommand.SeatTime wanted) {
@@ -96,7 +116,11 @@ public final class ReservationCodec {
     static SeatCommand decode(Reserve command) {
         SeatCommand.SeatTime wanted = seatTime(command);
         return new SeatCommand.Reserve(
-                new UserId(command.getUserId()), wanted.seat(), wanted.slot(), command.getLate());
+                new UserId(command.getUserId()),
+                wanted.seat(),
+                wanted.slot(),
+                command.getLate(),
+                PartyCodec.wish(command.getParty()));
     }
 
     private static SeatCommand.SeatTime seatTime(Reserve wanted) {
@@ -106,13 +130,17 @@ public final class ReservationCodec {
     static ReserveSeveral encode(SeatCommand.ReserveSeveral command) {
         var several = ReserveSeveral.newBuilder().setUserId(command.user().value());
         command.wanted().forEach(wanted -> several.addWanted(encode(wanted)));
+        if (!command.party().isAlone()) {
+            several.setParty(PartyCodec.encode(command.party()));
+        }
         return several.build();
     }
 
     static SeatCommand decode(ReserveSeveral command) {
         return new SeatCommand.ReserveSeveral(
                 new UserId(command.getUserId()),
-                command.getWantedList().stream().map(ReservationCodec::seatTime).toList());
+                command.getWantedList().stream().map(ReservationCodec::seatTime).toList(),
+                PartyCodec.wish(command.getParty()));
     }
 
     static SitDown encode(SeatCommand.SitDown command) {
@@ -120,12 +148,16 @@ public final class ReservationCodec {
                 .setUserId(command.user().value())
                 .setSeatId(command.seat().value())
                 .setEnd(Micros.of(command.end()))
+                .setProof(PresenceCodec.encode(command.proof()))
                 .build();
     }
 
     static SeatCommand decode(SitDown command) {
         return new SeatCommand.SitDown(
-                new UserId(command.getUserId()), new SeatId(command.getSeatId()), Micros.toInstant(command.getEnd()));
+                new UserId(command.getUserId()),
+                new SeatId(command.getSeatId()),
+                Micros.toInstant(command.getEnd()),
+                PresenceCodec.proof(command.getProof()));
     }
 
     static ChangeEnd encode(SeatCommand.ChangeEnd command) {
@@ -144,10 +176,14 @@ public final class ReservationCodec {
         return Move.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setSeatId(command.seat().value())
+                .setProof(PresenceCodec.encode(command.proof()))
                 .build();
     }
 
     static SeatCommand decode(Move command) {
-        return new SeatCommand.Move(new ReservationId(command.getReservationId()), new SeatId(command.getSeatId()));
+        return new SeatCommand.Move(
+                new ReservationId(command.getReservationId()),
+                new SeatId(command.getSeatId()),
+                PresenceCodec.proof(command.getProof()));
     }
 }

@@ -6,13 +6,10 @@ import dlsms.seat.Micros;
 import dlsms.seat.OneTimeCode;
 import dlsms.seat.ProfileField;
 import dlsms.seat.Role;
-import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.User;
 import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
-import dlsms.seat.WeekUse;
-import dlsms.wire.command.AreaUse;
 import dlsms.wire.command.Branches;
 import dlsms.wire.command.ChangeUser;
 import dlsms.wire.command.ChooseMessages;
@@ -24,10 +21,8 @@ import dlsms.wire.command.MarkAddress;
 import dlsms.wire.command.Register;
 import dlsms.wire.command.SetCode;
 import dlsms.wire.command.UserRecord;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** Accounts, and the commands that change them. */
 public final class UserCodec {
@@ -67,7 +62,7 @@ public final class UserCodec {
                 .addAllBranches(standing.branches());
         NamedFieldCodec.write(standing, record);
         standing.profile().bounced().map(Micros::of).ifPresent(record::setBounced);
-        standing.week().map(UserCodec::encode).ifPresent(record::setWeek);
+        HistoryCodec.write(standing.history(), record);
         standing.identities().forEach(identity -> record.addIdentities(encode(identity)));
         standing.subscriptions().forEach(each -> record.addSubscriptions(SubscriptionCodec.encode(each)));
         standing.pausedUntil().ifPresent(until -> record.setPausedUntil(Micros.of(until)));
@@ -91,9 +86,7 @@ public final class UserCodec {
                         .map(code -> new OneTimeCode(code.getHash(), Micros.toInstant(code.getUntil()))),
                 ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
                 standing.getBranchesList(),
-                Optional.of(standing.getWeek())
-                        .filter(any -> standing.hasWeek())
-                        .map(UserCodec::decode),
+                HistoryCodec.read(standing),
                 standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
                 standing.getSubscriptionsList().stream()
                         .map(SubscriptionCodec::decode)
@@ -109,32 +102,6 @@ public final class UserCodec {
 
     private static ExternalIdentity decode(Identity identity) {
         return new ExternalIdentity(identity.getIssuer(), identity.getSubject());
-    }
-
-    static dlsms.wire.command.WeekUse encode(WeekUse week) {
-        var record = dlsms.wire.command.WeekUse.newBuilder()
-                .setMonday(week.monday().toEpochDay())
-                .setMinutes(week.somewhere().minutes())
-                .setReservations(week.somewhere().reservations());
-        week.areas()
-                .forEach((area, amount) -> record.addAreas(AreaUse.newBuilder()
-                        .setBranch(area.branch())
-                        .setArea(area.area())
-                        .setMinutes(amount.minutes())
-                        .setReservations(amount.reservations())));
-        return record.build();
-    }
-
-    static WeekUse decode(dlsms.wire.command.WeekUse week) {
-        var areas = new TreeMap<Scope, WeekUse.Amount>();
-        week.getAreasList()
-                .forEach(each -> areas.put(
-                        new Scope(each.getBranch(), each.getArea()),
-                        new WeekUse.Amount(each.getMinutes(), each.getReservations())));
-        return new WeekUse(
-                LocalDate.ofEpochDay(week.getMonday()),
-                new WeekUse.Amount(week.getMinutes(), week.getReservations()),
-                areas);
     }
 
     static Register encode(SeatCommand.Register command) {

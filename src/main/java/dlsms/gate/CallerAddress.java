@@ -2,6 +2,7 @@ package dlsms.gate;
 
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,5 +22,17 @@ public record CallerAddress(boolean isIpv6, long bits) {
         return address instanceof Inet4Address
                 ? new CallerAddress(false, Integer.toUnsignedLong(bytes.getInt()))
                 : new CallerAddress(true, bytes.getLong());
+    }
+
+    /** The address; of an IPv6 network, its first one. */
+    public InetAddress address() {
+        ByteBuffer bytes = isIpv6
+                ? ByteBuffer.allocate(2 * Long.BYTES).putLong(bits)
+                : ByteBuffer.allocate(Integer.BYTES).putInt((int) bits);
+        try {
+            return InetAddress.getByAddress(bytes.array());
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("addresses have 4 or 16 bytes", e);
+        }
     }
 }

@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,30 +26,6 @@ public final class TrustedProxies {
         this.networks = List.copyOf(networks);
     }
 
-    private record Network(byte[] address, int prefixBits) {
-
-        static Network parse(String text) {
-            int slash = text.indexOf('/');
-            byte[] address = literal(slash < 0 ? text : text.substring(0, slash))
-                    .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no address"))
-                    .getAddress();
-            int bits = 8 * address.length;
-            String prefix = slash < 0 ? Integer.toString(bits) : text.substring(slash + 1);
-            if (!prefix.matches("[0-9]{1,3}") || Integer.parseInt(prefix) > bits) {
-                throw new IllegalArgumentException("'" + text + "' must end in /0 to /" + bits);
-            }
-            return new Network(address, Integer.parseInt(prefix));
-        }
-
-        boolean has(byte[] other) {
-            int whole = prefixBits / 8;
-            int shift = 8 - prefixBits % 8;
-            return other.length == address.length
-                    && Arrays.equals(address, 0, whole, other, 0, whole)
-                    && (shift == 8 || (address[whole] & 0xff) >> shift == (other[whole] & 0xff) >> shift);
-        }
-    }
-
     /**
      * Parses addresses and networks separated by commas.
      *
@@ -67,8 +42,7 @@ public final class TrustedProxies {
     }
 
     public boolean has(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        return networks.stream().anyMatch(network -> network.has(bytes));
+        return networks.stream().anyMatch(network -> network.has(address));
     }
 
     /**
@@ -84,21 +58,13 @@ public final class TrustedProxies {
         }
         CallerAddress direct = CallerAddress.of(inet.getAddress());
         Optional<CallerAddress> named = forwarded
-                .flatMap(said ->
-                        literal(said.substring(said.lastIndexOf(',') + 1).strip()))
+                .flatMap(said -> Network.literal(
+                        said.substring(said.lastIndexOf(',') + 1).strip()))
                 .map(CallerAddress::of);
         if (named.isEmpty() || has(inet.getAddress())) {
             return named.orElse(direct);
         }
         untrusted.look(inet.getAddress(), named.get());
         return direct;
-    }
-
-    private static Optional<InetAddress> literal(String text) {
-        try {
-            return Optional.of(InetAddress.ofLiteral(text));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 }

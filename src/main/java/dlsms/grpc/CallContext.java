@@ -49,7 +49,7 @@ public final class CallContext {
         var terms = admitted.terms();
         String id = requestId.isEmpty() ? terms.requestId() : requestId;
         Duration left = CallTimes.beforeEnd(Duration.ofNanos(deadline.timeRemaining(TimeUnit.NANOSECONDS)));
-        return new Call(admitted.actor(), id, left, terms.freshness(), context::isCancelled);
+        return new Call(admitted.actor(), id, left, terms.freshness(), context::isCancelled, origin.address());
     }
 
     public Actor actor() {

@@ -15,6 +15,9 @@ final class CorsPolicy {
     /** How long a browser may cache the permission. */
     private static final String SECONDS = "600";
 
+    /** The one answer that names nobody, so that pages of all sites may read it and proxies may keep it. */
+    static final String FREE_SEATS = "/v1/free";
+
     private final List<String> origins;
 
     CorsPolicy(List<String> origins) {
@@ -23,6 +26,11 @@ final class CorsPolicy {
 
     void look(RoutingContext context) {
         HttpServerRequest request = context.request();
+        if (request.path().equals(FREE_SEATS)) {
+            context.response().putHeader("Access-Control-Allow-Origin", "*");
+            context.next();
+            return;
+        }
         HttpServerResponse response = context.response().putHeader("Vary", "Origin");
         String origin = request.getHeader("Origin");
         if (origin == null || !origins.contains(origin)) {

@@ -95,7 +95,8 @@ final class UnaryAnswer implements DirectCalls.Answers {
         boolean reads = context.request().method() == HttpMethod.GET
                 || context.request().method() == HttpMethod.HEAD;
         if (reads) {
-            Responses.cacheable(context, JSON, encoded, "private, no-cache");
+            boolean isPublic = context.request().path().equals(CorsPolicy.FREE_SEATS);
+            Responses.cacheable(context, JSON, encoded, isPublic ? "public, max-age=10" : "private, no-cache");
         } else {
             context.response().putHeader("Cache-Control", "no-store");
             Responses.send(context, status, JSON, encoded);

@@ -1,6 +1,7 @@
 package dlsms.imports;
 
 import dlsms.seat.Calendars;
+import dlsms.seat.Level;
 import dlsms.seat.Policy;
 import dlsms.seat.Scope;
 import dlsms.seat.Seat;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -56,10 +58,16 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     private static final Column X = Column.of("plan_x", "x", "Plan x");
     private static final Column Y = Column.of("plan_y", "y", "Plan y");
     private static final SortedMap<SeatFeature, Column> FEATURES = new TreeMap<>(Map.of(
-            SeatFeature.WINDOW, Column.of("window", "Fenster", "Fensterplatz", "靠窗"),
-            SeatFeature.QUIET, Column.of("quiet", "Silent", "Ruhig", "Still", "安静"),
-            SeatFeature.ACCESSIBLE, Column.of("accessible", "Wheelchair", "Barrierefrei", "Rollstuhl", "无障碍"),
-            SeatFeature.STANDING, Column.of("standing", "Stehplatz", "Höhenverstellbar", "站立")));
+            SeatFeature.WINDOW,
+            Column.of("window", "Fenster", "Fensterplatz", "靠窗"),
+            SeatFeature.QUIET,
+            Column.of("quiet", "Silent", "Ruhig", "Still", "安静"),
+            SeatFeature.ACCESSIBLE,
+            Column.of("accessible", "Wheelchair", "Barrierefrei", "Rollstuhl", "无障碍"),
+            SeatFeature.STANDING,
+            Column.of("standing", "Stehplatz", "Höhenverstellbar", "站立"),
+            SeatFeature.GROUP_ROOM,
+            Column.of("group_room", "Group room", "Gruppenraum", "研讨室")));
 
     private static final SortedMap<SeatQuantity, Column> QUANTITIES = new TreeMap<>(
             Map.of(SeatQuantity.PEOPLE, Column.of("people", "Places", "Persons", "Personen", "Plätze", "人数")));
@@ -72,8 +80,9 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                             Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
                             QUANTITIES.values().stream(),
                             Stream.of(X, Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
-                            FEATURES.values().stream(),
-                            TEXTS.values().stream())
+                            features(Level.ONE).values().stream(),
+                            TEXTS.values().stream(),
+                            features(Level.TWO).values().stream())
                     .flatMap(columns -> columns)
                     .toList(),
             BRANCH);
@@ -339,10 +348,19 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
                 closing.map(each -> local.apply(each.slot().end())).orElse("")));
         cells.add(new Cell(
                 CLOSED_REASON.name(), closing.map(SeatDetails.Closing::reason).orElse("")));
-        FEATURES.forEach((feature, column) ->
-                cells.add(new Cell(column.name(), seat.details().features().contains(feature) ? "yes" : "no")));
+        BiConsumer<SeatFeature, Column> addFeature = (feature, column) ->
+                cells.add(new Cell(column.name(), seat.details().features().contains(feature) ? "yes" : "no"));
+        features(Level.ONE).forEach(addFeature);
         TEXTS.forEach((field, column) ->
                 cells.add(new Cell(column.name(), seat.details().texts().getOrDefault(field, ""))));
+        features(Level.TWO).forEach(addFeature);
         return cells;
+    }
+
+    /** The features that came with a level. Programs that count columns expect newer ones at the end. */
+    private static SortedMap<SeatFeature, Column> features(Level since) {
+        var some = new TreeMap<>(FEATURES);
+        some.keySet().removeIf(feature -> feature.since() != since);
+        return some;
     }
 }

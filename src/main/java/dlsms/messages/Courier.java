@@ -5,6 +5,7 @@ import dlsms.seat.Level;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.MessageProgress;
 import dlsms.seat.MessageQueue;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.NoticeId;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.QueuedMessage;
@@ -175,7 +176,7 @@ public final class Courier implements AutoCloseable {
                 || !affected.isEmpty()
                 || to.index() - stored.readTo().index() > ENTRIES_UNSTORED_MAX) {
             var progress = new MessageProgress(to, stored.remindedTo());
-            propose(new SeatCommand.QueueMessages(
+            propose(new MessagingCommand.QueueMessages(
                     Optional.of(stored.readTo()), Optional.of(progress), messages, affected));
             // Another leader may have been faster. What is stored counts.
             lookedTo = NoticeId.after(0);
@@ -236,7 +237,7 @@ public final class Courier implements AutoCloseable {
             List<Reminders.Reminder> part = due.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, due.size()));
             List<QueuedMessage> messages = messages(part, (maker, each) -> maker.of(each.notice(), each.id()));
             if (!messages.isEmpty()) {
-                propose(new SeatCommand.QueueMessages(messages));
+                propose(new MessagingCommand.QueueMessages(messages));
                 isAny = true;
             }
         }
@@ -263,7 +264,7 @@ public final class Courier implements AutoCloseable {
     }
 
     private void propose(Optional<NoticeId> after, MessageProgress progress) {
-        propose(new SeatCommand.QueueMessages(after, Optional.of(progress), List.of(), List.of()));
+        propose(new MessagingCommand.QueueMessages(after, Optional.of(progress), List.of(), List.of()));
     }
 
     private void propose(SeatCommand command) {

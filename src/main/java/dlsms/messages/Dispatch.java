@@ -1,6 +1,7 @@
 package dlsms.messages;
 
 import dlsms.seat.MessageChannel;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.QueuedMessage;
 import dlsms.seat.SeatCommand;
@@ -102,7 +103,7 @@ public final class Dispatch implements AutoCloseable {
             }
         }
         if (!useless.isEmpty()) {
-            propose(new SeatCommand.SettleMessages(List.of(), useless, List.of()));
+            propose(new MessagingCommand.SettleMessages(List.of(), useless, List.of()));
         }
     }
 
@@ -171,7 +172,7 @@ public final class Dispatch implements AutoCloseable {
         }
         List<String> sent = new ArrayList<>();
         List<String> dropped = new ArrayList<>();
-        List<SeatCommand.Postponed> postponed = new ArrayList<>();
+        List<MessagingCommand.Postponed> postponed = new ArrayList<>();
         for (Attempt attempt : finished) {
             List<String> done = attempt.delivery() instanceof Delivery.Sent ? sent : dropped;
             again(attempt)
@@ -180,7 +181,7 @@ public final class Dispatch implements AutoCloseable {
         }
         try {
             finished.forEach(this::markIfUnknown);
-            propose(new SeatCommand.SettleMessages(sent, dropped, postponed));
+            propose(new MessagingCommand.SettleMessages(sent, dropped, postponed));
         } catch (RuntimeException e) {
             attempts.addAll(finished); // they were sent: only this must be tried again
             throw e;
@@ -211,7 +212,7 @@ public final class Dispatch implements AutoCloseable {
     }
 
     /** When the message is tried again. Empty if it was sent, was refused for good, or would come too late. */
-    private Optional<SeatCommand.Postponed> again(Attempt attempt) {
+    private Optional<MessagingCommand.Postponed> again(Attempt attempt) {
         QueuedMessage message = attempt.message();
         return switch (attempt.delivery()) {
             case Delivery.Sent sent -> Optional.empty();
@@ -230,7 +231,7 @@ public final class Dispatch implements AutoCloseable {
                     LOG.warn("event=message-too-late id={} problem={}", message.id(), problem);
                     yield Optional.empty();
                 }
-                yield Optional.of(new SeatCommand.Postponed(message.id(), until, problem));
+                yield Optional.of(new MessagingCommand.Postponed(message.id(), until, problem));
             }
         };
     }
@@ -263,7 +264,7 @@ public final class Dispatch implements AutoCloseable {
     private void switchOff(String webhook, String problem) {
         read(state -> state.messages().webhook(webhook)).filter(Webhook::isOn).ifPresent(on -> {
             LOG.warn("event=webhook-off name={} problem={}", webhook, problem);
-            propose(new SeatCommand.SetWebhook(on.offBecause(problem)));
+            propose(new MessagingCommand.SetWebhook(on.offBecause(problem)));
         });
     }
 

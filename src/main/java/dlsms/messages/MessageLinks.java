@@ -48,6 +48,9 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                     OWN_CANCELLED -> link(words, "mine", "/#mine");
             case SEAT_FREE, OFFER_OVER, WAIT_ENDED, TAKEN_OFF_WAITLIST, CANCELLED, NO_SHOW, STAYED_AWAY, UNBLOCKED ->
                 link(words, "find", "/");
+            case INVITED, MEETING_MOVED, GUEST_DECLINED, GUESTS_CONFIRMED, APPROVED, REPORTED_EMPTY ->
+                link(words, "mine", "/#mine");
+            case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
             case PAUSED, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
         };
     }

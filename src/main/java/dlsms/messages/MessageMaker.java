@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides which messages a notice becomes, and until when they are useful. Reads the state: the loop's thread. */
@@ -136,6 +137,15 @@ final class MessageMaker {
             case CHECK_IN_SOON -> reservation(notice, Reservation.Status.CONFIRMED);
             case ENDS_SOON, CLOSES_SOON ->
                 reservation(notice, Reservation.Status.CHECKED_IN).map(this::ending);
+            case INVITED ->
+                holds(
+                        notice,
+                        now -> now.status().isOpen()
+                                && now.party()
+                                        .guest(notice.user())
+                                        .filter(guest -> guest.accepted().isEmpty())
+                                        .isPresent());
+            case REPORTED_EMPTY -> holds(notice, Reservation::isReportedEmpty);
             default -> Optional.of(notice);
         };
     }
@@ -168,9 +178,17 @@ final class MessageMaker {
     }
 
     private Optional<PersonalNotice> reservation(PersonalNotice notice, Reservation.Status status) {
+        return holds(
+                notice,
+                now -> now.status() == status
+                        && now.slot().equals(notice.reservation().orElseThrow().slot()));
+    }
+
+    /** Returns the notice if its reservation meets the condition now. */
+    private Optional<PersonalNotice> holds(PersonalNotice notice, Predicate<Reservation> condition) {
         return notice.reservation()
-                .flatMap(then -> state.reservation(then.id())
-                        .filter(now -> now.status() == status && now.slot().equals(then.slot())))
+                .flatMap(then -> state.reservation(then.id()))
+                .filter(condition)
                 .map(same -> notice);
     }
 }

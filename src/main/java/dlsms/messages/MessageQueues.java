@@ -3,9 +3,9 @@ package dlsms.messages;
 import dlsms.seat.Announcement;
 import dlsms.seat.MessageProgress;
 import dlsms.seat.MessageQueue;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.QueuedMessage;
-import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatState;
 import dlsms.seat.Webhook;
 import dlsms.service.Call;
@@ -105,11 +105,11 @@ public final class MessageQueues {
                         state -> state.messages().all().stream()
                                 .filter(message -> message.nextAttempt().isAfter(now))
                                 .limit(RETRIED_MAX)
-                                .map(message -> new SeatCommand.Postponed(message.id(), now, message.problem()))
+                                .map(message -> new MessagingCommand.Postponed(message.id(), now, message.problem()))
                                 .toList())
                 .thenCompose(result -> result.then(postponed -> gateway.propose(
                         call,
-                        new SeatCommand.SettleMessages(List.of(), List.of(), postponed),
+                        new MessagingCommand.SettleMessages(List.of(), List.of(), postponed),
                         answer -> postponed.size())));
     }
 
@@ -130,7 +130,7 @@ public final class MessageQueues {
                         sender.map(known -> known.problem(url))
                                 .orElse(Optional.of("the nodes' option --webhook-hosts names no host"))
                                 .flatMap(problem -> invalid("url", problem)))
-                .then(fine -> gateway.propose(call, new SeatCommand.SetWebhook(webhook), answer -> webhook));
+                .then(fine -> gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook));
     }
 
     private static Optional<Failure> invalid(String field, String problem) {
@@ -140,7 +140,7 @@ public final class MessageQueues {
     public CompletableFuture<Result<Webhook>> remove(Call call, String name) {
         return find(call, name)
                 .thenCompose(result -> result.then(
-                        webhook -> gateway.propose(call, new SeatCommand.RemoveWebhook(name), answer -> webhook)));
+                        webhook -> gateway.propose(call, new MessagingCommand.RemoveWebhook(name), answer -> webhook)));
     }
 
     private CompletableFuture<Result<Webhook>> find(Call call, String name) {
@@ -217,7 +217,7 @@ public final class MessageQueues {
                                 gateway.machine().cluster(), notice.id().toString()),
                         now))
                 .toList();
-        return gateway.propose(call, new SeatCommand.QueueMessages(messages), answer -> messages.size());
+        return gateway.propose(call, new MessagingCommand.QueueMessages(messages), answer -> messages.size());
     }
 
     /** For the sender, which must know the newest secret. */

@@ -75,8 +75,15 @@ public record MessageText(String language, String subject, String advice, List<S
         PersonalNotice notice = letter.notice();
         ZoneId zone = letter.library().zone();
         letter.place().map(Letter.SeatLocation::seat).ifPresent(seat -> put(values, "seat", seat));
-        // To those who wait, the seat itself is the reason.
-        put(values, "reason", notice.kind() == PersonalNotice.Kind.SEAT_FREE ? "" : notice.reason());
+
+        put(
+                values,
+                switch (notice.kind()) {
+                    case SEAT_FREE -> "message";
+                    case INVITED -> "host";
+                    default -> "reason";
+                },
+                notice.reason());
         notice.until().ifPresent(until -> {
             put(values, "until", near(until, notice.time(), zone, words));
             put(values, "day", words.day(until, zone));

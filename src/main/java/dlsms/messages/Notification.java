@@ -31,10 +31,7 @@ record Notification(String id, Text text, String topic, String page, Instant use
     static Notification of(Letter letter) {
         MessageText text = MessageText.of(letter);
         PersonalNotice notice = letter.notice();
-        boolean isUrgent = switch (notice.kind()) {
-            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON -> true;
-            default -> false;
-        };
+
         return new Notification(
                 letter.id(),
                 new Text(text.language(), text.subject(), text.advice()),
@@ -44,7 +41,7 @@ record Notification(String id, Text text, String topic, String page, Instant use
                         .map(link -> path(link.address()))
                         .orElse(OWN_SEATS),
                 MessageMaker.usefulUntil(notice),
-                isUrgent);
+                notice.kind().isUrgent());
     }
 
     /** Without the host, because browsers may know the pages by another name. */

@@ -16,7 +16,14 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
         PersonalNotice notice = letter.notice();
         return switch (notice.kind()) {
             case RESERVED, MOVED, CHANGED, STAYED_AWAY, OWN_RESERVED, OWN_CHANGED -> of(letter, false);
-            case CANCELLED, NO_SHOW, OWN_CANCELLED -> of(letter, true);
+            case CANCELLED, NO_SHOW, OWN_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> of(letter, true);
+            case INVITED,
+                    MEETING_MOVED,
+                    MEETING_CANCELLED,
+                    GUEST_DECLINED,
+                    GUESTS_CONFIRMED,
+                    APPROVED,
+                    REPORTED_EMPTY -> Optional.empty();
             case SEAT_FREE,
                     WAITS_ON,
                     CLOSED_THEN,

@@ -10,11 +10,14 @@ import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Offer;
 import dlsms.seat.OpeningHours;
+import dlsms.seat.Party;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.PlanShape;
 import dlsms.seat.ProfileField;
+import dlsms.seat.Proof;
 import dlsms.seat.Reservation;
+import dlsms.seat.ReservationDetails;
 import dlsms.seat.Role;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatDetails;
@@ -106,7 +109,15 @@ final class RecordTable {
                             reservation -> reservation
                                     .details()
                                     .origin()
-                                    .map(first -> first.id().value()))));
+                                    .map(first -> first.id().value())),
+                    new Column<>(
+                            "proof",
+                            reservation -> reservation.details().proof().map(Proof::field)),
+                    flag("uncounted", reservation -> reservation.details().uncounted()),
+                    optionalTime(
+                            "reported_at",
+                            reservation -> reservation.details().report().map(ReservationDetails.EmptyReport::time)),
+                    new Column<>("party", reservation -> party(reservation.party()))));
 
     static final RecordTable WAITLIST = new RecordTable(
             "waitlist",
@@ -133,9 +144,20 @@ final class RecordTable {
                             Stream.<Column<BookingRules>>of(
                                     text("branch", RecordTable::branch),
                                     text("area", RecordTable::area),
-                                    text("user_group", rules -> rules.scope().group())),
+                                    text("user_group", rules -> rules.scope().group()),
+                                    new Column<>(
+                                            "first_day",
+                                            rules -> rules.terms()
+                                                    .days()
+                                                    .map(days -> days.first().toString())),
+                                    new Column<>(
+                                            "last_day",
+                                            rules -> rules.terms()
+                                                    .days()
+                                                    .map(days -> days.last().toString())),
+                                    text("explanation", rules -> rules.terms().explanation())),
                             Stream.of(BookingRule.values())
-                                    .map(rule -> new Column<BookingRules>(rule.field(), rules -> rules.value(rule))))
+                                    .map(rule -> new Column<BookingRules>(rule.field(), rules -> value(rules, rule))))
                     .toList());
 
     static final RecordTable OPENING_HOURS = new RecordTable(
@@ -234,6 +256,31 @@ final class RecordTable {
         Stream<Column<Seat>> texts = Stream.of(SeatText.values())
                 .map(field -> text(field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
         return Stream.concat(columns.stream(), Stream.concat(quantities, texts)).toList();
+    }
+
+    private static Optional<?> value(BookingRules rules, BookingRule rule) {
+        return switch (rule.kind()) {
+            case NUMBER, TIME_OF_DAY -> rules.value(rule);
+            case FLAG -> rules.value(rule).map(value -> value > 0);
+            case TEXT -> Optional.ofNullable(rules.terms().texts().get(rule)).map(Cells::text);
+        };
+    }
+
+    /** As JSON; empty if the user is alone and needs no approval. */
+    private static Optional<String> party(Party party) {
+        if (party.equals(Party.NONE)) {
+            return Optional.empty();
+        }
+        var json = new JsonObject();
+        json.addProperty("people", party.people());
+        var guests = new JsonObject();
+        party.guests()
+                .forEach(guest -> guests.addProperty(
+                        guest.user().toString(), guest.accepted().orElse(null)));
+        json.add("guests", guests);
+        json.addProperty("approved", party.approved());
+        party.deadline().ifPresent(moment -> json.addProperty("pending_until", moment.toString()));
+        return Optional.of(json.toString());
     }
 
     private static SeatDetails.Position position(Seat seat) {

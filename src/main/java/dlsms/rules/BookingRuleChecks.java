@@ -9,6 +9,7 @@ import dlsms.seat.PlaceRecord;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.RuleBook;
+import dlsms.seat.RuleText;
 import dlsms.seat.Scope;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
@@ -21,6 +22,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Sets the rules for booking, and holds people to them. Staff are not bound: the audit log says that they did it. */
@@ -35,14 +37,12 @@ public final class BookingRuleChecks {
 
     private static Decision set(RuleContext context, SeatCommand.SetBookingRules command, Scope scope) {
         RuleBook book = context.state().rules();
-        return book.numberFor(scope)
-                .map(number -> set(book.get(scope), new BookingRules(number, scope, command.values())))
+        Optional<BookingRules> before = book.get(scope, command.terms().days());
+        return book.numberFor(scope, command.terms().days())
+                .map(number -> new BookingRules(number, scope, command.values(), command.terms(), new TreeMap<>()))
+                .map(after -> context.isFrom(Level.TWO) ? after.replacing(before, context.now()) : after)
+                .map(after -> Decision.set(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
-    }
-
-    private static Decision set(Optional<BookingRules> before, BookingRules after) {
-        return Decision.set(
-                Cause.BOOKING_RULES_SET, before, after, after.values().isEmpty());
     }
 
     /** Why this person can't have the seat then. @param others {@link SeatRequest#others} */
@@ -51,8 +51,14 @@ public final class BookingRuleChecks {
         BookingRules rules = context.binding(seat, request.user());
         Slot slot = request.slot();
         return UserRules.refused(context, request.user())
-                .or(() -> refused(rules, context.state(), Scope.of(seat), context.inMinutes(slot), context.now()))
-                .or(() -> tooEarlyToAsk(rules, slot.start(), context.now()))
+                .or(() -> wrongGroup(rules))
+                .or(() -> DeadlineRules.tooLateToAsk(rules, request, context.now()))
+                .or(() -> request.instead().isPresent() && !slot.start().isAfter(context.now())
+                        // The rest of a reservation that moves has any length.
+                        ? SlotRules.notASlot(rules, context.calendar(seat), slot, context.now())
+                        : SlotRules.refused(rules, context.calendar(seat), slot, context.now()))
+                .or(() -> wrongTime(rules, context.state(), Scope.of(seat), context.inMinutes(slot), context.now()))
+                .or(() -> DeadlineRules.tooEarlyToAsk(rules, slot.start(), context.now()))
                 .or(() -> hasSeatThen(context, seat, request, others))
                 .or(() -> tooMany(
                         context.now(),
@@ -75,13 +81,32 @@ public final class BookingRuleChecks {
         List<Optional<Outcome.Rejected>> all = Stream.concat(
                         Stream.of(place),
                         book.all().stream().map(BookingRules::scope).filter(place::holds))
-                .map(part -> refused(book.asked(part.of(group)), state, part, slot, now))
+                .map(part -> refused(book.asked(part.of(group), slot.start()), state, part, slot, now))
                 .toList();
         return all.stream().allMatch(Optional::isPresent) ? all.getFirst() : Optional.empty();
     }
 
     /** Why nobody whom the rules bind can ever have a seat of the place for exactly this time. */
     static Optional<Outcome.Rejected> refused(
+            BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
+        return wrongGroup(rules)
+                .or(() -> SlotRules.refused(rules, state.calendars().at(place.of("")), slot, now))
+                .or(() -> wrongTime(rules, state, place, slot, now));
+    }
+
+    /** @param rules those in effect for a user, which name the user's group */
+    static Optional<Outcome.Rejected> wrongGroup(BookingRules rules) {
+        String group = rules.scope().group();
+        return rules.text(BookingRule.GROUPS_ONLY)
+                .filter(only -> !RuleText.items(only).contains(group))
+                .map(only -> Refusal.ONLY_FOR_GROUPS.rejected(BookingRule.GROUPS_ONLY.field(), only))
+                .or(() -> rules.text(BookingRule.GROUPS_EXCLUDED)
+                        .filter(excluded -> RuleText.items(excluded).contains(group))
+                        .map(excluded ->
+                                Refusal.NOT_FOR_GROUP.rejected(BookingRule.GROUPS_EXCLUDED.field(), excluded)));
+    }
+
+    private static Optional<Outcome.Rejected> wrongTime(
             BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
         return tooShort(rules, slot)
                 .or(() -> tooLong(rules, slot))
@@ -94,8 +119,7 @@ public final class BookingRuleChecks {
                 .map(Refusal.TOO_SHORT::rejected);
     }
 
-    /** Also of a reservation that is made longer. @param rules that bind who asks */
-    static Optional<Outcome.Rejected> tooLong(BookingRules rules, Slot slot) {
+    private static Optional<Outcome.Rejected> tooLong(BookingRules rules, Slot slot) {
         return rules.value(BookingRule.MINUTES_MAX)
                 .filter(max -> slot.length().compareTo(Duration.ofMinutes(max)) > 0)
                 .map(Refusal.LONGER_THAN_ALLOWED::rejected);
@@ -120,15 +144,6 @@ public final class BookingRuleChecks {
         Duration step = Duration.ofMinutes(minutes);
         long past = start.toEpochMilli() % step.toMillis();
         return past == 0 ? start : start.minusMillis(past).plus(step);
-    }
-
-    static Optional<Outcome.Rejected> tooEarlyToAsk(BookingRules rules, Instant start, Instant now) {
-        return rules.value(BookingRule.AHEAD_HOURS_MAX).flatMap(hours -> {
-            Instant opens = start.minus(Duration.ofHours(hours));
-            return now.isBefore(opens)
-                    ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).from(opens))
-                    : Optional.empty();
-        });
     }
 
     /** Also of time that is added to a reservation. @param others {@link SeatRequest#others} */
@@ -177,9 +192,8 @@ public final class BookingRuleChecks {
 
     /** From when on somebody can check in. */
     static Instant checkInFrom(RuleContext context, Reservation reservation) {
-        int early = context.state()
-                .seat(reservation.seat())
-                .flatMap(seat -> context.rules(seat, reservation.user()).value(BookingRule.CHECK_IN_EARLY_MINUTES))
+        int early = context.rules(reservation)
+                .value(BookingRule.CHECK_IN_EARLY_MINUTES)
                 .orElse(0);
         return reservation.slot().start().minus(Duration.ofMinutes(early));
     }

@@ -41,7 +41,7 @@ final class BranchStaff {
     /** Where it happens. Empty, as for any command that isn't named here: that is for staff of the whole library. */
     private Stream<Optional<String>> branches(SeatState state, SeatCommand command) {
         return switch (command) {
-            case SeatCommand.Move(ReservationId from, SeatId to) -> Stream.of(of(state, from), of(state, to));
+            case SeatCommand.Move move -> Stream.of(of(state, move.reservation()), of(state, move.seat()));
             case SeatCommand.OfReservation one -> Stream.of(of(state, one.reservation()));
             case SeatCommand.OfSeat one -> Stream.of(of(state, one.seat()));
             case SeatCommand.ReserveSeveral several -> several.wanted().stream().map(each -> of(state, each.seat()));

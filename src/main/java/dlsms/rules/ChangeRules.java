@@ -1,5 +1,8 @@
 package dlsms.rules;
 
+import dlsms.hours.Calendar;
+import dlsms.seat.BookingRule;
+import dlsms.seat.BookingRules;
 import dlsms.seat.Cause;
 import dlsms.seat.Level;
 import dlsms.seat.Outcome;
@@ -8,11 +11,13 @@ import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
 import dlsms.seat.ReservationDetails;
+import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import dlsms.seat.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,15 +62,50 @@ final class ChangeRules {
         Slot whole = reservation.until(end).slot();
         UserId user = reservation.user();
         var added = new SeatRequest(user, new Slot(reservation.slot().end(), end));
-        var changed = new SeatRequest(user, whole, Optional.of(reservation.id()), List.of());
+        var changed = SeatRequest.insteadOf(reservation, whole);
         return context.state()
                 .seat(reservation.seat())
                 .flatMap(seat -> policy.refusesLength(whole, context.calendar(seat), context.now())
-                        .or(() -> BookingRuleChecks.tooLong(context.binding(seat, user), context.inMinutes(whole)))
+                        .or(() -> PartyRules.extensionRefused(context, reservation))
+                        .or(() -> DeadlineRules.tooEarlyToExtend(context, reservation))
+                        .or(() -> wrongForm(context, reservation, whole))
+                        .or(() -> tooLong(context, reservation, whole))
                         .or(() -> ReservationRules.seatRefused(context, seat, added))
                         .or(() -> UserRules.refused(context, user))
                         .or(() -> BookingRuleChecks.hasSeatThen(context, seat, added, changed.others(context, seat)))
                         .or(() -> LocalDayRules.refused(context, seat, changed, changed.others(context, seat))));
+    }
+
+    private static Optional<Outcome.Rejected> wrongForm(RuleContext context, Reservation reservation, Slot slot) {
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        return SlotRules.refused(context.binding(reservation), calendar, slot, context.now());
+    }
+
+    /** Somebody who is there may have extra time while nobody waits for it. */
+    private static Optional<Outcome.Rejected> tooLong(RuleContext context, Reservation reservation, Slot whole) {
+        BookingRules rules = context.binding(reservation);
+        int extra = reservation.status() == Status.CHECKED_IN
+                ? rules.value(BookingRule.EXTRA_MINUTES).orElse(0)
+                : 0;
+        Duration length = context.inMinutes(whole).length();
+        return rules.value(BookingRule.MINUTES_MAX)
+                .filter(max -> length.compareTo(Duration.ofMinutes(max)) > 0)
+                .flatMap(max -> length.compareTo(Duration.ofMinutes(max + extra)) > 0
+                        ? Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra))
+                        : Optional.of(Refusal.OTHERS_WAIT.rejected(max))
+                                .filter(any -> isAwaited(context, reservation, whole.end())));
+    }
+
+    /** Whether somebody else waits for the seat, its area or its branch in the time that would be added. */
+    private static boolean isAwaited(RuleContext context, Reservation reservation, Instant end) {
+        Seat seat = context.seatOf(reservation);
+        var added = new Slot(reservation.slot().end(), end);
+        return context.state().waitlist().all().stream()
+                .filter(entry -> entry.notified().isEmpty() && !entry.user().equals(reservation.user()))
+                .filter(entry -> entry.seat().map(seat.id()::equals).orElseGet(() -> entry.isForPlaceOf(seat)))
+                .anyMatch(entry -> entry.span()
+                        .map(added::overlaps)
+                        .orElseGet(() -> entry.desired().map(added::contains).orElse(true)));
     }
 
     /** The shortest length holds only before check-in: afterwards one may leave at any time. */
@@ -77,11 +117,12 @@ final class ChangeRules {
             return Decision.of(Refusal.ALREADY_OVER.rejected());
         }
         Reservation shorter = reservation.until(end);
-        Optional<Outcome.Rejected> tooShort = context.state()
-                .seat(reservation.seat())
-                .filter(any -> reservation.status() == Status.CONFIRMED)
-                .flatMap(seat -> BookingRuleChecks.tooShort(
-                        context.binding(seat, reservation.user()), context.inMinutes(shorter.slot())));
+        Optional<Outcome.Rejected> tooShort = reservation.status() == Status.CONFIRMED
+                ? DeadlineRules.tooLateToCancel(context, reservation)
+                        .or(() -> wrongForm(context, reservation, shorter.slot()))
+                        .or(() -> BookingRuleChecks.tooShort(
+                                context.binding(reservation), context.inMinutes(shorter.slot())))
+                : Optional.empty();
         if (tooShort.isPresent()) {
             return Decision.of(tooShort.get());
         }
@@ -101,19 +142,35 @@ final class ChangeRules {
                 wrong,
                 found -> found.seat().equals(command.seat())
                         ? Decision.of(new Outcome.Changed(found))
-                        : move(context, found, command.seat()));
+                        : move(context, found, command));
     }
 
-    private Decision move(RuleContext context, Reservation from, SeatId to) {
-        var request = new SeatRequest(from.user(), context.rest(from.slot()), Optional.of(from.id()), List.of());
-        return reservations
-                .refused(context, to, request)
+    private Decision move(RuleContext context, Reservation from, SeatCommand.Move command) {
+        SeatId to = command.seat();
+        var request = SeatRequest.insteadOf(from, context.rest(from.slot()));
+        Optional<Outcome.Rejected> refused = reservations
+                .refused(context, to, request, from.party().wish())
+                // Else people would move to a place without the rule, and cancel there.
+                .or(() -> DeadlineRules.tooLateToCancel(context, from)
+                        .filter(any ->
+                                !context.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, from.user(), from.seat(), to)));
+        if (refused.isPresent()) {
+            return Decision.of(refused.get());
+        }
+        Reservation there =
+                PartyRules.moved(context, there(context, from, ReservationRules.reservation(context, to, request)));
+        if (from.status() != Status.CHECKED_IN) {
+            return moved(context, from, there);
+        }
+        if (!context.actor().staff() && there.party().deadline().isPresent()) {
+            return Decision.of(Refusal.RESERVATION_NEEDED.rejected());
+        }
+        return ProofRules.moveRefused(context, from, there, command.proof())
                 .map(Decision::of)
-                .orElseGet(() -> moved(context, from, ReservationRules.reservation(context, to, request)));
+                .orElseGet(() -> moved(context, from, ProofRules.moved(context, from, there, command.proof())));
     }
 
-    private Decision moved(RuleContext context, Reservation from, Reservation made) {
-        Reservation there = there(context, from, made);
+    private Decision moved(RuleContext context, Reservation from, Reservation there) {
         var done = new DoneSoFar();
         List<SeatEvent> events = new ArrayList<>();
         events.add(SeatEvent.Changed.updated(Cause.MOVED, from, left(context, from)));
@@ -132,11 +189,14 @@ final class ChangeRules {
         Reservation there = from.status() == Status.CHECKED_IN
                 ? made.checkedInAt(context.now())
                 : made.withCheckInDeadline(checkInDeadline(context, from, made));
-        return context.isFrom(Level.TWO) ? there.with(ReservationDetails.movedFrom(from)) : there;
+        boolean isUncounted = from.details().uncounted() && context.rules(there).isOn(BookingRule.SITTING_DOWN_IS_FREE);
+        return context.isFrom(Level.TWO)
+                ? there.with(ReservationDetails.movedFrom(from).withUncounted(isUncounted))
+                : there;
     }
 
     /** Nobody gets more time to come by moving. */
     private Optional<Instant> checkInDeadline(RuleContext context, Reservation from, Reservation made) {
-        return from.slot().start().isAfter(context.now()) ? made.checkInDeadline() : policy.dueAt(from);
+        return from.slot().start().isAfter(context.now()) ? made.checkInDeadline() : policy.releasedAt(from);
     }
 }

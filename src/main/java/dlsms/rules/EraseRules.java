@@ -1,6 +1,7 @@
 package dlsms.rules;
 
 import dlsms.seat.AccountFlag;
+import dlsms.seat.AccountHistory;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
@@ -75,7 +76,7 @@ final class EraseRules {
                 Optional.empty(),
                 Optional.of(now),
                 List.of(),
-                Optional.empty(),
+                AccountHistory.NONE,
                 List.of(),
                 List.of());
         return new User(user.id(), User.ERASED + user.number(), "", "", Role.STUDENT, user.created(), standing);

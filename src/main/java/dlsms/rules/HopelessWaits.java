@@ -146,7 +146,7 @@ final class HopelessWaits {
         }
 
         private boolean isAllowed(Seat seat, UserId user, Slot span) {
-            BookingRules binding = context.by(user).binding(seat, user);
+            BookingRules binding = context.by(user).about(span).binding(seat, user);
             return BookingRuleChecks.refused(binding, context.state(), Scope.of(seat), span, context.now())
                     .isEmpty();
         }

@@ -11,16 +11,14 @@ import dlsms.seat.Scope;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
-import dlsms.seat.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Holds people to what depends on the days of the place where a seat stands: opening hours, how many days ahead they
@@ -29,12 +27,6 @@ import java.util.Set;
 final class LocalDayRules {
 
     private static final Duration DAY = Duration.ofDays(1);
-
-    private static final Set<BookingRule> COUNTED = EnumSet.of(
-            BookingRule.DAY_MINUTES_MAX,
-            BookingRule.DAY_RESERVATIONS_MAX,
-            BookingRule.WEEK_MINUTES_MAX,
-            BookingRule.WEEK_RESERVATIONS_MAX);
 
     private LocalDayRules() {}
 
@@ -49,26 +41,33 @@ final class LocalDayRules {
         Slot slot = request.slot();
         return closed(calendar, context.rest(slot))
                 .or(() -> tooEarlyToAsk(context, rules, calendar, last(context, slot)))
-                .or(() -> tooMuchOfADay(context, seat, request, known(context.now(), others)))
-                .or(() -> WeekRules.refused(context, seat, request, others));
+                .or(() -> request.isUncounted(rules) ? Optional.empty() : tooMuch(context, seat, request, others));
     }
 
-    /** Whether somebody is there whose time counts towards a day or a week: no cancelling gives it back to them. */
+    private static Optional<Outcome.Rejected> tooMuch(
+            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
+        List<Reservation> known = known(context.now(), others);
+        return tooMuchOfADay(context, seat, request, known)
+                .or(() -> PeriodRules.refused(context, seat, request, others));
+    }
+
+    /** Whether somebody is there whose time counts towards a limit: no cancelling gives it back to them. */
     static boolean countsUse(RuleContext context, Reservation reservation) {
-        return reservation.status() == Reservation.Status.CHECKED_IN
-                && context.state()
-                        .seat(reservation.seat())
-                        .filter(seat -> COUNTED.stream()
-                                .anyMatch(
-                                        context.rules(seat, reservation.user()).values()::containsKey))
-                        .isPresent();
+        if (reservation.status() != Reservation.Status.CHECKED_IN) {
+            return false;
+        }
+        BookingRules rules = context.rules(reservation);
+        return PeriodRules.isLimited(rules)
+                || rules.value(BookingRule.DAY_MINUTES_MAX).isPresent()
+                || rules.value(BookingRule.DAY_RESERVATIONS_MAX).isPresent();
     }
 
     /** What ended longer ago may have left the state, so it never counts. */
     private static List<Reservation> known(Instant now, List<Reservation> reservations) {
         Instant forgotten = now.minus(DAY);
         var known = new ArrayList<>(reservations);
-        known.removeIf(each -> !each.slot().end().isAfter(forgotten));
+        known.removeIf(
+                each -> !each.slot().end().isAfter(forgotten) || each.details().uncounted());
         return known;
     }
 
@@ -160,29 +159,39 @@ final class LocalDayRules {
         return from.isBefore(until) ? from.until(until) : Duration.ZERO;
     }
 
-    /** How long one may be away now; empty: nobody may. */
-    static Optional<Integer> awayMinutes(RuleContext context, Seat seat, UserId user) {
-        BookingRules rules = context.rules(seat, user);
+    /** How long the user may be away if they leave at that moment; empty: nobody may. */
+    static Optional<Duration> awayTime(RuleContext context, Reservation reservation, Instant moment) {
+        BookingRules rules = context.rules(reservation);
         return rules.value(BookingRule.MEAL_AWAY_MINUTES)
-                .filter(minutes -> mealOfToday(context, seat, user).contains(context.now()))
-                .or(() -> rules.value(BookingRule.AWAY_MINUTES));
+                .filter(minutes -> meals(context, reservation, moment).anyMatch(meal -> meal.contains(moment)))
+                .or(() -> rules.value(BookingRule.AWAY_MINUTES))
+                .map(Duration::ofMinutes);
     }
 
     /** When one may leave, where that is at meals only; absent: no longer today. */
-    static Optional<Instant> mealBegins(RuleContext context, Seat seat, UserId user) {
-        return context.rules(seat, user)
-                .value(BookingRule.MEAL_AWAY_MINUTES)
-                .map(any -> mealOfToday(context, seat, user).start())
-                .filter(context.now()::isBefore);
+    static Optional<Instant> mealBegins(RuleContext context, Reservation reservation) {
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        return context.rules(reservation).value(BookingRule.MEAL_AWAY_MINUTES).stream()
+                .flatMap(any -> meals(context, reservation, context.now()))
+                .map(Slot::start)
+                .filter(context.now()::isBefore)
+                .findFirst()
+                .filter(start -> !start.isAfter(
+                        calendar.begin(calendar.day(context.now()).plusDays(1))));
     }
 
-    private static Slot mealOfToday(RuleContext context, Seat seat, UserId user) {
-        BookingRules rules = context.rules(seat, user);
-        Calendar calendar = context.calendar(seat);
-        LocalDate today = calendar.day(context.now());
-        return new Slot(
-                at(calendar, today, rules.value(BookingRule.MEAL_FROM).orElse(0)),
-                at(calendar, today, rules.value(BookingRule.MEAL_UNTIL).orElse(BookingRule.MEAL_UNTIL.max())));
+    private static Stream<Slot> meals(RuleContext context, Reservation reservation, Instant moment) {
+        BookingRules rules = context.rules(reservation);
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        LocalDate today = calendar.day(moment);
+        return rules.text(BookingRule.MEALTIMES)
+                .map(list -> SlotRules.around(list, calendar, moment).stream())
+                .orElseGet(() -> Stream.of(new Slot(
+                        at(calendar, today, rules.value(BookingRule.MEAL_FROM).orElse(0)),
+                        at(
+                                calendar,
+                                today,
+                                rules.value(BookingRule.MEAL_UNTIL).orElse(BookingRule.MEAL_UNTIL.max())))));
     }
 
     private static Instant at(Calendar calendar, LocalDate day, int minutes) {

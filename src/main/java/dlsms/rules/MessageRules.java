@@ -4,10 +4,10 @@ import dlsms.seat.Announcement;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.MessageProgress;
 import dlsms.seat.MessageQueue;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.Outcome;
 import dlsms.seat.QueuedMessage;
 import dlsms.seat.Refusal;
-import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.UserId;
 import dlsms.seat.Webhook;
@@ -24,16 +24,16 @@ final class MessageRules {
 
     private MessageRules() {}
 
-    static Decision decide(RuleContext context, SeatCommand.OfMessages command) {
+    static Decision decide(RuleContext context, MessagingCommand command) {
         return switch (command) {
-            case SeatCommand.QueueMessages queue -> queue(context, queue);
-            case SeatCommand.SettleMessages settle -> settle(context, settle);
-            case SeatCommand.SetWebhook set -> set(context, set.webhook());
-            case SeatCommand.RemoveWebhook remove -> remove(context, remove.name());
+            case MessagingCommand.QueueMessages queue -> queue(context, queue);
+            case MessagingCommand.SettleMessages settle -> settle(context, settle);
+            case MessagingCommand.SetWebhook set -> set(context, set.webhook());
+            case MessagingCommand.RemoveWebhook remove -> remove(context, remove.name());
         };
     }
 
-    private static Decision queue(RuleContext context, SeatCommand.QueueMessages command) {
+    private static Decision queue(RuleContext context, MessagingCommand.QueueMessages command) {
         Optional<MessageProgress> progress = context.state().messages().progress();
         Optional<MessageProgress> next = command.progress()
                 .map(moved -> progress.map(known -> moved.plus(known.sent(), known.dropped()))
@@ -63,7 +63,7 @@ final class MessageRules {
                 : Announcement.of(last.number() + (last.isForMany() ? 1 : 0), part);
     }
 
-    private static Decision settle(RuleContext context, SeatCommand.SettleMessages command) {
+    private static Decision settle(RuleContext context, MessagingCommand.SettleMessages command) {
         MessageQueue queue = context.state().messages();
         List<String> done = Stream.concat(command.sent().stream(), command.dropped().stream())
                 .filter(id -> queue.get(id).isPresent())

@@ -159,17 +159,19 @@ final class OfferRules {
         return told.<List<SeatEvent>>map(List::of).orElse(List.of());
     }
 
-    /** Whether the actor may reserve this far ahead. Else an offer would be useless. */
-    static boolean mayAskFor(RuleContext own, Seat seat, Instant start) {
+    /** Whether the actor may reserve there, and this far ahead. Else an offer would be useless. */
+    static boolean mayAskFor(RuleContext asked, Seat seat, Instant start) {
+        RuleContext own = asked.about(new Slot(start, start));
         BookingRules rules = own.binding(seat, own.actor().user());
-        return BookingRuleChecks.tooEarlyToAsk(rules, start, own.now())
+        return BookingRuleChecks.wrongGroup(rules)
+                .or(() -> DeadlineRules.tooEarlyToAsk(rules, start, own.now()))
                 .or(() -> LocalDayRules.tooEarlyToAsk(own, rules, own.calendar(seat), start))
                 .isEmpty();
     }
 
     /** An offer, where staff have set for how long it counts. */
     static SeatEvent.WaiterNotified tell(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
-        BookingRules rules = context.rules(seat, waiter.user());
+        BookingRules rules = context.about(slot).rules(seat, waiter.user());
         Optional<Integer> holds = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);
         Optional<Offer> offer = Stream.concat(holds.stream(), rules.value(BookingRule.OFFER_MINUTES).stream())
                 .findFirst()

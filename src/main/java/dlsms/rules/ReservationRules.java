@@ -3,7 +3,9 @@ package dlsms.rules;
 import dlsms.seat.Cause;
 import dlsms.seat.Level;
 import dlsms.seat.Outcome;
+import dlsms.seat.PartyWish;
 import dlsms.seat.Policy;
+import dlsms.seat.Proof;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
@@ -38,16 +40,23 @@ final class ReservationRules {
 
     Decision reserve(RuleContext context, SeatCommand.Reserve command) {
         Slot slot = command.late() ? command.slot() : context.sinceFree(command.seat(), command.slot());
-        var request = new SeatRequest(command.user(), slot);
-        return refused(context, command.seat(), request).map(Decision::of).orElseGet(() -> {
-            Reservation reservation = reservation(context, command.seat(), request);
-            return lost(context, reservation)
-                    .filter(any -> !command.late())
-                    .map(Decision::of)
-                    .orElseGet(() -> new Decision(
-                            new Outcome.Reserved(reservation),
-                            added(context, Cause.RESERVED, List.of(reservation), new DoneSoFar())));
-        });
+        return reserve(context, command, new SeatRequest(command.user(), slot));
+    }
+
+    Decision reserve(RuleContext asked, SeatCommand.Reserve command, SeatRequest request) {
+        RuleContext context = asked.about(request.slot());
+        return refused(context, command.seat(), request, command.party())
+                .map(Decision::of)
+                .orElseGet(() -> {
+                    Reservation reservation =
+                            PartyRules.with(context, reservation(context, command.seat(), request), command.party());
+                    return lost(context, reservation)
+                            .filter(any -> !command.late())
+                            .map(Decision::of)
+                            .orElseGet(() -> new Decision(
+                                    new Outcome.Reserved(reservation),
+                                    added(context, Cause.RESERVED, List.of(reservation), new DoneSoFar())));
+                });
     }
 
     /** Why it would be a no-show at once. It works from now on. */
@@ -70,11 +79,11 @@ final class ReservationRules {
             var request = new SeatRequest(command.user(), slot, Optional.empty(), List.copyOf(made));
             Reservation next = reservation(context, wanted.seat(), request);
             Optional<Outcome.Rejected> refused =
-                    refused(context, wanted.seat(), request).or(() -> lost(context, next));
+                    refused(context, wanted.seat(), request, command.party()).or(() -> lost(context, next));
             if (refused.isPresent()) {
                 return Decision.of(refused.get().ofItem(made.size() + 1));
             }
-            made.add(next);
+            made.add(PartyRules.with(context, next, command.party()));
         }
         return new Decision(
                 new Outcome.ReservedSeveral(List.copyOf(made)), added(context, Cause.RESERVED, made, new DoneSoFar()));
@@ -94,8 +103,8 @@ final class ReservationRules {
                 Optional.empty(),
                 context.state()
                         .seat(id)
-                        .flatMap(seat ->
-                                BookingRuleChecks.checkInDeadline(context, seat, request.user(), request.slot())),
+                        .flatMap(seat -> BookingRuleChecks.checkInDeadline(
+                                context.about(request.slot()), seat, request.user(), request.slot())),
                 ReservationDetails.USUAL);
     }
 
@@ -108,7 +117,8 @@ final class ReservationRules {
     }
 
     /** Why the user can't have the seat then. */
-    Optional<Outcome.Rejected> refused(RuleContext context, SeatId id, SeatRequest request) {
+    Optional<Outcome.Rejected> refused(RuleContext asked, SeatId id, SeatRequest request, PartyWish party) {
+        RuleContext context = asked.about(request.slot());
         if (!context.actor().mayActFor(request.user())) {
             return Optional.of(Refusal.NOT_ALLOWED.rejected());
         }
@@ -123,11 +133,13 @@ final class ReservationRules {
         return context.refuses(policy, seat, request.slot())
                 .or(() -> seatRefused(context, seat, request))
                 .or(() -> byRules(context, seat, request))
+                .or(() -> PartyRules.refused(context, seat, request, party))
                 .or(() -> full(context.state(), request.made().size()));
     }
 
     /** Why the library's own rules don't let the user have the seat then. */
-    static Optional<Outcome.Rejected> byRules(RuleContext context, Seat seat, SeatRequest request) {
+    static Optional<Outcome.Rejected> byRules(RuleContext asked, Seat seat, SeatRequest request) {
+        RuleContext context = asked.about(request.slot());
         return context.actor().staff()
                 ? Optional.empty()
                 : byRules(context, seat, request, request.others(context, seat));
@@ -135,7 +147,8 @@ final class ReservationRules {
 
     /** The same for one who has reserved these, too. */
     static Optional<Outcome.Rejected> byRules(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
+            RuleContext asked, Seat seat, SeatRequest request, List<Reservation> others) {
+        RuleContext context = asked.about(request.slot());
         return BookingRuleChecks.refused(context, seat, request, others)
                 .or(() -> LocalDayRules.refused(context, seat, request, others));
     }
@@ -169,7 +182,7 @@ final class ReservationRules {
         return first;
     }
 
-    private Optional<Outcome.Rejected> full(SeatState state, int made) {
+    Optional<Outcome.Rejected> full(SeatState state, int made) {
         if (state.liveReservations() >= policy.liveReservationsMax() - made) {
             return Optional.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()));
         }
@@ -184,21 +197,23 @@ final class ReservationRules {
         var wrong = new WrongStatus(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
         return change(context, command.reservation(), wrong, found -> {
             if (found.isAway()) {
-                return comeBack(found);
+                return comeBack(context, found, command.proof());
             }
             return found.status() == Status.CONFIRMED
-                    ? checkIn(context, found)
+                    ? checkIn(context, found, command.proof())
                     : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
         });
     }
 
-    private static Decision comeBack(Reservation reservation) {
-        Reservation there = reservation.withCheckInDeadline(Optional.empty());
-        return Decision.of(
-                new Outcome.CheckedIn(there), SeatEvent.Changed.updated(Cause.CAME_BACK, reservation, there));
+    private static Decision comeBack(RuleContext context, Reservation reservation, Optional<Proof> shown) {
+        Reservation there = reservation.cameBack();
+        return ProofRules.returnRefused(context, reservation, shown)
+                .map(Decision::of)
+                .orElseGet(() -> Decision.of(
+                        new Outcome.CheckedIn(there), SeatEvent.Changed.updated(Cause.CAME_BACK, reservation, there)));
     }
 
-    private static Decision checkIn(RuleContext context, Reservation reservation) {
+    private static Decision checkIn(RuleContext context, Reservation reservation, Optional<Proof> shown) {
         Instant from = BookingRuleChecks.checkInFrom(context, reservation);
         if (context.now().isBefore(from)) {
             var early = Refusal.TOO_EARLY_TO_CHECK_IN.rejected();
@@ -207,7 +222,13 @@ final class ReservationRules {
         if (!context.now().isBefore(reservation.slot().end())) {
             return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());
         }
-        Reservation checkedIn = reservation.checkedInAt(context.now());
+        Optional<Proof> proof = ProofRules.proof(context, reservation, shown);
+        Optional<Outcome.Rejected> refused =
+                PartyRules.pending(context, reservation).or(() -> ProofRules.refused(context, reservation, proof));
+        if (refused.isPresent()) {
+            return Decision.of(refused.get());
+        }
+        Reservation checkedIn = reservation.checkedInAt(context.now(), proof);
         return Decision.of(
                 new Outcome.CheckedIn(checkedIn), SeatEvent.Changed.updated(Cause.CHECKED_IN, reservation, checkedIn));
     }
@@ -215,6 +236,10 @@ final class ReservationRules {
     Decision cancel(RuleContext context, SeatCommand.Cancel command) {
         var wrong = new WrongStatus(Refusal.CANNOT_CANCEL, status -> !status.isOpen());
         return change(context, command.reservation(), wrong, found -> {
+            Optional<Outcome.Rejected> late = DeadlineRules.tooLateToCancel(context, found);
+            if (late.isPresent()) {
+                return Decision.of(late.get());
+            }
             Reservation cancelled = LocalDayRules.countsUse(context, found)
                     ? found.endedAt(context.now())
                     : found.with(Status.CANCELLED);
@@ -254,7 +279,8 @@ final class ReservationRules {
                 : change.apply(reservation);
     }
 
-    private Optional<Reservation> find(RuleContext context, ReservationId id) {
+    /** Finds a reservation in the state or in the history. */
+    Optional<Reservation> find(RuleContext context, ReservationId id) {
         return context.state().reservation(id).or(() -> past.apply(id));
     }
 }

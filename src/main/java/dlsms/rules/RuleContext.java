@@ -23,8 +23,38 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The actor, the time and the state of a decision. Rules only read the state. */
-record RuleContext(SeatState state, Actor actor, Instant now) {
+/**
+ * The actor, the time and the state of a decision. Rules only read the state.
+ *
+ * @param start of the reservation that is decided. Its day says which rules with dates apply
+ */
+record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
+
+    RuleContext(SeatState state, Actor actor, Instant now) {
+        this(state, actor, now, now);
+    }
+
+    /** The same question about a reservation for that time. */
+    RuleContext about(Slot slot) {
+        return slot.start().equals(start) ? this : new RuleContext(state, actor, now, slot.start());
+    }
+
+    /** The seat of a reservation. Seats are never removed. */
+    Seat seatOf(Reservation reservation) {
+        return state.seat(reservation.seat()).orElseThrow();
+    }
+
+    /** What staff have set for a reservation. */
+    BookingRules rules(Reservation reservation) {
+        return state.seat(reservation.seat())
+                .map(seat -> about(reservation.slot()).rules(seat, reservation.user()))
+                .orElse(BookingRules.NONE);
+    }
+
+    /** The same, as far as it binds who asks. */
+    BookingRules binding(Reservation reservation) {
+        return actor.staff() ? BookingRules.NONE : rules(reservation);
+    }
     /** Whether all nodes decide by the rules of that level. */
     boolean isFrom(Level level) {
         return state.level().compareTo(level) >= 0;
@@ -37,7 +67,7 @@ record RuleContext(SeatState state, Actor actor, Instant now) {
 
     /** What staff have set for this user's booking where the seat stands. */
     BookingRules rules(Seat seat, UserId user) {
-        return state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))));
+        return state.rules().at(Scope.of(seat).of(User.groupOf(state.user(user))), start);
     }
 
     /** The same, as far as it binds who asks. */
@@ -48,7 +78,7 @@ record RuleContext(SeatState state, Actor actor, Instant now) {
     /** The same question, asked by the user for themselves. */
     RuleContext by(UserId user) {
         Role role = state.user(user).map(User::role).orElse(Role.STUDENT);
-        return new RuleContext(state, new Actor(user, role, ""), now);
+        return new RuleContext(state, new Actor(user, role, ""), now, start);
     }
 
     /** Whether it was left for another seat where the limit is the same one: then both count as one reservation. */
@@ -99,7 +129,7 @@ record RuleContext(SeatState state, Actor actor, Instant now) {
 
     /** For which place, and whom, the value is set that binds the user there. */
     Optional<Scope> setFor(BookingRule rule, Scope place, UserId user) {
-        return state.rules().setFor(rule, place.of(User.groupOf(state.user(user))));
+        return state.rules().setFor(rule, place.of(User.groupOf(state.user(user))), start);
     }
 
     /** When the place where the seat stands is open. */

@@ -1,8 +1,10 @@
 package dlsms.rules;
 
 import dlsms.seat.Actor;
+import dlsms.seat.LimitPeriod;
 import dlsms.seat.Outcome;
 import dlsms.seat.Reservation;
+import dlsms.seat.ReservationDetails;
 import dlsms.seat.Role;
 import dlsms.seat.SeatState;
 import dlsms.seat.UserId;
@@ -19,27 +21,34 @@ import java.util.TreeMap;
  */
 public final class RuleTrial {
 
-    /** No rule counts what ended longer ago. */
+    /** No rule for a day or a week counts what ended longer ago. */
     private static final Duration COUNTED = Duration.ofDays(8);
 
     private final SeatState state;
+    private final boolean countsMonths;
     private final SortedMap<UserId, List<Reservation>> accepted = new TreeMap<>();
 
     /** @param state with the rules that are to be tried, and without reservations */
     public RuleTrial(SeatState state) {
         this.state = state;
+        this.countsMonths = state.rules().all().stream()
+                .anyMatch(rules -> LimitPeriod.MONTH.isLimitedBy(rules) || LimitPeriod.TERM.isLimitedBy(rules));
     }
 
     /** Why it would not have been made. To be asked in the order in which they were made. */
     public Optional<Outcome.Rejected> refused(Reservation made) {
         List<Reservation> before = accepted.computeIfAbsent(made.user(), user -> new ArrayList<>());
-        before.removeIf(each -> each.slot().end().plus(COUNTED).isBefore(made.created()));
+        if (!countsMonths) {
+            before.removeIf(each -> each.slot().end().plus(COUNTED).isBefore(made.created()));
+        }
         var context = new RuleContext(state, new Actor(made.user(), Role.STUDENT, ""), made.created());
-        var request = new SeatRequest(made.user(), made.slot(), Optional.empty(), List.copyOf(before));
+        boolean satDown = made.checkedIn().equals(Optional.of(made.created()));
+        var request = new SeatRequest(made.user(), made.slot(), Optional.empty(), List.copyOf(before), satDown);
         Optional<Outcome.Rejected> refused =
                 state.seat(made.seat()).flatMap(seat -> ReservationRules.byRules(context, seat, request));
         if (refused.isEmpty()) {
-            before.add(made.confirmed());
+            boolean isUncounted = request.isUncounted(context.rules(made));
+            before.add(made.confirmed().with(ReservationDetails.USUAL.withUncounted(isUncounted)));
         }
         return refused;
     }

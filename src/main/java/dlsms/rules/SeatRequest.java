@@ -21,19 +21,37 @@ import java.util.Set;
  *
  * @param instead of this reservation of theirs, which goes or changes by it
  * @param made for them by the same command before: the state doesn't know these yet
+ * @param sitsDown the user sits down without a reservation, or changes an uncounted one that began so
  */
-record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List<Reservation> made) {
+record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List<Reservation> made, boolean sitsDown) {
 
     private static final Set<BookingRule> COUNTING = EnumSet.of(
             BookingRule.OPEN_RESERVATIONS_MAX,
             BookingRule.SEATS_AT_A_TIME_MAX,
             BookingRule.DAY_MINUTES_MAX,
-            BookingRule.DAY_RESERVATIONS_MAX,
-            BookingRule.WEEK_MINUTES_MAX,
-            BookingRule.WEEK_RESERVATIONS_MAX);
+            BookingRule.DAY_RESERVATIONS_MAX);
 
     SeatRequest(UserId user, Slot slot) {
         this(user, slot, Optional.empty(), List.of());
+    }
+
+    SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List<Reservation> made) {
+        this(user, slot, instead, made, false);
+    }
+
+    /** Asks for a slot in place of a reservation. */
+    static SeatRequest insteadOf(Reservation old, Slot slot) {
+        return new SeatRequest(
+                old.user(),
+                slot,
+                Optional.of(old.id()),
+                List.of(),
+                old.details().uncounted());
+    }
+
+    /** Whether the limits for a day, a week, a month and a term leave it out. */
+    boolean isUncounted(BookingRules rules) {
+        return sitsDown && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
     }
 
     /** The user's other reservations, if a rule at this place counts them. */
@@ -41,6 +59,7 @@ record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List
         BookingRules rules = context.binding(seat, user);
         // From level 2 on the seats that they have elsewhere may have such a limit, too.
         boolean isCounted = !Collections.disjoint(rules.values().keySet(), COUNTING)
+                || PeriodRules.isLimited(rules)
                 || context.isFrom(Level.TWO) && context.state().rules().isSet(BookingRule.SEATS_AT_A_TIME_MAX);
         return isCounted ? others(context.state()) : List.of();
     }

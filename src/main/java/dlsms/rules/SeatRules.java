@@ -1,7 +1,10 @@
 package dlsms.rules;
 
 import dlsms.seat.Actor;
+import dlsms.seat.MessagingCommand;
+import dlsms.seat.PartyCommand;
 import dlsms.seat.Policy;
+import dlsms.seat.PresenceCommand;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
@@ -26,6 +29,8 @@ public final class SeatRules {
     private final EraseRules erasing;
     private final LinkRules linking;
     private final BranchStaff branchStaff;
+    private final PresenceRules presence;
+    private final PartyRules parties;
 
     /** Knows no reservation but those of the state. */
     public SeatRules(Policy policy) {
@@ -49,6 +54,8 @@ public final class SeatRules {
         this.erasing = new EraseRules(policy);
         this.linking = new LinkRules(policy);
         this.branchStaff = new BranchStaff(past);
+        this.presence = new PresenceRules(new ArrivalRules(policy, reservations));
+        this.parties = new PartyRules(reservations, ticks);
     }
 
     /**
@@ -64,7 +71,17 @@ public final class SeatRules {
                                 && !context.actor().operates();
         return isForOthers
                 ? Decision.of(Refusal.NOT_ALLOWED.rejected())
-                : WeekRules.counted(context, decide(context, command));
+                : PeriodRules.counted(context, decide(aboutItsReservation(context, command), command));
+    }
+
+    private static RuleContext aboutItsReservation(RuleContext context, SeatCommand command) {
+        return command instanceof SeatCommand.OfReservation one
+                        && context.state().rules().hasDays()
+                ? context.state()
+                        .reservation(one.reservation())
+                        .map(found -> context.about(found.slot()))
+                        .orElse(context)
+                : context;
     }
 
     /** The actor with the rights that they have for this command: those of staff if it concerns their own branch. */
@@ -98,7 +115,7 @@ public final class SeatRules {
             case SeatCommand.SetBookingRules rules -> BookingRuleChecks.set(context, rules);
             case SeatCommand.EraseUser erase -> erasing.erase(context, erase);
             case SeatCommand.LinkPerson link -> linking.link(context, link);
-            case SeatCommand.OwnMessages own -> UserRules.decide(context, own);
+
             case SeatCommand.SignOut out -> UserRules.signOut(context, out);
             case SeatCommand.SetCode code -> ImportRules.setCode(context, code);
             case SeatCommand.ImportUsers users -> imports.users(context, users);
@@ -107,9 +124,18 @@ public final class SeatRules {
             case SeatCommand.SetOpeningHours hours -> OpeningRules.set(context, hours);
             case SeatCommand.ChangePlace change -> PlaceRules.change(context, change);
             case SeatCommand.RenewTimeZone renew -> OpeningRules.renew(context, renew);
-            case SeatCommand.OfMessages messages -> MessageRules.decide(context, messages);
+            case SeatCommand.SinceTwo newer -> decide(context, newer);
             case SeatCommand.SetTimeBack back -> TimeRules.setBack(context, back);
             case SeatCommand.RaiseLevel raise -> LevelRules.raise(context, raise);
+        };
+    }
+
+    private Decision decide(RuleContext context, SeatCommand.SinceTwo command) {
+        return switch (command) {
+            case SeatCommand.OwnMessages own -> UserRules.decide(context, own);
+            case MessagingCommand messages -> MessageRules.decide(context, messages);
+            case PresenceCommand present -> presence.decide(context, present);
+            case PartyCommand party -> parties.decide(context, party);
         };
     }
 }

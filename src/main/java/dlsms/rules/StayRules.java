@@ -2,13 +2,13 @@ package dlsms.rules;
 
 import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
+import dlsms.seat.Proof;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.Slot;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,15 +24,21 @@ final class StayRules {
     /** Reserved and checked in with one entry, so that nobody comes between. */
     Decision sitDown(RuleContext context, SeatCommand.SitDown command) {
         var slot = new Slot(context.now(), command.end());
+        var request = new SeatRequest(command.user(), slot, Optional.empty(), List.of(), true);
         Decision reserved =
-                reservations.reserve(context, new SeatCommand.Reserve(command.user(), command.seat(), slot));
+                reservations.reserve(context, new SeatCommand.Reserve(command.user(), command.seat(), slot), request);
         if (!(reserved.outcome() instanceof Outcome.Reserved(Reservation reservation))) {
             return reserved;
         }
-        Reservation there = reservation.checkedInAt(context.now());
-        return new Decision(
-                new Outcome.Reserved(there),
-                ReservationRules.added(context, Cause.SAT_DOWN, List.of(there), new DoneSoFar()));
+        Optional<Proof> proof = ProofRules.proof(context, reservation, command.proof());
+        Reservation there = reservation
+                .with(reservation.details().withUncounted(request.isUncounted(context.rules(reservation))))
+                .checkedInAt(context.now(), proof);
+        return ProofRules.refused(context, reservation, proof)
+                .map(Decision::of)
+                .orElseGet(() -> new Decision(
+                        new Outcome.Reserved(there),
+                        ReservationRules.added(context, Cause.SAT_DOWN, List.of(there), new DoneSoFar())));
     }
 
     Decision stepAway(RuleContext context, SeatCommand.StepAway command) {
@@ -44,20 +50,15 @@ final class StayRules {
         if (reservation.isAway()) {
             return Decision.of(new Outcome.Changed(reservation)); // since the first time
         }
-        return context.state()
-                .seat(reservation.seat())
-                .flatMap(seat -> LocalDayRules.awayMinutes(context, seat, reservation.user()))
-                .map(minutes -> {
+        return LocalDayRules.awayTime(context, reservation, context.now())
+                .map(time -> {
                     Reservation away = reservation.withCheckInDeadline(
-                            Optional.of(context.now().plus(Duration.ofMinutes(minutes))));
+                            Optional.of(context.now().plus(time)));
                     return Decision.of(
                             new Outcome.Changed(away), SeatEvent.Changed.updated(Cause.WENT_AWAY, reservation, away));
                 })
-                .orElseGet(() -> Decision.of(Refusal.NO_BREAKS
-                        .rejected()
-                        .from(context.state()
-                                .seat(reservation.seat())
-                                .flatMap(seat -> LocalDayRules.mealBegins(context, seat, reservation.user())))));
+                .orElseGet(() ->
+                        Decision.of(Refusal.NO_BREAKS.rejected().from(LocalDayRules.mealBegins(context, reservation))));
     }
 
     /** The rest of the time is free for others. */

@@ -1,8 +1,10 @@
 package dlsms.rules;
 
+import dlsms.seat.BookingRule;
 import dlsms.seat.Cause;
 import dlsms.seat.Level;
 import dlsms.seat.Outcome;
+import dlsms.seat.Party;
 import dlsms.seat.Policy;
 import dlsms.seat.Reservation;
 import dlsms.seat.SeatEvent;
@@ -53,12 +55,29 @@ final class TickRules {
             return List.of(SeatEvent.Changed.updated(Cause.COMPLETED, reservation, over));
         }
         List<SeatEvent> events = new ArrayList<>();
-        events.add(SeatEvent.Changed.updated(stayedAway ? Cause.STAYED_AWAY : Cause.NO_SHOW, reservation, over));
-        if (over.status() == Reservation.Status.NO_SHOW && !isNobodysFault(context, reservation)) {
-            UserRules.missed(context, reservation, done).ifPresent(events::add);
+        Cause cause = stayedAway ? Cause.STAYED_AWAY : unused(reservation);
+        events.add(SeatEvent.Changed.updated(cause, reservation, over));
+        if (counts(context, reservation, cause, over)) {
+            NoShowRules.missed(context, reservation, done).ifPresent(events::add);
         }
         events.addAll(OfferRules.seatFreed(context, reservation, done));
         return List.copyOf(events);
+    }
+
+    private static Cause unused(Reservation reservation) {
+        if (!reservation.isPending()) {
+            return Cause.NO_SHOW;
+        }
+        Party party = reservation.party();
+        return party.deadline().equals(party.confirmBy()) ? Cause.NOT_CONFIRMED : Cause.NOT_APPROVED;
+    }
+
+    /** Whether the user is to blame for it. */
+    private boolean counts(RuleContext context, Reservation reservation, Cause cause, Reservation over) {
+        boolean isMissed = cause == Cause.STAYED_AWAY
+                ? context.rules(reservation).isOn(BookingRule.LATE_RETURN_COUNTS)
+                : over.status() == Reservation.Status.NO_SHOW && !isNobodysFault(context, reservation);
+        return isMissed && !ProofRules.wereScreensOff(context, reservation);
     }
 
     /** Nobody could have come in time, for it was made too late. */

@@ -1,8 +1,6 @@
 package dlsms.rules;
 
 import dlsms.seat.AccountStanding;
-import dlsms.seat.BookingRule;
-import dlsms.seat.BookingRules;
 import dlsms.seat.Cause;
 import dlsms.seat.MessageChoices;
 import dlsms.seat.Outcome;
@@ -11,14 +9,11 @@ import dlsms.seat.Profile;
 import dlsms.seat.ProfileField;
 import dlsms.seat.PushSubscription;
 import dlsms.seat.Refusal;
-import dlsms.seat.Reservation;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
-import dlsms.seat.SeatState;
 import dlsms.seat.User;
 import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,11 +22,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** How users stand: what staff change of an account, and what comes of seats that were reserved and not used. */
+/** Changes of accounts, and whether their users may reserve. */
 final class UserRules {
-
-    private static final int DAYS_USUAL = 30;
-    private static final int PAUSE_DAYS_USUAL = 7;
 
     private UserRules() {}
 
@@ -186,30 +178,5 @@ final class UserRules {
                 : standing.pausedUntil()
                         .filter(now::isBefore)
                         .map(until -> Refusal.PAUSED.rejected().from(until));
-    }
-
-    /** Counts that nobody came, where staff have said how often that may happen. */
-    static Optional<SeatEvent> missed(RuleContext context, Reservation reservation, DoneSoFar done) {
-        SeatState state = context.state();
-        BookingRules rules = state.seat(reservation.seat())
-                .map(seat -> context.rules(seat, reservation.user()))
-                .orElse(BookingRules.NONE);
-        Instant start = reservation.slot().start();
-        Instant until = context.now().plus(days(rules, BookingRule.PAUSE_DAYS, PAUSE_DAYS_USUAL));
-        return done.user(state, reservation.user())
-                // Several seats that were missed together are one absence.
-                .filter(before -> !before.standing().noShows().contains(start)
-                        && !before.standing().pausedUntil().equals(Optional.of(until)))
-                .flatMap(before -> rules.value(BookingRule.NO_SHOWS_MAX).map(max -> {
-                    AccountStanding missed = before.standing()
-                            .missed(start, context.now().minus(days(rules, BookingRule.NO_SHOW_DAYS, DAYS_USUAL)));
-                    User after = before.with(missed.noShows().size() < max ? missed : missed.paused(until));
-                    done.changed(after);
-                    return SeatEvent.Changed.updated(Cause.NO_SHOW_COUNTED, before, after);
-                }));
-    }
-
-    private static Duration days(BookingRules rules, BookingRule rule, int usual) {
-        return Duration.ofDays(rules.value(rule).orElse(usual));
     }
 }

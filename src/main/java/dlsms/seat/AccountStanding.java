@@ -14,7 +14,6 @@ import java.util.stream.Stream;
  * @param code with which the user can set a password
  * @param signedOut tokens that were made before are no longer good
  * @param branches where the user has the rights of staff, by name
- * @param week what the user has had in the newest week in which that was counted
  * @param identities who the user is at the university's sign-in services: one for each service
  * @param subscriptions the browsers that show notifications, oldest first
  */
@@ -26,7 +25,7 @@ public record AccountStanding(
         Optional<OneTimeCode> code,
         Optional<Instant> signedOut,
         List<String> branches,
-        Optional<WeekUse> week,
+        AccountHistory history,
         List<ExternalIdentity> identities,
         List<PushSubscription> subscriptions) {
 
@@ -44,7 +43,7 @@ public record AccountStanding(
             Optional.empty(),
             Optional.empty(),
             List.of(),
-            Optional.empty(),
+            AccountHistory.NONE,
             List.of(),
             List.of());
 
@@ -82,49 +81,35 @@ public record AccountStanding(
                 pausedUntil);
     }
 
-    /** Begins a pause. No-shows count anew from now on. */
-    public AccountStanding paused(Instant until) {
-        return with(List.of(), Optional.of(until));
-    }
-
     /** Replaces the no-shows that count and the pause. */
     public AccountStanding with(List<Instant> counted, Optional<Instant> paused) {
         return new AccountStanding(
-                profile, flags, counted, paused, code, signedOut, branches, week, identities, subscriptions);
+                profile, flags, counted, paused, code, signedOut, branches, history, identities, subscriptions);
     }
 
     public AccountStanding with(Optional<OneTimeCode> next) {
         return new AccountStanding(
-                profile, flags, noShows, pausedUntil, next, signedOut, branches, week, identities, subscriptions);
+                profile, flags, noShows, pausedUntil, next, signedOut, branches, history, identities, subscriptions);
     }
 
     /** No browser shows notifications for the user any more: somebody else may have it now. */
     public AccountStanding signedOutAt(Instant moment) {
-        return new AccountStanding(
-                profile, flags, noShows, pausedUntil, code, Optional.of(moment), branches, week, identities, List.of());
-    }
-
-    /** Adds the use to its week. The count of an earlier week is dropped. */
-    public AccountStanding with(WeekUse use) {
-        return week.filter(known -> known.monday().isAfter(use.monday())).isPresent()
-                ? this
-                : withWeek(week.filter(known -> known.monday().equals(use.monday()))
-                        .map(use::plus)
-                        .orElse(use));
-    }
-
-    private AccountStanding withWeek(WeekUse next) {
         return new AccountStanding(
                 profile,
                 flags,
                 noShows,
                 pausedUntil,
                 code,
-                signedOut,
+                Optional.of(moment),
                 branches,
-                Optional.of(next),
+                history,
                 identities,
-                subscriptions);
+                List.of());
+    }
+
+    public AccountStanding with(AccountHistory next) {
+        return new AccountStanding(
+                profile, flags, noShows, pausedUntil, code, signedOut, branches, next, identities, subscriptions);
     }
 
     /** Adds an identity. Beyond {@link #IDENTITIES_MAX} the oldest one is dropped. */
@@ -137,7 +122,7 @@ public record AccountStanding(
 
     private AccountStanding withIdentities(List<ExternalIdentity> next) {
         return new AccountStanding(
-                profile, flags, noShows, pausedUntil, code, signedOut, branches, week, next, subscriptions);
+                profile, flags, noShows, pausedUntil, code, signedOut, branches, history, next, subscriptions);
     }
 
     /** Adds a browser, or gives it other keys. Beyond {@link #SUBSCRIPTIONS_MAX} the oldest one is dropped. */
@@ -153,7 +138,7 @@ public record AccountStanding(
 
     public AccountStanding withSubscriptions(List<PushSubscription> next) {
         return new AccountStanding(
-                profile, flags, noShows, pausedUntil, code, signedOut, branches, week, identities, next);
+                profile, flags, noShows, pausedUntil, code, signedOut, branches, history, identities, next);
     }
 
     /** Marks the mail address as one that doesn't exist. @param moment absent: the mark is removed */
@@ -166,7 +151,7 @@ public record AccountStanding(
                 code,
                 signedOut,
                 branches,
-                week,
+                history,
                 identities,
                 subscriptions);
     }

@@ -65,7 +65,7 @@ public enum Cause {
     SIGNED_OUT,
     /** Nobody can tell any more who a user was. */
     USER_ERASED,
-    /** The user's use in this week was counted, because a rule limits it. */
+    /** The user's use in this week, month or term was counted, because a rule limits it. */
     USE_COUNTED,
     /** Staff have changed what is said of a branch or an area. */
     PLACE_CHANGED,
@@ -76,7 +76,33 @@ public enum Cause {
     /** The user has another mail address or language, or wants to hear of other things or with another browser. */
     MESSAGES_CHOSEN,
     /** A mail server has said that the user's address doesn't exist. */
-    MAIL_BOUNCED;
+    MAIL_BOUNCED,
+    /** The user's card has passed a gate. */
+    PASSED_GATE,
+    /** A proof that came late shows that the user was there in time, so a no-show doesn't count. */
+    NO_SHOW_FORGIVEN,
+    /** Such a proof has given the user the released seat again. */
+    GIVEN_AGAIN,
+    /** Somebody has reported that nobody sits at the seat. */
+    REPORTED_EMPTY,
+    /** The screens of an area are off, so no code is needed there. */
+    PRESENCE_SUSPENDED,
+    /** A screen of the area works again. */
+    PRESENCE_RESUMED,
+    /** The user has changed the guests or the number of people. */
+    PARTY_CHANGED,
+    /** A guest has confirmed. */
+    GUEST_CONFIRMED,
+    /** A guest has declined. */
+    GUEST_DECLINED,
+    /** Too few guests confirmed in time, so the reservation is cancelled. */
+    NOT_CONFIRMED,
+    /** Staff have approved the reservation. */
+    APPROVED,
+    /** Staff have refused to approve the reservation, so it is cancelled. */
+    APPROVAL_REFUSED,
+    /** Staff did not decide in time, so the reservation is cancelled. */
+    NOT_APPROVED;
 
     /** As the audit log has it: {@code NoShow}. */
     public String label() {

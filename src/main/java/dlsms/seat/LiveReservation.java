@@ -43,6 +43,10 @@ final class LiveReservation {
         return status;
     }
 
+    Party party() {
+        return details.party();
+    }
+
     boolean overlaps(long otherStart, long otherEnd) {
         return start < otherEnd && otherStart < end;
     }
@@ -70,7 +74,9 @@ final class LiveReservation {
         if (status == Reservation.Status.CHECKED_IN) {
             return checkInDeadline == NEVER ? end : Math.min(checkInDeadline, end);
         }
-        return checkInDeadline == NEVER ? start + graceMicros : checkInDeadline;
+        long released = checkInDeadline == NEVER ? start + graceMicros : checkInDeadline;
+        Optional<Instant> pendingUntil = party().deadline();
+        return pendingUntil.isEmpty() ? released : Math.min(released, Micros.of(pendingUntil.get()));
     }
 
     void hashInto(StableHash hash) {

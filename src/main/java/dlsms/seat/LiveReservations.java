@@ -17,6 +17,7 @@ final class LiveReservations {
     private final NumberMap<LiveReservation> byUser = new NumberMap<>();
     private final NumberMap<LiveReservation> openByDue = new NumberMap<>();
     private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
+    private final Parties parties = new Parties();
 
     LiveReservations(Policy policy) {
         this.graceMicros = policy.noShowGrace().toNanos() / 1_000;
@@ -31,6 +32,7 @@ final class LiveReservations {
         byId.add(live.id, live.id, live);
         byUser.add(live.user.value(), live.id, live);
         queueOf(live).add(queuedUntil(live), live.id, live);
+        parties.add(live);
     }
 
     /** Puts it in the place of the one with its id; forgets the reservation if it blocks no longer. */
@@ -71,6 +73,10 @@ final class LiveReservations {
         return bySeat.of(seat).overlapping(Micros.of(slot.start()), Micros.of(slot.end()));
     }
 
+    Parties parties() {
+        return parties;
+    }
+
     ReservationsBySeat bySeat() {
         return bySeat;
     }
@@ -96,6 +102,7 @@ final class LiveReservations {
 
     private void remove(LiveReservation live) {
         bySeat.remove(live);
+        parties.remove(live);
         byId.remove(live.id, live.id);
         byUser.remove(live.user.value(), live.id);
         queueOf(live).remove(queuedUntil(live), live.id);

@@ -62,6 +62,7 @@ public sealed interface Outcome {
      * @param limit that is reached, where the refusal names one
      * @param possibleFrom when the same would be done, where the refusal names it
      * @param item which of several that were asked for at once it speaks of, from 1
+     * @param setting a text, where the refusal names one
      */
     record Rejected(
             Refusal refusal,
@@ -69,7 +70,8 @@ public sealed interface Outcome {
             Optional<Slot> slot,
             Optional<Refusal.Limit> limit,
             Optional<Instant> possibleFrom,
-            Optional<Integer> item)
+            Optional<Integer> item,
+            Optional<Refusal.Setting> setting)
             implements Outcome {
 
         Rejected(
@@ -77,7 +79,11 @@ public sealed interface Outcome {
                 Optional<Reservation.Status> status,
                 Optional<Slot> slot,
                 Optional<Refusal.Limit> limit) {
-            this(refusal, status, slot, limit, Optional.empty(), Optional.empty());
+            this(refusal, status, slot, limit, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        Rejected with(Refusal.Setting named) {
+            return new Rejected(refusal, status, slot, limit, possibleFrom, item, Optional.of(named));
         }
 
         /** The same; it would be done from {@code moment} on. */
@@ -87,12 +93,12 @@ public sealed interface Outcome {
 
         /** The same; empty: it doesn't say from when on it would be done. */
         public Rejected from(Optional<Instant> moment) {
-            return new Rejected(refusal, status, slot, limit, moment, item);
+            return new Rejected(refusal, status, slot, limit, moment, item, setting);
         }
 
         /** The same, of one of several. */
         public Rejected ofItem(int number) {
-            return new Rejected(refusal, status, slot, limit, possibleFrom, Optional.of(number));
+            return new Rejected(refusal, status, slot, limit, possibleFrom, Optional.of(number), setting);
         }
 
         /** One line for people, without a secret. */
@@ -103,6 +109,7 @@ public sealed interface Outcome {
         /** The details of the refusal, for programs. */
         public SequencedMap<String, String> details() {
             var details = new LinkedHashMap<String, String>();
+            setting.ifPresent(named -> details.put(named.name(), named.value()));
             status.ifPresent(found -> details.put("status", found.name()));
             slot.ifPresent(taken -> {
                 details.put("start_time", Times.format(taken.start()));

@@ -70,6 +70,26 @@ public record PersonalNotice(
         UNBLOCKED,
         /** Staff have set the user's password. */
         PASSWORD_SET,
+        /** Somebody has invited the user to a room; the reason is their name. */
+        INVITED,
+        /** A meeting to which the user is invited has another seat. */
+        MEETING_MOVED,
+        /** A meeting to which the user was invited is cancelled, or the user is no longer invited. */
+        MEETING_CANCELLED,
+        /** A guest has declined. */
+        GUEST_DECLINED,
+        /** Enough guests have confirmed. */
+        GUESTS_CONFIRMED,
+        /** Too few guests confirmed in time: the reservation is cancelled. */
+        NOT_CONFIRMED,
+        /** Staff have approved the reservation. */
+        APPROVED,
+        /** Staff have refused to approve the reservation: it is cancelled. */
+        APPROVAL_REFUSED,
+        /** Staff did not decide in time: the reservation is cancelled. */
+        NOT_APPROVED,
+        /** Somebody has reported that the user's seat is empty. */
+        REPORTED_EMPTY,
         /** The user has to check in soon. Only messages say so, as all that follows. */
         CHECK_IN_SOON,
         /** The user's reservation ends soon. */
@@ -87,7 +107,10 @@ public record PersonalNotice(
 
         /** Whether the user has to act within minutes. */
         public boolean isUrgent() {
-            return this == SEAT_FREE || this == CHECK_IN_SOON || this == ENDS_SOON || this == CLOSES_SOON;
+            return switch (this) {
+                case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON, REPORTED_EMPTY -> true;
+                default -> false;
+            };
         }
 
         /** Whether staff have changed or ended something that the user had reserved or waited for. */

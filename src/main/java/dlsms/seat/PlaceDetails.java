@@ -1,5 +1,6 @@
 package dlsms.seat;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param contact whom to ask there; empty: nobody said
  * @param plan what is drawn on an area's plan, besides its seats
  * @param library only of the whole library
+ * @param screensOff the latest time in which an area needed no code, because its screens were off
  */
 public record PlaceDetails(
         int number,
@@ -23,7 +25,8 @@ public record PlaceDetails(
         String floor,
         String contact,
         List<PlanShape> plan,
-        SortedMap<LibraryDetail, String> library)
+        SortedMap<LibraryDetail, String> library,
+        Optional<ScreensOff> screensOff)
         implements PlaceRecord {
 
     public PlaceDetails {
@@ -33,7 +36,24 @@ public record PlaceDetails(
 
     /** Nothing is said yet. */
     public static PlaceDetails none(int number, Scope scope) {
-        return new PlaceDetails(number, scope, "", "", "", List.of(), Collections.emptySortedMap());
+        return new PlaceDetails(number, scope, "", "", "", List.of(), Collections.emptySortedMap(), Optional.empty());
+    }
+
+    /** @param until absent: they are still off */
+    public record ScreensOff(Instant since, Optional<Instant> until) {
+
+        public boolean overlaps(Slot slot) {
+            return slot.overlaps(new Slot(since, until.orElse(Instant.MAX)));
+        }
+    }
+
+    /** Since when the area has needed no code; absent if its screens work. */
+    public Optional<Instant> suspendedSince() {
+        return screensOff.filter(off -> off.until().isEmpty()).map(ScreensOff::since);
+    }
+
+    public PlaceDetails with(ScreensOff off) {
+        return new PlaceDetails(number, scope, name, floor, contact, plan, library, Optional.of(off));
     }
 
     /**
@@ -72,11 +92,17 @@ public record PlaceDetails(
                     floor.orElse(before.floor()),
                     contact.orElse(before.contact()),
                     plan.orElse(before.plan()),
-                    set);
+                    set,
+                    before.screensOff());
         }
     }
 
     public boolean isEmpty() {
-        return name.isEmpty() && floor.isEmpty() && contact.isEmpty() && plan.isEmpty() && library.isEmpty();
+        return name.isEmpty()
+                && floor.isEmpty()
+                && contact.isEmpty()
+                && plan.isEmpty()
+                && library.isEmpty()
+                && screensOff.isEmpty();
     }
 }

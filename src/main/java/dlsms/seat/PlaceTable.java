@@ -51,12 +51,13 @@ public final class PlaceTable<R extends PlaceRecord> {
 
     /** The one that the place has, or one for a place that has none yet; empty: there are as many as there can be. */
     public Optional<Integer> numberFor(Scope scope) {
-        return get(scope).map(PlaceRecord::number).or(this::freeNumber);
+        return get(scope).map(PlaceRecord::number).or(() -> freeNumber(byNumber.keySet()));
     }
 
-    private Optional<Integer> freeNumber() {
+    /** @param given in order */
+    static Optional<Integer> freeNumber(Collection<Integer> given) {
         int number = 1;
-        for (int taken : byNumber.keySet()) {
+        for (int taken : given) {
             if (taken != number) {
                 break;
             }

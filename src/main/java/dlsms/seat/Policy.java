@@ -84,8 +84,20 @@ public record Policy(
         return tooLong ? Optional.of(Refusal.TOO_LONG.rejected(reservationMax.toHours())) : Optional.empty();
     }
 
-    /** When time alone changes the reservation: no-show, or completion. Absent: never. */
+    /** When time alone changes the reservation. Absent: never. */
     public Optional<Instant> dueAt(Reservation reservation) {
+        Optional<Instant> released = releasedAt(reservation);
+        return reservation.isPending()
+                ? reservation
+                        .party()
+                        .deadline()
+                        .filter(released.orElseThrow()::isAfter)
+                        .or(() -> released)
+                : released;
+    }
+
+    /** When the reservation becomes a no-show or is completed. Absent: never. */
+    public Optional<Instant> releasedAt(Reservation reservation) {
         return switch (reservation.status()) {
             case CONFIRMED ->
                 reservation
@@ -101,6 +113,6 @@ public record Policy(
     /** Whether nobody comes for it in time any more. */
     public boolean isLost(Reservation reservation, Instant now) {
         return reservation.status() == Reservation.Status.CONFIRMED
-                && dueAt(reservation).stream().noneMatch(now::isBefore);
+                && releasedAt(reservation).stream().noneMatch(now::isBefore);
     }
 }

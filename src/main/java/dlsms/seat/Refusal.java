@@ -108,6 +108,75 @@ public enum Refusal {
     CANNOT_EXTEND(Kind.PRECONDITION, "Cannot extend: reservation status is %s"),
     /** Only a confirmed or checked-in reservation is moved to another seat: names the status. */
     CANNOT_MOVE(Kind.PRECONDITION, "Cannot move: reservation status is %s"),
+    /** Only fixed periods can be reserved: names them, and when the next one begins. */
+    NOT_A_SLOT(Kind.PRECONDITION, "Only these periods can be reserved: %s"),
+    /** The length is no multiple of the step that staff have set. */
+    LENGTH_BETWEEN_STEPS(Kind.PRECONDITION, "Reservations last a multiple of %s minutes", "length_step_minutes"),
+    /** The start is too near: names the earliest one. */
+    TOO_LATE_TO_RESERVE(Kind.PRECONDITION, "Seats must be reserved %s minutes ahead", "reserve_before_minutes"),
+    /** The start is too near to cancel, shorten or move the reservation. */
+    TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
+    /** Nobody reserves for a later start: names when it can be reserved. */
+    ONLY_FOR_NOW(Kind.PRECONDITION, "Seats can be reserved only from now on"),
+    /** The rules allow no sitting down, or ask for guests or approval first. */
+    RESERVATION_NEEDED(Kind.PRECONDITION, "This seat must be reserved first"),
+    /** The end is too far away: names when it can be extended. */
+    TOO_EARLY_TO_EXTEND(
+            Kind.PRECONDITION, "Reservations can be extended in their last %s minutes", "extend_within_minutes"),
+    /** The extra time is only for seats for which nobody waits. */
+    OTHERS_WAIT(Kind.PRECONDITION, "Others wait, so a reservation lasts at most %s minutes", "minutes_max"),
+    /** The user would have seats for longer than one may in that month. */
+    MONTH_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a month", "month_minutes_max"),
+    /** The user has as many reservations in that month as one may have. */
+    MONTH_HAS_ENOUGH(Kind.PRECONDITION, "Nobody may have more than %s reservations a month", "month_reservations_max"),
+    /** The user would have seats for longer than one may in that term. */
+    TERM_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a term", "term_minutes_max"),
+    /** The user has as many reservations in that term as one may have. */
+    TERM_HAS_ENOUGH(Kind.PRECONDITION, "Nobody may have more than %s reservations a term", "term_reservations_max"),
+    /** The user is in none of the groups that may reserve: names them. */
+    ONLY_FOR_GROUPS(Kind.PRECONDITION, "This seat is only for these groups: %s"),
+    /** The user's group may not reserve: names the groups that may not. */
+    NOT_FOR_GROUP(Kind.PRECONDITION, "This seat is not for these groups: %s"),
+    /** The reservation is for fewer people than staff have set. */
+    TOO_FEW_PEOPLE(Kind.PRECONDITION, "This room is for at least %s people", "people_min"),
+    /** The reservation is for more people than the seat has room for. */
+    TOO_MANY_PEOPLE(Kind.PRECONDITION, "This seat is for at most %s people", "people"),
+    /** Fewer guests are invited than must confirm. */
+    TOO_FEW_GUESTS(Kind.PRECONDITION, "At least %s guests must be invited and confirm", "confirmations_min"),
+    /** A guest has no account, or is the user: names the guest. */
+    GUEST_UNKNOWN(Kind.PRECONDITION, "No other account has this student ID or mail address: %s"),
+    /** Only a confirmed or checked-in reservation gets other guests: names the status. */
+    CANNOT_CHANGE_PARTY(Kind.PRECONDITION, "Cannot change the guests: reservation status is %s"),
+    /** The user is no guest of the reservation, or it is over. */
+    NOT_INVITED(Kind.NOT_FOUND, "There is no such invitation, or no longer"),
+    /** The guest is in another room then: names its time. */
+    GUEST_BUSY(Kind.PRECONDITION, "Nobody can be in two rooms at the same time"),
+    /** Too few guests have confirmed so far. */
+    NOT_CONFIRMED_YET(Kind.PRECONDITION, "Cannot check in before %s guests have confirmed", "confirmations_min"),
+    /** Staff have yet to approve the reservation. */
+    NOT_APPROVED_YET(Kind.PRECONDITION, "Cannot check in before staff have approved the reservation"),
+    /** Staff have approved a certain time, and only they can make it longer. */
+    APPROVAL_NEEDED(Kind.PRECONDITION, "Only staff can extend a reservation that needs their approval"),
+    /** The reservation needs no approval, has it, or is over: names the status. */
+    NOT_AWAITING_APPROVAL(Kind.PRECONDITION, "The reservation does not wait for approval"),
+    /** The rule of presence asks for the building's network. */
+    NETWORK_NEEDED(Kind.PRECONDITION, "This is possible only from the library's network, or at the desk"),
+    /** The rule of presence asks for the code of a screen. */
+    CODE_NEEDED(Kind.PRECONDITION, "This needs the code on the screen of the area, or staff at the desk"),
+    /** The rule of presence asks for staff or a gate. */
+    DESK_NEEDED(Kind.PRECONDITION, "Staff at the desk or a gate must confirm that the user is there"),
+    /** No screen of the seat's area has shown this code lately. */
+    CODE_WRONG(Kind.PRECONDITION, "This is not the code on the screen of the area"),
+    /** The code was right, but its time is over. */
+    CODE_TOO_OLD(Kind.PRECONDITION, "This code is too old: use the one that the screen shows now"),
+    /** The user has no reservation at the place of the screen. */
+    NOTHING_DUE(Kind.PRECONDITION, "The user has no reservation here to check in"),
+    /** A report is about a seat at which somebody else has checked in and isn't on a break, where presence counts. */
+    CANNOT_REPORT(Kind.PRECONDITION, "This seat can't be reported as empty"),
+    /** The seat was reported within the last hour: names when that is over. */
+    REPORTED_RECENTLY(Kind.PRECONDITION, "This seat was reported as empty within the last hour"),
+    /** The key of a screen or a gate is wrong, of the other kind, expired or withdrawn. */
+    DEVICE_KEY_INVALID(Kind.PERMISSION, "This is no valid key for this kind of device"),
     /** One waits for a seat or for a branch. */
     SEAT_OR_BRANCH_NEEDED(Kind.INVALID, "Either seat_id or branch must be provided"),
     /** The actor may not do this, or not for that user. */
@@ -182,6 +251,11 @@ public enum Refusal {
         return new Outcome.Rejected(this, Optional.empty(), Optional.empty(), Optional.of(new Limit(limitName, max)));
     }
 
+    /** Refuses because of a value that is a text. */
+    public Outcome.Rejected rejected(String name, String value) {
+        return rejected().with(new Setting(name, value));
+    }
+
     /** {@link #LIMIT_REACHED}. @param limit its name, as in the policy */
     public static Outcome.Rejected limitReached(String limit, long max) {
         var reached = Optional.of(new Limit(limit, max));
@@ -190,4 +264,7 @@ public enum Refusal {
 
     /** A limit and its value. */
     public record Limit(String name, long max) {}
+
+    /** A rule or a field of the request whose value is a text. */
+    public record Setting(String name, String value) {}
 }

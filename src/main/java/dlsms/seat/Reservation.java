@@ -76,6 +76,31 @@ public record Reservation(
         return status == Status.CHECKED_IN && checkInDeadline.isPresent();
     }
 
+    /** Whether somebody has reported that the seat is empty, and the user has yet to come back. */
+    public boolean isReportedEmpty() {
+        return isAway()
+                && details.report()
+                        .filter(ReservationDetails.EmptyReport::isOpen)
+                        .isPresent();
+    }
+
+    /** The same, after the user has come back from a break or answered a report. */
+    public Reservation cameBack() {
+        Reservation there = withCheckInDeadline(Optional.empty());
+        return details.report()
+                .map(report -> there.with(details.with(new ReservationDetails.EmptyReport(report.time(), false))))
+                .orElse(there);
+    }
+
+    public Party party() {
+        return details.party();
+    }
+
+    /** Whether it waits for guests to confirm or for staff to approve. */
+    public boolean isPending() {
+        return status == Status.CONFIRMED && party().deadline().isPresent();
+    }
+
     /** The same, where the user needs it no longer: what was not used of it is free. */
     public Reservation endedAt(Instant moment) {
         if (!moment.isAfter(slot.start())) {
@@ -88,7 +113,7 @@ public record Reservation(
     /** What time makes of it, where it is due at {@code now}. */
     public Reservation overAt(Instant now) {
         if (!isAway()) {
-            return with(status.afterDue());
+            return with(isPending() ? Status.CANCELLED : status.afterDue());
         }
         return now.isBefore(slot.end()) ? endedAt(now) : endedAt(slot.end());
     }
@@ -110,13 +135,19 @@ public record Reservation(
 
     /** The same, before anybody came. */
     public Reservation confirmed() {
+        ReservationDetails unproven = details.withProof(Optional.empty());
         return new Reservation(
-                id, user, seat, slot, Status.CONFIRMED, created, Optional.empty(), checkInDeadline, details);
+                id, user, seat, slot, Status.CONFIRMED, created, Optional.empty(), checkInDeadline, unproven);
     }
 
     /** The same, CHECKED_IN at {@code moment}. */
     public Reservation checkedInAt(Instant moment) {
         return new Reservation(
                 id, user, seat, slot, Status.CHECKED_IN, created, Optional.of(moment), Optional.empty(), details);
+    }
+
+    /** The same, CHECKED_IN at {@code moment} with that proof. */
+    public Reservation checkedInAt(Instant moment, Optional<Proof> proof) {
+        return checkedInAt(moment).with(details.withProof(proof));
     }
 }

@@ -3,6 +3,7 @@ package dlsms.seat;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -62,7 +63,8 @@ public record SeatChange(
 
     /** The oldest level at which a cluster can store all of it. */
     public Level since() {
-        return VersionedField.since(Stream.<VersionedField>concat(quantities.keySet().stream(), texts.keySet().stream())
+        return VersionedField.since(Stream.of(features.keySet(), quantities.keySet(), texts.keySet())
+                .<VersionedField>flatMap(Set::stream)
                 .toList());
     }
 
@@ -73,7 +75,7 @@ public record SeatChange(
                 power,
                 monitor,
                 maintenance,
-                features,
+                VersionedField.storedAt(level, features),
                 VersionedField.storedAt(level, quantities),
                 closing,
                 position,

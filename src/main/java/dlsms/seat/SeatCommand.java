@@ -36,6 +36,15 @@ public sealed interface SeatCommand {
         }
     }
 
+    /** What came with {@link Level#TWO}. */
+    sealed interface SinceTwo extends SinceOne permits OwnMessages, MessagingCommand, PresenceCommand, PartyCommand {
+
+        @Override
+        default Level since() {
+            return Level.TWO;
+        }
+    }
+
     /** Others may not ask for it. */
     interface ForStaff {}
 
@@ -67,7 +76,11 @@ public sealed interface SeatCommand {
      *
      * @param late also where the time to check in is over already: so the original system's clients know it
      */
-    record Reserve(UserId user, SeatId seat, Slot slot, boolean late) implements SeatCommand, OfSeat {
+    record Reserve(UserId user, SeatId seat, Slot slot, boolean late, PartyWish party) implements SeatCommand, OfSeat {
+
+        public Reserve(UserId user, SeatId seat, Slot slot, boolean late) {
+            this(user, seat, slot, late, PartyWish.ALONE);
+        }
 
         public Reserve(UserId user, SeatId seat, Slot slot) {
             this(user, seat, slot, false);
@@ -75,12 +88,22 @@ public sealed interface SeatCommand {
 
         @Override
         public Level since() {
-            return late ? Level.TWO : Level.ZERO;
+            return late || !party.isAlone() ? Level.TWO : Level.ZERO;
         }
     }
 
     /** The user has come. */
-    record CheckIn(ReservationId reservation) implements SeatCommand, OfReservation {}
+    record CheckIn(ReservationId reservation, Optional<Proof> proof) implements SeatCommand, OfReservation {
+
+        public CheckIn(ReservationId reservation) {
+            this(reservation, Optional.empty());
+        }
+
+        @Override
+        public Level since() {
+            return proof.isPresent() ? Level.TWO : Level.ZERO;
+        }
+    }
 
     /** The user gives the seat back. */
     record Cancel(ReservationId reservation) implements SeatCommand, OfReservation {}
@@ -89,16 +112,35 @@ public sealed interface SeatCommand {
     record ChangeEnd(ReservationId reservation, Instant end) implements SinceOne, OfReservation {}
 
     /** The user has another seat for the rest of the time. */
-    record Move(ReservationId reservation, SeatId seat) implements SinceOne, OfReservation {}
+    record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof) implements SinceOne, OfReservation {
+
+        public Move(ReservationId reservation, SeatId seat) {
+            this(reservation, seat, Optional.empty());
+        }
+
+        @Override
+        public Level since() {
+            return proof.isPresent() ? Level.TWO : Level.ONE;
+        }
+    }
 
     /** Makes several seats a user's, or one at several times: all of them or none. */
-    record ReserveSeveral(UserId user, List<SeatTime> wanted) implements SinceOne {
+    record ReserveSeveral(UserId user, List<SeatTime> wanted, PartyWish party) implements SinceOne {
 
         /** The most that can be asked for at once. */
         public static final int MAX = 100;
 
         public ReserveSeveral {
             wanted = List.copyOf(wanted);
+        }
+
+        public ReserveSeveral(UserId user, List<SeatTime> wanted) {
+            this(user, wanted, PartyWish.ALONE);
+        }
+
+        @Override
+        public Level since() {
+            return party.isAlone() ? Level.ONE : Level.TWO;
         }
     }
 
@@ -162,7 +204,17 @@ public sealed interface SeatCommand {
     record RaiseLevel(Level level, long asOf) implements SeatCommand, ForStaff {}
 
     /** The user has sat down on a free seat and stays until {@code end}. */
-    record SitDown(UserId user, SeatId seat, Instant end) implements SinceOne, OfSeat {}
+    record SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) implements SinceOne, OfSeat {
+
+        public SitDown(UserId user, SeatId seat, Instant end) {
+            this(user, seat, end, Optional.empty());
+        }
+
+        @Override
+        public Level since() {
+            return proof.isPresent() ? Level.TWO : Level.ONE;
+        }
+    }
 
     /** The user leaves for a while and keeps the seat. They come back by {@link CheckIn}. */
     record StepAway(ReservationId reservation) implements SinceOne, OfReservation {}
@@ -219,13 +271,7 @@ public sealed interface SeatCommand {
     }
 
     /** Users do it for themselves, to hear of their seats. */
-    sealed interface OwnMessages extends SinceOne {
-
-        @Override
-        default Level since() {
-            return Level.TWO;
-        }
-    }
+    sealed interface OwnMessages extends SinceTwo {}
 
     /**
      * Changes how the library writes to a user.
@@ -292,7 +338,18 @@ public sealed interface SeatCommand {
     record SeatRow(Optional<SeatId> seat, String branch, String area, SeatChange change) {}
 
     /** Sets the rules for booking at a place, all of them at once. @param values empty: as in the wider place */
-    record SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values) implements SinceOne, ForStaff {}
+    record SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values, RuleTerms terms)
+            implements SinceOne, ForStaff {
+
+        public SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values) {
+            this(scope, values, RuleTerms.NONE);
+        }
+
+        @Override
+        public Level since() {
+            return terms.equals(RuleTerms.NONE) && BookingRule.areOfLevelOne(values) ? Level.ONE : Level.TWO;
+        }
+    }
 
     /**
      * Sets when a place is open.
@@ -328,48 +385,6 @@ public sealed interface SeatCommand {
 
     /** The state's time lies in the future, for a clock was wrong: it is {@code now} again. */
     record SetTimeBack(Instant now) implements SinceOne, ForOperators {}
-
-    /** Is about messages to people. */
-    sealed interface OfMessages extends SinceOne, ForOperators {
-
-        @Override
-        default Level since() {
-            return Level.TWO;
-        }
-    }
-
-    /**
-     * Makes messages of what has happened since {@code after}.
-     *
-     * @param after how far messages had been made; absent if there were none. If it is another position now, another
-     *     leader has been faster, and nothing changes
-     * @param progress absent: the messages are repeated, whatever was made before
-     * @param affected whom steps of staff have affected, also people who get no message
-     */
-    record QueueMessages(
-            Optional<NoticeId> after,
-            Optional<MessageProgress> progress,
-            List<QueuedMessage> messages,
-            List<Announcement.Part> affected)
-            implements OfMessages {
-
-        /** Adds messages, and leaves the position as it is. */
-        public QueueMessages(List<QueuedMessage> messages) {
-            this(Optional.empty(), Optional.empty(), messages, List.of());
-        }
-    }
-
-    /** Says what became of messages, by their ids. @param dropped those that were refused or are useless */
-    record SettleMessages(List<String> sent, List<String> dropped, List<Postponed> postponed) implements OfMessages {}
-
-    /** Adds a webhook, or replaces the one with the same name. */
-    record SetWebhook(Webhook webhook) implements OfMessages {}
-
-    /** Removes a webhook with the messages that wait for it. */
-    record RemoveWebhook(String name) implements OfMessages {}
-
-    /** A message that is tried again. @param problem why the last attempt failed */
-    record Postponed(String id, Instant until, String problem) {}
 
     /** Time has passed: whatever has fallen due by the stamp is done. */
     record Tick() implements SeatCommand, ForStaff {}

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Features of a seat besides power and a monitor. Disk and API contain their names. */
-public enum SeatFeature {
+public enum SeatFeature implements VersionedField {
     /** It stands at a window. */
     WINDOW,
     /** Nobody talks there. */
@@ -13,9 +13,16 @@ public enum SeatFeature {
     /** One gets there without steps, and a wheelchair fits. */
     ACCESSIBLE,
     /** The desk is for standing, or can be raised. */
-    STANDING;
+    STANDING,
+    /** It is a room for a group. */
+    GROUP_ROOM;
 
-    /** As the API and files call it. */
+    @Override
+    public Level since() {
+        return this == GROUP_ROOM ? Level.TWO : Level.ONE;
+    }
+
+    @Override
     public String field() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -125,14 +125,14 @@ final class SeatReservations {
     }
 
     /** The holder of the seat at that moment, and the time around it in which that is the same. */
-    SeatState.Holding held(long micros) {
+    Holding held(long micros) {
         Optional<LiveReservation> before = floor(micros);
         Optional<LiveReservation> holder = before.filter(live -> live.end > micros);
         if (holder.isPresent()) {
             Reservation by = holder.get().reservation();
-            return new SeatState.Holding(Optional.of(by), by.slot());
+            return new Holding(Optional.of(by), by.slot());
         }
-        return SeatState.Holding.free(
+        return Holding.free(
                 before.map(live -> Micros.toInstant(live.end)),
                 higher(micros).map(live -> Micros.toInstant(live.start)));
     }

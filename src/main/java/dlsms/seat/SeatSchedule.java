@@ -63,8 +63,8 @@ public final class SeatSchedule {
     }
 
     /** The holder of the seat at {@code moment}, and the time around it in which that is the same as of now. */
-    public SeatState.Holding held(Instant moment) {
-        SeatState.Holding holding = reservations.held(Micros.of(moment));
+    public Holding held(Instant moment) {
+        Holding holding = reservations.held(Micros.of(moment));
         Slot unchanged = holding.unchanged();
         for (Slot slot : blocked) {
             unchanged = slot.contains(moment)
@@ -73,6 +73,6 @@ public final class SeatSchedule {
                             ? new Slot(unchanged.start(), slot.start()).within(unchanged)
                             : new Slot(slot.end(), unchanged.end()).within(unchanged);
         }
-        return new SeatState.Holding(holding.by(), unchanged);
+        return new Holding(holding.by(), unchanged);
     }
 }

@@ -20,7 +20,7 @@ public final class SeatState {
     private final PlaceNames places = new PlaceNames(this::setForPlaces);
     private final LiveReservations reservations;
     private final WaitlistIndex waitlist = new WaitlistIndex();
-    private final RuleBook rules = new RuleBook();
+    private final RuleBook rules = new RuleBook(this::calendars);
     private final MessageQueue messages = new MessageQueue();
     private Calendars calendars = Calendars.NONE;
     private Optional<Cluster> cluster = Optional.empty();
@@ -121,6 +121,11 @@ public final class SeatState {
         return users.byIdentity(identity);
     }
 
+    /** Finds the user with a card or a mail address, as people type it. Absent if none has it, or several do. */
+    public Optional<User> userWith(ProfileField field, String text) {
+        return users.with(field, text);
+    }
+
     /** Whether another account than {@code own} has that student id, or one that people take for the same. */
     public boolean isTaken(String studentId, UserId own) {
         return users.alike(studentId).stream()
@@ -199,6 +204,11 @@ public final class SeatState {
     /** Live ones, by id. */
     public List<Reservation> reservationsOf(UserId user) {
         return reservations(reservations.of(user));
+    }
+
+    /** The reservations with guests or approval. Callers must only read them. */
+    public Parties parties() {
+        return reservations.parties();
     }
 
     /** Live ones whose no-show or completion has fallen due by {@code now}, earliest first, at most {@code max}. */
@@ -355,20 +365,6 @@ public final class SeatState {
 
     private static List<Reservation> reservations(Collection<LiveReservation> found) {
         return found.stream().map(LiveReservation::reservation).toList();
-    }
-
-    /**
-     * The holder of a seat at a moment.
-     *
-     * @param by absent: nobody
-     * @param unchanged the longest interval around the moment in which it is the same; {@link Instant#MIN} and {@link
-     *     Instant#MAX} where it has no end
-     */
-    public record Holding(Optional<Reservation> by, Slot unchanged) {
-
-        static Holding free(Optional<Instant> from, Optional<Instant> until) {
-            return new Holding(Optional.empty(), new Slot(from.orElse(Instant.MIN), until.orElse(Instant.MAX)));
-        }
     }
 
     /** The highest number given of each kind; 0: none yet. */

@@ -113,14 +113,7 @@ final class StateHash {
         add(standing.pausedUntil());
         add(standing.signedOut());
         standing.branches().forEach(hash::add);
-        standing.week().ifPresent(week -> {
-            hash.add(week.monday().toEpochDay());
-            add(week.somewhere());
-            week.areas().forEach((area, amount) -> {
-                hash.add(area.branch()).add(area.area());
-                add(amount);
-            });
-        });
+        standing.history().hashInto(hash);
         standing.identities()
                 .forEach(identity -> hash.add("identity").add(identity.issuer()).add(identity.subject()));
         standing.subscriptions().forEach(this::add);
@@ -130,10 +123,6 @@ final class StateHash {
     private void add(PushSubscription subscription) {
         hash.add("subscription").add(subscription.endpoint()).add(Micros.of(subscription.created()));
         hash.add(subscription.keys().publicKey()).add(subscription.keys().authSecret());
-    }
-
-    private void add(WeekUse.Amount amount) {
-        hash.add(amount.minutes()).add(amount.reservations());
     }
 
     private void add(Seat seat) {
@@ -165,6 +154,15 @@ final class StateHash {
     private void add(BookingRules rules) {
         add(rules.number(), rules.scope());
         rules.values().forEach((rule, value) -> hash.add(rule.name()).add(value));
+        rules.terms().texts().forEach((rule, text) -> hash.add(rule.name()).add(text));
+        rules.terms()
+                .days()
+                .ifPresent(days ->
+                        hash.add(days.first().toEpochDay()).add(days.last().toEpochDay()));
+        if (!rules.terms().explanation().isEmpty()) {
+            hash.add(rules.terms().explanation());
+        }
+        rules.since().values().forEach(moment -> hash.add(Micros.of(moment)));
     }
 
     private void add(OpeningHours set) {
@@ -188,6 +186,10 @@ final class StateHash {
         hash.add(set.name()).add(set.floor()).add(set.contact());
         set.plan().forEach(shape -> hash.add(shape.toString()));
         set.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
+        set.screensOff().ifPresent(off -> {
+            hash.add(Micros.of(off.since()));
+            add(off.until());
+        });
     }
 
     private void add(int number, Scope scope) {

@@ -19,7 +19,10 @@ public enum TextRule {
     FLOOR("floor", 50),
     CONTACT("contact", 200),
     NOTE("note", 200),
+    EXPLANATION("explanation", 200),
     CARD("card", 64),
+    /** The student ID or mail address of a guest. */
+    GUEST("guests", 254),
     EMAIL("email", 254),
     LANGUAGE("language", 35),
     MESSAGES("messages", 200),

@@ -134,7 +134,7 @@ public record UserChange(
                                 : before.code(),
                         before.signedOut(),
                         branches.orElse(before.branches()),
-                        before.week(),
+                        forgive ? before.history().withPauses(List.of(), List.of()) : before.history(),
                         unlink ? List.of() : before.identities(),
                         before.subscriptions()));
     }

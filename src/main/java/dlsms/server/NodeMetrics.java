@@ -6,6 +6,7 @@ import dlsms.node.NodeCounters.Upkeep;
 import dlsms.node.NodePressure;
 import dlsms.raft.Membership;
 import dlsms.service.ReleaseName;
+import dlsms.statemachine.PresenceWatch;
 import dlsms.storage.Outbox;
 import dlsms.transport.PeerLinks;
 import dlsms.transport.SnapshotTraffic;
@@ -199,5 +200,10 @@ final class NodeMetrics implements AutoCloseable {
         closed = true;
         garbage.ifPresent(JvmGcMetrics::close);
         registry.close();
+    }
+
+    void watch(PresenceWatch presence) {
+        Gauge.builder("dlsms.presence.suspended.areas", presence::suspendedAreas)
+                .register(registry());
     }
 }

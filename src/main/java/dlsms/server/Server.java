@@ -38,6 +38,7 @@ import dlsms.upkeep.Bootstrap;
 import dlsms.upkeep.ExpiryScheduler;
 import dlsms.upkeep.LevelRaiser;
 import dlsms.upkeep.SampleRules;
+import dlsms.upkeep.ScreenWatch;
 import dlsms.upkeep.StateComparison;
 import dlsms.upkeep.Upkeep;
 import dlsms.v1.V1;
@@ -244,7 +245,7 @@ public final class Server implements AutoCloseable {
         }
         var looks = new ArrayList<Runnable>(List.of(
                 new StateComparison(gateway, links::reports, unfit)::look, level::look, new TimeZones(gateway)::look));
-        looks.add(new HeapGrowth()::look);
+        looks.addAll(List.of(new HeapGrowth()::look, new ScreenWatch(gateway)::look));
         if (config.sampleData()) {
             looks.add(new SampleRules(gateway)::look);
         }
@@ -272,6 +273,7 @@ public final class Server implements AutoCloseable {
         stopped = CompletableFuture.anyOf(failure(loop, links, store.database()), unfit);
         metrics.watch(links);
         metrics.watch(new Outbox(store.database()));
+        metrics.watch(store.machine().presence());
         long last = loop.view().lastIndex();
         long applied = loop.view().appliedIndex();
         LOG.info("event=restored node={} last={} applied={}", config.id(), last, applied);

@@ -3,18 +3,20 @@ package dlsms.service;
 import dlsms.rules.SeatRules;
 import dlsms.seat.Actor;
 import dlsms.seat.Outcome;
+import dlsms.seat.Refusal;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What would become of a command now. @param refused absent: it would be accepted */
 record Attempt(SeatCommand command, Optional<Failure> refused) {
 
     /**
-     * Returns the first of these commands that would be accepted, or else the first one with its refusal. Changes
-     * nothing.
+     * Returns the first of these commands that lacks at most a proof of presence, or else the first one with its
+     * refusal. Changes nothing.
      */
     static Attempt firstPossible(
             Gateway gateway, SeatState state, Actor actor, Instant now, List<? extends SeatCommand> commands) {
@@ -26,11 +28,19 @@ record Attempt(SeatCommand command, Optional<Failure> refused) {
                             ? Optional.of(new Failure.Rejected(why))
                             : Optional.empty());
             var attempt = new Attempt(command, refused);
-            if (refused.isEmpty()) {
+            if (attempt.lacksAtMostProof()) {
                 return attempt;
             }
             first = first.or(() -> Optional.of(attempt));
         }
         return first.orElseThrow();
+    }
+
+    /** Whether it would be accepted, at least with a proof of presence. The rules check that last. */
+    boolean lacksAtMostProof() {
+        return refused.stream()
+                .allMatch(failure -> failure instanceof Failure.Rejected(Outcome.Rejected why)
+                        && Set.of(Refusal.NETWORK_NEEDED, Refusal.CODE_NEEDED, Refusal.DESK_NEEDED)
+                                .contains(why.refusal()));
     }
 }

@@ -1,19 +1,29 @@
 package dlsms.service;
 
+import dlsms.gate.Network;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Refusal;
+import dlsms.seat.RuleBook;
+import dlsms.seat.RuleTerms;
+import dlsms.seat.RuleText;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
+import dlsms.seat.TextRule;
 import dlsms.seat.User;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** What staff have set for booking: for all seats, a branch or an area. Any thread. */
 public final class BookingSettings {
+
+    /** Nodes know only the first half of a caller's IPv6 address. */
+    private static final int PREFIX_BITS_MAX = 64;
 
     private final Gateway gateway;
 
@@ -26,8 +36,13 @@ public final class BookingSettings {
         return gateway.read(call, state -> List.copyOf(state.rules().all()));
     }
 
-    /** What counts there, wherever it was set. @param scope without a group: for the caller's own */
-    public CompletableFuture<Result<BookingRules>> at(Call call, Scope scope) {
+    /**
+     * What counts there, wherever it was set.
+     *
+     * @param scope without a group: for the caller's own
+     * @param day absent: today
+     */
+    public CompletableFuture<Result<RuleBook.InEffect>> at(Call call, Scope scope, Optional<LocalDate> day) {
         return gateway.read(
                         call,
                         state -> state.places()
@@ -36,19 +51,59 @@ public final class BookingSettings {
                                                 ? scope.of(User.groupOf(
                                                         state.user(call.actor().user())))
                                                 : scope)
-                                .map(state.rules()::asked))
+                                .map(place -> state.rules()
+                                        .asked(
+                                                place,
+                                                day.orElseGet(
+                                                        () -> state.rules().day(place, gateway.now())))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
-    /** Sets all rules of a place at once. @param values those that are left out are as in the wider place */
-    public CompletableFuture<Result<BookingRules>> set(Call call, Scope scope, SortedMap<BookingRule, Integer> values) {
-        return Inputs.check(wrong(scope, values))
-                .then(fine -> gateway.change(call, new SeatCommand.SetBookingRules(scope, values), BookingRules.class));
+    /** Sets all rules of a place at once. Those that are left out are as in the wider place. */
+    public CompletableFuture<Result<BookingRules>> set(Call call, SeatCommand.SetBookingRules typed) {
+        return checked(typed).then(command -> gateway.change(call, command, BookingRules.class));
     }
 
-    /** Why they can't be set, whoever wants to. */
-    static Optional<Failure> wrong(Scope scope, SortedMap<BookingRule, Integer> values) {
-        return Inputs.place(scope).or(() -> outOfRange(values));
+    /** Returns the command with its texts as they are stored, or why it can't be carried out. */
+    static Result<SeatCommand.SetBookingRules> checked(SeatCommand.SetBookingRules typed) {
+        RuleTerms terms = typed.terms();
+        var texts = new TreeMap<BookingRule, String>();
+        return Inputs.check(
+                        Inputs.place(typed.scope()),
+                        outOfRange(typed.values()),
+                        Inputs.text(TextRule.EXPLANATION, terms.explanation()),
+                        terms.days()
+                                .filter(days -> days.last().isBefore(days.first()))
+                                .map(days -> bad("last_day", "last_day must not lie before first_day")))
+                .flatMap(fine -> Result.each(
+                        List.copyOf(terms.texts().keySet()),
+                        rule -> clean(rule, terms.texts().get(rule))
+                                .map(text -> texts.computeIfAbsent(rule, any -> text))))
+                .map(all -> new SeatCommand.SetBookingRules(
+                        typed.scope(),
+                        typed.values(),
+                        new RuleTerms(texts, terms.days(), terms.explanation().strip())));
+    }
+
+    private static Result<String> clean(BookingRule rule, String typed) {
+        RuleText form = rule.text().orElseThrow();
+        String most = form == RuleText.PRESENCE ? "" : ", with at most " + RuleText.ITEMS_MAX + " items";
+        return form.clean(typed)
+                .map(text -> Inputs.check(form == RuleText.NETWORKS ? wrongNetwork(text) : Optional.empty())
+                        .map(fine -> text))
+                .orElseGet(() -> Result.failed(bad(rule.field(), rule.field() + " must be " + form.expected() + most)));
+    }
+
+    private static Optional<Failure> wrongNetwork(String list) {
+        String field = BookingRule.NETWORKS.field();
+        try {
+            return RuleText.items(list).stream()
+                    .filter(item -> Network.parse(item).prefixBits() > PREFIX_BITS_MAX)
+                    .findFirst()
+                    .map(item -> bad(field, field + ": '" + item + "' must end in /0 to /" + PREFIX_BITS_MAX));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(bad(field, field + ": " + e.getMessage()));
+        }
     }
 
     private static Optional<Failure> outOfRange(SortedMap<BookingRule, Integer> values) {

@@ -3,6 +3,7 @@ package dlsms.service;
 import dlsms.hours.Calendar;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.Policy;
+import dlsms.seat.Proof;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatId;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,6 +46,7 @@ public final class BranchReport {
         private int used;
         private int noShows;
         private int cancelled;
+        private final Map<Proof, Integer> proven = new EnumMap<>(Proof.class);
         private final List<Duration> waits = new ArrayList<>();
 
         private Area(String name) {
@@ -67,6 +70,11 @@ public final class BranchReport {
         /** Those for which somebody came. */
         public int used() {
             return used;
+        }
+
+        /** Those whose check-in was proven in that way. */
+        public int proven(Proof proof) {
+            return proven.getOrDefault(proof, 0);
         }
 
         public int noShows() {
@@ -183,7 +191,7 @@ public final class BranchReport {
             case NO_SHOW -> {
                 area.noShows += 1;
                 Instant released = Policy.DEFAULT
-                        .dueAt(reservation.confirmed())
+                        .releasedAt(reservation.confirmed())
                         .filter(due -> due.isBefore(reservation.slot().end()))
                         .orElse(reservation.slot().end());
                 addReserved(area, calendar, new Slot(taken, released));
@@ -191,6 +199,7 @@ public final class BranchReport {
             case CONFIRMED -> addReserved(area, calendar, slot);
             case CHECKED_IN, COMPLETED -> {
                 area.used += 1;
+                reservation.details().proof().ifPresent(proof -> area.proven.merge(proof, 1, Integer::sum));
                 addReserved(area, calendar, slot);
                 // Until their own time begins, the seat may still be somebody else's.
                 Instant came = later(taken, reservation.checkedIn().orElse(taken));

@@ -1,5 +1,6 @@
 package dlsms.service;
 
+import dlsms.gate.CallerAddress;
 import dlsms.node.Clock;
 import dlsms.node.Deadline;
 import dlsms.seat.Actor;
@@ -14,12 +15,19 @@ import java.util.function.BooleanSupplier;
  * @param timeout from now until the caller no longer waits
  * @param freshness of reads
  * @param gone whether the caller has gone before that time; any thread
+ * @param from the caller's address
  */
-public record Call(Actor actor, String requestId, Duration timeout, Freshness freshness, BooleanSupplier gone) {
+public record Call(
+        Actor actor,
+        String requestId,
+        Duration timeout,
+        Freshness freshness,
+        BooleanSupplier gone,
+        CallerAddress from) {
 
     /** By a caller that stays. */
     public Call(Actor actor, String requestId, Duration timeout, Freshness freshness) {
-        this(actor, requestId, timeout, freshness, () -> false);
+        this(actor, requestId, timeout, freshness, () -> false, CallerAddress.UNKNOWN);
     }
 
     /**
@@ -46,27 +54,27 @@ public record Call(Actor actor, String requestId, Duration timeout, Freshness fr
 
     /** The same, by somebody else. */
     Call by(Actor other) {
-        return new Call(other, requestId, timeout, freshness, gone);
+        return new Call(other, requestId, timeout, freshness, gone, from);
     }
 
     /** The same, with a reason for those whom it concerns. */
     public Call because(String reason) {
-        return new Call(actor.because(reason), requestId, timeout, freshness, gone);
+        return new Call(actor.because(reason), requestId, timeout, freshness, gone, from);
     }
 
     /** A part of it, with a request id of its own. */
     public Call as(String part) {
-        return new Call(actor, part, timeout, freshness, gone);
+        return new Call(actor, part, timeout, freshness, gone, from);
     }
 
     /** The same, with less time left. */
     public Call within(Duration left) {
-        return new Call(actor, requestId, left, freshness, gone);
+        return new Call(actor, requestId, left, freshness, gone, from);
     }
 
     /** The same, from this node's state, which may be behind. */
     public Call here(long minIndex) {
-        return new Call(actor, requestId, timeout, new Freshness(true, minIndex), gone);
+        return new Call(actor, requestId, timeout, new Freshness(true, minIndex), gone, from);
     }
 
     /** If it begins now. */

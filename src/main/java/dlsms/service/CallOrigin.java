@@ -30,4 +30,9 @@ public record CallOrigin(CallerAddress address, Optional<SocketAddress> connecti
                 .map(forwarded -> "from=\"" + forwarded + "\" via=" + caller)
                 .orElse("from=\"" + caller + "\"");
     }
+
+    /** The caller's address as the nodes see it. */
+    public String addressText() {
+        return address.address().getHostAddress();
+    }
 }

@@ -2,6 +2,7 @@ package dlsms.service;
 
 import dlsms.auth.ActionLink;
 import dlsms.seat.Actor;
+import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.SeatCommand;
@@ -14,12 +15,19 @@ record LinkPlan(LinkedActions.Linked linked, Actor actor, Optional<SeatCommand> 
     static LinkPlan ofPast(ActionLink link, Optional<Reservation> past) {
         var linked = new LinkedActions.Linked(
                 link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty());
-        Refusal refusal = link.action() == ActionLink.Action.CHECK_IN ? Refusal.CANNOT_CHECK_IN : Refusal.CANNOT_EXTEND;
-        var why = past.map(reservation -> refusal.rejected(reservation.status()))
-                .orElseGet(Refusal.RESERVATION_UNKNOWN::rejected);
+        Outcome.Rejected why = switch (link.action()) {
+            case ACCEPT_INVITATION, DECLINE_INVITATION -> Refusal.NOT_INVITED.rejected();
+            case CHECK_IN -> rejected(Refusal.CANNOT_CHECK_IN, past);
+            default -> rejected(Refusal.CANNOT_EXTEND, past);
+        };
         return new LinkPlan(
                 link.action() == ActionLink.Action.GIVE_BACK ? linked : linked.refused(new Failure.Rejected(why)),
                 Actor.SYSTEM,
                 Optional.empty());
+    }
+
+    private static Outcome.Rejected rejected(Refusal refusal, Optional<Reservation> past) {
+        return past.map(reservation -> refusal.rejected(reservation.status()))
+                .orElseGet(Refusal.RESERVATION_UNKNOWN::rejected);
     }
 }

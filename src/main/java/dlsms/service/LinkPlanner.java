@@ -1,7 +1,11 @@
 package dlsms.service;
 
 import dlsms.auth.ActionLink;
+import dlsms.gate.CallerAddress;
 import dlsms.seat.Actor;
+import dlsms.seat.Guest;
+import dlsms.seat.PartyCommand;
+import dlsms.seat.Proof;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
@@ -19,6 +23,7 @@ import dlsms.service.LinkedActions.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds out what a link in a message does now. Reads the state: the loop's thread. */
 final class LinkPlanner {
@@ -28,8 +33,10 @@ final class LinkPlanner {
     private final ActionLink link;
     private final Actor actor;
     private final Instant now;
+    private final CallerAddress from;
 
-    LinkPlanner(Gateway gateway, SeatState state, ActionLink link, User user) {
+    LinkPlanner(Gateway gateway, SeatState state, ActionLink link, User user, CallerAddress from) {
+        this.from = from;
         this.gateway = gateway;
         this.state = state;
         this.link = link;
@@ -44,6 +51,8 @@ final class LinkPlanner {
             case LEAVE_WAITLIST -> Optional.of(leaveWaitlist());
             case CHECK_IN, GIVE_BACK, STAY_LONGER ->
                 state.reservation(new ReservationId(link.target())).map(this::change);
+            case ACCEPT_INVITATION, DECLINE_INVITATION ->
+                state.reservation(new ReservationId(link.target())).map(this::answer);
         };
     }
 
@@ -77,12 +86,21 @@ final class LinkPlanner {
 
     /** The time for which the user waits, or else as long as somebody sits down for. The longest comes first. */
     private List<Slot> wanted(WaitlistEntry entry) {
-        Instant from = entry.desired().filter(now::isBefore).orElse(now);
+        Instant start = entry.desired().filter(now::isBefore).orElse(now);
         return entry.end()
-                .map(end -> List.of(new Slot(from, end)))
-                .orElseGet(() -> SeatActions.lengths(SeatActions.STAY)
-                        .map(length -> new Slot(from, from.plus(length)))
-                        .toList());
+                .map(Stream::of)
+                .orElseGet(
+                        () -> SeatActions.ends(state, new SeatId(link.target()), link.user(), start, SeatActions.STAY))
+                .map(end -> new Slot(start, end))
+                .toList();
+    }
+
+    private LinkPlan answer(Reservation reservation) {
+        Linked linked = linked(state.seat(reservation.seat()), Optional.of(reservation.slot()));
+        boolean accepts = link.action() == ActionLink.Action.ACCEPT_INVITATION;
+        return reservation.party().guest(link.user()).flatMap(Guest::accepted).equals(Optional.of(accepts))
+                ? nothing(linked.done())
+                : attempt(linked, List.of(new PartyCommand.AnswerInvitation(reservation.id(), link.user(), accepts)));
     }
 
     /** An offer that the user has had without taking the seat counts as waiting, too. */
@@ -98,18 +116,25 @@ final class LinkPlanner {
         Linked linked = linked(state.seat(reservation.seat()), Optional.of(reservation.slot()));
         boolean isOpen = reservation.status().isOpen();
         boolean isThere = reservation.status() == Reservation.Status.CHECKED_IN && !reservation.isAway();
+        Optional<Proof> proof = Proofs.Target.of(state, reservation).flatMap(target -> target.byAddress(from));
         return switch (link.action()) {
             case CHECK_IN ->
-                isThere ? nothing(linked.done()) : attempt(linked, List.of(new SeatCommand.CheckIn(reservation.id())));
+                isThere
+                        ? nothing(linked.done())
+                        : attempt(linked, List.of(new SeatCommand.CheckIn(reservation.id(), proof)));
             case GIVE_BACK -> isOpen ? attempt(linked, List.of(end(reservation))) : nothing(linked.done());
             default ->
                 isOpen && reservation.slot().end().isAfter(link.moment())
                         ? nothing(linked.done())
                         : attempt(
                                 linked,
-                                SeatActions.lengths(SeatActions.EXTENSION)
-                                        .map(length -> new SeatCommand.ChangeEnd(
-                                                reservation.id(), link.moment().plus(length)))
+                                SeatActions.ends(
+                                                state,
+                                                reservation.seat(),
+                                                link.user(),
+                                                link.moment(),
+                                                SeatActions.EXTENSION)
+                                        .map(end -> new SeatCommand.ChangeEnd(reservation.id(), end))
                                         .toList());
         };
     }

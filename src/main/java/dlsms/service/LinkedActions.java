@@ -2,6 +2,7 @@ package dlsms.service;
 
 import dlsms.auth.ActionLink;
 import dlsms.auth.ActionLinks;
+import dlsms.gate.CallerAddress;
 import dlsms.seat.Refusal;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Scope;
@@ -94,7 +95,7 @@ public final class LinkedActions {
     private record Found(ActionLink link, Optional<LinkPlan> plan) {}
 
     private CompletableFuture<Result<LinkPlan>> plan(Call call, String text) {
-        return gateway.read(call, state -> find(state, text))
+        return gateway.read(call, state -> find(state, text, call.from()))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)))
                 .thenCompose(result -> result.then(found -> found.plan()
                         .map(plan -> CompletableFuture.completedFuture(result.map(same -> plan)))
@@ -104,10 +105,10 @@ public final class LinkedActions {
                                         .past(new ReservationId(found.link().target()))))))));
     }
 
-    private Optional<Found> find(SeatState state, String text) {
+    private Optional<Found> find(SeatState state, String text, CallerAddress from) {
         return ActionLinks.read(text)
                 .flatMap(link -> state.user(link.user())
                         .filter(user -> links.isValid(text, user, gateway.now()))
-                        .map(user -> new Found(link, new LinkPlanner(gateway, state, link, user).plan())));
+                        .map(user -> new Found(link, new LinkPlanner(gateway, state, link, user, from).plan())));
     }
 }

@@ -1,5 +1,6 @@
 package dlsms.service;
 
+import dlsms.seat.Proof;
 import dlsms.service.Reports.Report;
 import dlsms.sheet.SheetWriter;
 import java.time.Duration;
@@ -35,7 +36,11 @@ public enum ReportTables {
             "open_minutes",
             "reserved_minutes",
             "used_minutes",
-            "waiters_told") {
+            "waiters_told",
+            "proven_network",
+            "proven_code",
+            "proven_desk",
+            "proven_gate") {
         @Override
         Stream<List<String>> rows(BranchReport.Area area) {
             String waited =
@@ -50,7 +55,11 @@ public enum ReportTables {
                     area.total().open(),
                     area.total().reserved(),
                     area.total().used(),
-                    area.told()));
+                    area.told(),
+                    area.proven(Proof.NETWORK),
+                    area.proven(Proof.CODE),
+                    area.proven(Proof.DESK),
+                    area.proven(Proof.GATE)));
         }
     };
 

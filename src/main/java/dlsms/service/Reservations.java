@@ -1,9 +1,11 @@
 package dlsms.service;
 
 import dlsms.rules.SeatRules;
+import dlsms.seat.Guest;
 import dlsms.seat.Level;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
+import dlsms.seat.PresenceCommand;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
@@ -39,17 +41,19 @@ public final class Reservations {
     private static final ReservationId NO_NUMBER = new ReservationId(0);
 
     private final Gateway gateway;
+    private final Proofs proofs;
 
     public Reservations(Gateway gateway) {
         this.gateway = gateway;
+        this.proofs = new Proofs(gateway);
     }
 
-    /** A reservation with its seat and its user. */
-    public record Detail(Reservation reservation, Seat seat, User user) {
+    /** A reservation with its seat and its user. @param guests has their accounts, unless it is long over */
+    public record Detail(Reservation reservation, Seat seat, User user, List<User> guests) {
 
-        /** When time alone changes it; absent: never. */
-        public Optional<Instant> dueAt() {
-            return Policy.DEFAULT.dueAt(reservation);
+        /** When the seat is released unless the user checks in; absent: never. */
+        public Optional<Instant> releasedAt() {
+            return Policy.DEFAULT.releasedAt(reservation);
         }
     }
 
@@ -67,18 +71,17 @@ public final class Reservations {
     }
 
     public CompletableFuture<Result<Reservation>> reserve(Call call, UserId user, SeatId seat, Slot slot) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> reserve(call, new SeatCommand.Reserve(user, seat, slot)));
+        return reserve(call, new SeatCommand.Reserve(user, seat, slot));
     }
 
-    private CompletableFuture<Result<Reservation>> reserve(Call call, SeatCommand.Reserve command) {
-        return gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation);
+    public CompletableFuture<Result<Reservation>> reserve(Call call, SeatCommand.Reserve command) {
+        return Inputs.check(Inputs.mayAskFor(call, command.user()))
+                .then(fine -> gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation));
     }
 
     /** What would come of it now. Changes nothing; the reservation has the number 0. */
-    public CompletableFuture<Result<Reservation>> tryToReserve(Call call, UserId user, SeatId seat, Slot slot) {
+    public CompletableFuture<Result<Reservation>> tryToReserve(Call call, SeatCommand.Reserve command) {
         var rules = new SeatRules(gateway.machine().policy());
-        var command = new SeatCommand.Reserve(user, seat, slot);
         return gateway.read(
                         call,
                         state -> rules.decide(state, call.actor(), gateway.now(), command)
@@ -91,18 +94,40 @@ public final class Reservations {
     }
 
     public CompletableFuture<Result<Reservation>> checkIn(Call call, ReservationId id) {
-        return gateway.propose(
-                call, new SeatCommand.CheckIn(id), Outcome.CheckedIn.class, Outcome.CheckedIn::reservation);
+        return checkIn(call, id, "");
     }
 
-    /** Sits down on a free seat, until {@code end}. */
-    public CompletableFuture<Result<Reservation>> sitDown(Call call, UserId user, SeatId seat, Instant end) {
-        return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.propose(
+    /** @param code of a screen; may be empty */
+    public CompletableFuture<Result<Reservation>> checkIn(Call call, ReservationId id, String code) {
+        return proofs.of(call, code, state -> state.reservation(id).flatMap(found -> Proofs.Target.of(state, found)))
+                .thenCompose(result -> result.then(proof -> gateway.propose(
                         call,
-                        new SeatCommand.SitDown(user, seat, end),
+                        new SeatCommand.CheckIn(id, proof),
+                        Outcome.CheckedIn.class,
+                        Outcome.CheckedIn::reservation)));
+    }
+
+    /** Sits down on a free seat, until {@code end}. @param code of a screen; may be empty */
+    public CompletableFuture<Result<Reservation>> sitDown(
+            Call call, UserId user, SeatId seat, Instant end, String code) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .then(fine -> proofs.of(call, code, state -> Proofs.Target.of(state, seat, user, gateway.now())))
+                .thenCompose(result -> result.then(proof -> gateway.propose(
+                        call,
+                        new SeatCommand.SitDown(user, seat, end, proof),
                         Outcome.Reserved.class,
-                        Outcome.Reserved::reservation));
+                        Outcome.Reserved::reservation)));
+    }
+
+    /** Reports that nobody sits at a seat. Returns when it is released. @param code of a screen; may be empty */
+    public CompletableFuture<Result<Instant>> reportEmpty(Call call, SeatId seat, String code) {
+        return proofs.of(
+                        call,
+                        code,
+                        state -> Proofs.Target.of(state, seat, call.actor().user(), gateway.now()))
+                .thenCompose(result -> result.then(proof -> change(call, new PresenceCommand.ReportEmpty(seat, proof))))
+                .thenApply(result ->
+                        result.map(asked -> Policy.DEFAULT.releasedAt(asked).orElseThrow()));
     }
 
     /** Leaves for a while; {@link #checkIn} says that the user is back. */
@@ -134,9 +159,14 @@ public final class Reservations {
         return change(call, new SeatCommand.ChangeEnd(id, end));
     }
 
-    /** To another seat, for the rest of the time. */
-    public CompletableFuture<Result<Reservation>> move(Call call, ReservationId id, SeatId seat) {
-        return change(call, new SeatCommand.Move(id, seat));
+    /** To another seat, for the rest of the time. @param code of a screen there; may be empty */
+    public CompletableFuture<Result<Reservation>> move(Call call, ReservationId id, SeatId seat, String code) {
+        return proofs.of(
+                        call,
+                        code,
+                        state -> state.reservation(id)
+                                .flatMap(from -> Proofs.Target.of(state, seat, from.user(), gateway.now())))
+                .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Move(id, seat, proof))));
     }
 
     /** The changed reservation with its seat and user. */
@@ -198,16 +228,20 @@ public final class Reservations {
     }
 
     /** All that is asked of the state for one user's reservations. Users and seats are never removed. */
-    private record OfUser(Held held, Optional<User> user, Timetable seats) {
+    private record OfUser(Held held, Optional<User> user, Timetable seats, List<User> guests) {
 
         static OfUser of(SeatState state, UserId user) {
-            return new OfUser(Held.of(state, user), state.user(user), state.timetable());
+            Held held = Held.of(state, user);
+            List<User> guests = held.live().stream()
+                    .flatMap(each -> guestsOf(state, each).stream())
+                    .toList();
+            return new OfUser(held, state.user(user), state.timetable(), guests);
         }
 
         List<Detail> details(List<Reservation> shown) {
             return shown.stream()
                     .map(each -> new Detail(
-                            each, seats.seat(each.seat()).orElseThrow().seat(), user.orElseThrow()))
+                            each, seats.seat(each.seat()).orElseThrow().seat(), user.orElseThrow(), guests))
                     .toList();
         }
     }
@@ -259,7 +293,17 @@ public final class Reservations {
         return new Detail(
                 reservation,
                 state.seat(reservation.seat()).orElseThrow(),
-                state.user(reservation.user()).orElseThrow());
+                state.user(reservation.user()).orElseThrow(),
+                guestsOf(state, reservation));
+    }
+
+    private static List<User> guestsOf(SeatState state, Reservation reservation) {
+        List<Guest> guests = reservation.party().guests();
+        return guests.isEmpty()
+                ? List.of()
+                : guests.stream()
+                        .flatMap(guest -> state.user(guest.user()).stream())
+                        .toList();
     }
 
     private static Result<Detail> permitted(Call call, Optional<Detail> found) {

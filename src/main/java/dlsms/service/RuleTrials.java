@@ -2,9 +2,9 @@ package dlsms.service;
 
 import dlsms.rules.RuleTrial;
 import dlsms.rules.SeatRules;
+import dlsms.seat.AccountHistory;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.Actor;
-import dlsms.seat.BookingRule;
 import dlsms.seat.Level;
 import dlsms.seat.Outcome;
 import dlsms.seat.PlaceRecord;
@@ -48,9 +48,6 @@ public final class RuleTrials {
         this.gateway = gateway;
     }
 
-    /** Rules that nobody has set yet. @param values those that are left out are as in the wider place */
-    public record Proposal(Scope scope, SortedMap<BookingRule, Integer> values) {}
-
     /**
      * What came of it. Reservations that were cancelled are in no number.
      *
@@ -68,16 +65,15 @@ public final class RuleTrials {
     }
 
     /** @param proposals are tried together @param days looked back; 0: four weeks */
-    public CompletableFuture<Result<Trial>> run(Call call, List<Proposal> proposals, int days) {
-        Optional<Failure> wrong = proposals.stream()
-                .flatMap(each -> BookingSettings.wrong(each.scope(), each.values()).stream())
-                .findFirst();
-        return Inputs.check(wrong, tooMany(proposals), outOfRange(days))
-                .then(fine -> gateway.read(call, Moment::of))
-                .thenCompose(result -> result.then(moment -> gateway.aside(() -> run(moment, proposals, days))));
+    public CompletableFuture<Result<Trial>> run(Call call, List<SeatCommand.SetBookingRules> proposals, int days) {
+        return Result.each(proposals, BookingSettings::checked)
+                .flatMap(checked ->
+                        Inputs.check(tooMany(checked), outOfRange(days)).map(fine -> checked))
+                .then(checked -> gateway.read(call, Moment::of)
+                        .thenCompose(result -> result.then(moment -> gateway.aside(() -> run(moment, checked, days)))));
     }
 
-    private static Optional<Failure> tooMany(List<Proposal> proposals) {
+    private static Optional<Failure> tooMany(List<SeatCommand.SetBookingRules> proposals) {
         return proposals.size() <= PROPOSALS_MAX
                 ? Optional.empty()
                 : Optional.of(Failure.Invalid.of(
@@ -107,7 +103,7 @@ public final class RuleTrials {
         }
     }
 
-    private Result<Trial> run(Moment moment, List<Proposal> proposals, int days) {
+    private Result<Trial> run(Moment moment, List<SeatCommand.SetBookingRules> proposals, int days) {
         var state = new SeatState(gateway.machine().policy());
         state.restore(moment.level());
         moment.seats().seats().forEach(seat -> state.restore(seat.seat()));
@@ -115,9 +111,8 @@ public final class RuleTrials {
         moment.users().forEach(user -> state.restore(fresh(user)));
         var rules = new SeatRules(gateway.machine().policy());
         List<Scope> scopes = new ArrayList<>();
-        for (Proposal proposal : proposals) {
-            var set = new SeatCommand.SetBookingRules(proposal.scope(), proposal.values());
-            var decision = rules.decide(state, Actor.SYSTEM, gateway.now(), set);
+        for (SeatCommand.SetBookingRules proposal : proposals) {
+            var decision = rules.decide(state, Actor.SYSTEM, gateway.now(), proposal);
             if (decision.outcome() instanceof Outcome.Rejected rejected) {
                 return Result.failed(new Failure.Rejected(rejected));
             }
@@ -139,7 +134,7 @@ public final class RuleTrials {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(),
+                AccountHistory.NONE,
                 List.of(),
                 List.of());
         return new User(user.id(), user.studentId(), "", "", user.role(), user.created(), standing);

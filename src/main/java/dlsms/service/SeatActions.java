@@ -1,6 +1,11 @@
 package dlsms.service;
 
+import dlsms.gate.CallerAddress;
+import dlsms.rules.SlotRules;
 import dlsms.seat.Actor;
+import dlsms.seat.Presence;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.Proof;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.SeatCommand;
@@ -46,7 +51,8 @@ public final class SeatActions {
         /** By half an hour, or by a quarter. */
         EXTEND,
         END,
-        CANCEL
+        CANCEL,
+        REPORT_EMPTY
     }
 
     /** @param refused absent: it can be done @param until when they would have the seat then; absent: that stays */
@@ -58,11 +64,11 @@ public final class SeatActions {
     public CompletableFuture<Result<Actions>> at(Call call, UserId user, SeatId seat) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.read(call, state -> look(state, user, seat, now)))
+                .then(fine -> gateway.read(call, state -> look(state, call.from(), user, seat, now)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
-    private Result<Actions> look(SeatState state, UserId id, SeatId seat, Instant now) {
+    private Result<Actions> look(SeatState state, CallerAddress from, UserId id, SeatId seat, Instant now) {
         Optional<User> user = state.user(id);
         if (user.isEmpty() || state.seat(seat).isEmpty()) {
             Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
@@ -74,14 +80,19 @@ public final class SeatActions {
                 .findFirst();
         // Staff who ask for somebody want to know what that person can do.
         var actor = new Actor(id, user.get().role(), user.get().name());
-        Map<Action, List<SeatCommand>> attempts =
-                theirs.map(SeatActions::attempts).orElseGet(LinkedHashMap::new);
+        Proofs.Target target = Proofs.Target.of(state, seat, id, now).orElseThrow();
+        Optional<Proof> proof = target.byAddress(from);
+        Map<Action, List<? extends SeatCommand>> attempts =
+                theirs.map(each -> attempts(state, each, proof)).orElseGet(LinkedHashMap::new);
         if (theirs.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {
             attempts.put(
                     Action.SIT_DOWN,
-                    lengths(STAY)
-                            .<SeatCommand>map(length -> new SeatCommand.SitDown(id, seat, now.plus(length)))
+                    ends(state, seat, id, now, STAY)
+                            .map(end -> new SeatCommand.SitDown(id, seat, end, proof))
                             .toList());
+            if (Presence.of(target.rules()) != Presence.NONE) {
+                attempts.put(Action.REPORT_EMPTY, List.of(new PresenceCommand.ReportEmpty(seat, proof)));
+            }
         }
         List<Possible> all = new ArrayList<>();
         attempts.forEach((action, commands) -> {
@@ -89,7 +100,7 @@ public final class SeatActions {
             all.add(new Possible(
                     action,
                     attempt.refused().map(Problem::of),
-                    attempt.refused().isEmpty() ? end(attempt.command()) : Optional.empty()));
+                    attempt.lacksAtMostProof() ? end(attempt.command()) : Optional.empty()));
         });
         return Result.ok(new Actions(theirs, all));
     }
@@ -102,20 +113,28 @@ public final class SeatActions {
         };
     }
 
-    /** The longest first. */
-    static Stream<Duration> lengths(Duration longest) {
-        return Stream.iterate(longest, Duration::isPositive, length -> length.minus(STEP));
+    /** The ends to try for a stay of up to {@code longest} after a moment, the best first. */
+    static Stream<Instant> ends(SeatState state, SeatId seat, UserId user, Instant after, Duration longest) {
+        List<Instant> usual = Stream.iterate(longest, Duration::isPositive, length -> length.minus(STEP))
+                .map(after::plus)
+                .toList();
+        return state.seat(seat).map(found -> SlotRules.ends(state, found, user, after, usual)).orElse(usual).stream();
     }
 
-    private static Map<Action, List<SeatCommand>> attempts(Reservation reservation) {
-        Map<Action, List<SeatCommand>> attempts = new LinkedHashMap<>();
-        attempts.put(Action.CHECK_IN, List.of(new SeatCommand.CheckIn(reservation.id())));
+    private static Map<Action, List<? extends SeatCommand>> attempts(
+            SeatState state, Reservation reservation, Optional<Proof> proof) {
+        Map<Action, List<? extends SeatCommand>> attempts = new LinkedHashMap<>();
+        attempts.put(Action.CHECK_IN, List.of(new SeatCommand.CheckIn(reservation.id(), proof)));
         attempts.put(Action.STEP_AWAY, List.of(new SeatCommand.StepAway(reservation.id())));
         attempts.put(
                 Action.EXTEND,
-                lengths(EXTENSION)
-                        .<SeatCommand>map(length -> new SeatCommand.ChangeEnd(
-                                reservation.id(), reservation.slot().end().plus(length)))
+                ends(
+                                state,
+                                reservation.seat(),
+                                reservation.user(),
+                                reservation.slot().end(),
+                                EXTENSION)
+                        .map(end -> new SeatCommand.ChangeEnd(reservation.id(), end))
                         .toList());
         attempts.put(Action.END, List.of(new SeatCommand.End(reservation.id())));
         attempts.put(Action.CANCEL, List.of(new SeatCommand.Cancel(reservation.id())));

@@ -2,10 +2,10 @@ package dlsms.service;
 
 import dlsms.cache.CachedAnswer;
 import dlsms.seat.Calendars;
+import dlsms.seat.Holding;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatSchedule;
-import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
 import dlsms.seat.Timetable;
 import java.time.Instant;
@@ -32,17 +32,13 @@ record SeatViews(Instant now, Calendars calendars) {
     }
 
     private Seats.SeatView view(
-            SeatSchedule schedule,
-            SeatState.Holding held,
-            Optional<Slot> window,
-            Optional<SeatTimes> times,
-            boolean open) {
+            SeatSchedule schedule, Holding held, Optional<Slot> window, Optional<SeatTimes> times, boolean open) {
         Seat seat = schedule.seat();
         boolean taken = window.map(schedule::isTaken).orElseGet(() -> held.by().isPresent() || schedule.isBlocked(now));
         return new Seats.SeatView(seat, status(seat, held), open && !taken && !seat.maintenance(), times);
     }
 
-    private Seats.Status status(Seat seat, SeatState.Holding held) {
+    private Seats.Status status(Seat seat, Holding held) {
         if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
             return Seats.Status.MAINTENANCE;
         }
@@ -62,7 +58,7 @@ record SeatViews(Instant now, Calendars calendars) {
             if (!query.filter().fits(seat.seat())) {
                 continue;
             }
-            SeatState.Holding held = seat.held(now);
+            Holding held = seat.held(now);
             Slot unchanged = held.unchanged();
             from = unchanged.start().isAfter(from) ? unchanged.start() : from;
             until = unchanged.end().isBefore(until) ? unchanged.end() : until;

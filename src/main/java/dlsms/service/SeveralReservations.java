@@ -2,6 +2,7 @@ package dlsms.service;
 
 import dlsms.hours.ZoneOffsets;
 import dlsms.seat.Outcome;
+import dlsms.seat.PartyWish;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatCommand.ReserveSeveral;
 import dlsms.seat.SeatCommand.SeatTime;
@@ -26,12 +27,15 @@ public final class SeveralReservations {
 
     /** @param weeks 1: once; 2: the same again a week later, and so on */
     public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
-            Call call, UserId user, List<SeatTime> wanted, int weeks) {
-        return Inputs.check(Inputs.mayAskFor(call, user), wrong(wanted, weeks))
+            Call call, UserId user, List<SeatTime> wanted, int weeks, PartyWish party) {
+        return Inputs.check(
+                        Inputs.mayAskFor(call, user),
+                        wrong(wanted, weeks),
+                        tooManyInvitations(wanted.size() * (long) weeks, party))
                 .then(fine -> gateway.read(call, state -> weekly(state, wanted, weeks)))
                 .thenCompose(result -> result.then(all -> gateway.propose(
                         call,
-                        new SeatCommand.ReserveSeveral(user, all),
+                        new SeatCommand.ReserveSeveral(user, all, party),
                         Outcome.ReservedSeveral.class,
                         Outcome.ReservedSeveral::reservations)))
                 .thenCompose(made -> gateway.readAfter(
@@ -40,6 +44,16 @@ public final class SeveralReservations {
                         (state, reservations) -> reservations.stream()
                                 .map(each -> Reservations.detail(state, each))
                                 .toList()));
+    }
+
+    /** Each invitation is a message to somebody. */
+    private static Optional<Failure> tooManyInvitations(long reservations, PartyWish party) {
+        return reservations * party.guests().size() <= ReserveSeveral.MAX
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE,
+                        "guests",
+                        "guests times reservations is at most " + ReserveSeveral.MAX));
     }
 
     private static Optional<Failure> wrong(List<SeatTime> wanted, int weeks) {

@@ -25,7 +25,11 @@ public record UseCases(
         BookingSettings bookingSettings,
         RuleTrials ruleTrials,
         OpeningSettings openingSettings,
-        Reports reports) {
+        Reports reports,
+        Rooms rooms,
+        Screens screens,
+        Gates gates,
+        FreeSeats freeSeats) {
 
     /**
      * @param cache of answers about many seats
@@ -60,6 +64,10 @@ public record UseCases(
                 new BookingSettings(gateway),
                 new RuleTrials(gateway),
                 new OpeningSettings(gateway),
-                new Reports(gateway, noticeList));
+                new Reports(gateway, noticeList),
+                new Rooms(gateway),
+                new Screens(gateway),
+                new Gates(gateway),
+                new FreeSeats(gateway));
     }
 }

@@ -64,6 +64,7 @@ public final class PersonalNotices {
                                         offerOver(entry, changed, id).or(() -> own(entry, changed, id, hearOfOwn)))))
                         .ifPresent(notices::add);
             }
+            notices.addAll(GuestNotices.of(entry));
         }
         return new Batch(notices, batch.through(), batch.after() - index);
     }
@@ -111,7 +112,10 @@ public final class PersonalNotices {
 
     private static PersonalNotice ofReservation(
             OutboxEntry entry, Reservation reservation, PersonalNotice.Kind kind, NoticeId id) {
-        boolean endedByTime = kind == PersonalNotice.Kind.NO_SHOW || kind == PersonalNotice.Kind.STAYED_AWAY;
+        boolean endedByTime = switch (kind) {
+            case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED -> true;
+            default -> false;
+        };
         return new PersonalNotice(
                 id,
                 reservation.user(),
@@ -156,6 +160,10 @@ public final class PersonalNotices {
         return switch (changed.cause()) {
             case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
             case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
+            case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
+                Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
+            case GUEST_CONFIRMED ->
+                Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED).filter(any -> GuestNotices.completes(changed));
             case RESERVED -> Optional.of(PersonalNotice.Kind.RESERVED).filter(any -> byOthers);
             case CANCELLED -> Optional.of(PersonalNotice.Kind.CANCELLED).filter(any -> byOthers);
             case EXTENDED, SHORTENED, ENDED ->

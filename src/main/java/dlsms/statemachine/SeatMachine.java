@@ -56,6 +56,7 @@ public final class SeatMachine implements StateMachine {
     private BranchVersions versions;
     private final HashMarks marks = new HashMarks();
     private final UserRoles roles = new UserRoles();
+    private final PresenceWatch presence = new PresenceWatch();
     private volatile Published published;
     private final AtomicReference<UpgradeHold> upgradeHoldHeard = new AtomicReference<>(UpgradeHold.NONE);
     private final List<Runnable> whenChanged = new CopyOnWriteArrayList<>();
@@ -104,6 +105,7 @@ public final class SeatMachine implements StateMachine {
         versions = new BranchVersions(applied.position().index());
         marks.forget();
         roles.load(state.users());
+        presence.load(state);
         publish();
         whenChanged.forEach(Runnable::run);
     }
@@ -199,6 +201,7 @@ public final class SeatMachine implements StateMachine {
                 rules.decide(state, actor, stamp, request.command()),
                 event -> happens(position.index(), event));
         changes.happened(position, stampMicros, actor, decision);
+        presence.applied(request.command(), stamp, state);
         return new SeatAnswer(decision.outcome(), position);
     }
 
@@ -278,6 +281,11 @@ public final class SeatMachine implements StateMachine {
     /** The newest hold that this node has applied or heard of from other nodes. Any thread. */
     public UpgradeHold upgradeHold() {
         return published.applied().upgradeHold().newer(upgradeHoldHeard.get());
+    }
+
+    /** Any thread. */
+    public PresenceWatch presence() {
+        return presence;
     }
 
     /** For queries on the loop's thread. */

@@ -4,7 +4,10 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import dlsms.grpc.Replies;
 import dlsms.hours.ClockTime;
 import dlsms.seat.BookingRule;
+import dlsms.seat.RuleBook;
+import dlsms.seat.RuleTerms;
 import dlsms.seat.Scope;
+import dlsms.seat.SeatCommand;
 import dlsms.service.BookingSettings;
 import dlsms.service.Result;
 import dlsms.service.RuleTrials;
@@ -14,10 +17,11 @@ import dlsms.wire.v1.BookingRulesTrial;
 import dlsms.wire.v1.GetBookingRulesRequest;
 import dlsms.wire.v1.ListBookingRulesRequest;
 import dlsms.wire.v1.ListBookingRulesResponse;
+import dlsms.wire.v1.RuleSource;
 import dlsms.wire.v1.TryBookingRulesRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -47,8 +51,11 @@ final class BookingRulesApi extends BookingRulesServiceImplBase {
     public void getBookingRules(GetBookingRulesRequest request, StreamObserver<BookingRules> to) {
         Replies.send(
                 to,
-                incoming -> settings.at(
-                        incoming.read(), new Scope(request.getBranch(), request.getArea(), request.getGroup())),
+                incoming -> HoursMessages.optionalDate("day", request.getDay())
+                        .then(day -> settings.at(
+                                incoming.read(),
+                                new Scope(request.getBranch(), request.getArea(), request.getGroup()),
+                                day)),
                 BookingRulesApi::message);
     }
 
@@ -56,14 +63,9 @@ final class BookingRulesApi extends BookingRulesServiceImplBase {
     public void setBookingRules(BookingRules request, StreamObserver<BookingRules> to) {
         Replies.send(
                 to,
-                incoming -> values(request)
-                        .then(values ->
-                                settings.set(incoming.call("").because(request.getReason()), scope(request), values)),
+                incoming -> command(request)
+                        .then(set -> settings.set(incoming.call("").because(request.getReason()), set)),
                 BookingRulesApi::message);
-    }
-
-    private static Scope scope(BookingRules rules) {
-        return new Scope(rules.getBranch(), rules.getArea(), rules.getGroup());
     }
 
     @Override
@@ -73,8 +75,7 @@ final class BookingRulesApi extends BookingRulesServiceImplBase {
                 .toList();
         Replies.send(
                 to,
-                incoming -> Result.each(
-                                all, each -> values(each).map(values -> new RuleTrials.Proposal(scope(each), values)))
+                incoming -> Result.each(all, BookingRulesApi::command)
                         .then(proposals -> trials.run(incoming.read(), proposals, request.getDayCount())),
                 BookingRulesApi::message);
     }
@@ -97,30 +98,80 @@ final class BookingRulesApi extends BookingRulesServiceImplBase {
         return BookingRules.getDescriptor().findFieldByName(rule.field());
     }
 
-    private static Result<SortedMap<BookingRule, Integer>> values(BookingRules message) {
-        List<BookingRule> set = Stream.of(BookingRule.values())
-                .filter(rule -> message.hasField(field(rule)))
-                .toList();
-        return Result.each(set, rule -> value(rule, message.getField(field(rule))))
-                .map(values -> {
-                    SortedMap<BookingRule, Integer> byRule = new TreeMap<>();
-                    values.forEach(value -> byRule.put(set.get(byRule.size()), value));
-                    return byRule;
-                });
+    private static Result<SeatCommand.SetBookingRules> command(BookingRules message) {
+        var values = new TreeMap<BookingRule, Integer>();
+        var texts = new TreeMap<BookingRule, String>();
+        for (BookingRule rule : BookingRule.values()) {
+            if (!message.hasField(field(rule))) {
+                continue;
+            }
+            Object value = message.getField(field(rule));
+            switch (rule.kind()) {
+                case NUMBER -> values.put(rule, (Integer) value);
+                case FLAG -> values.put(rule, (Boolean) value ? 1 : 0);
+                case TEXT -> texts.put(rule, (String) value);
+                case TIME_OF_DAY -> {
+                    switch (HoursMessages.time(rule.field(), (String) value)) {
+                        case Result.Ok<Integer> time -> values.put(rule, time.value());
+                        case Result.Failed<Integer> wrong -> {
+                            return Result.failed(wrong.failure());
+                        }
+                    }
+                }
+            }
+        }
+        return days(message)
+                .map(days -> new SeatCommand.SetBookingRules(
+                        new Scope(message.getBranch(), message.getArea(), message.getGroup()),
+                        values,
+                        new RuleTerms(texts, days, message.getExplanation())));
     }
 
-    private static Result<Integer> value(BookingRule rule, Object value) {
-        return rule.isTimeOfDay() ? HoursMessages.time(rule.field(), (String) value) : Result.ok((Integer) value);
+    private static Result<Optional<RuleTerms.Days>> days(BookingRules message) {
+        return message.getFirstDay().isEmpty() && message.getLastDay().isEmpty()
+                ? Result.ok(Optional.empty())
+                : HoursMessages.date("first_day", message.getFirstDay())
+                        .flatMap(first -> HoursMessages.date("last_day", message.getLastDay())
+                                .map(last -> Optional.of(new RuleTerms.Days(first, last))));
     }
 
     private static BookingRules message(dlsms.seat.BookingRules rules) {
         var message = BookingRules.newBuilder()
                 .setBranch(rules.scope().branch())
                 .setArea(rules.scope().area())
-                .setGroup(rules.scope().group());
+                .setGroup(rules.scope().group())
+                .setExplanation(rules.terms().explanation());
+        rules.terms()
+                .days()
+                .ifPresent(days -> message.setFirstDay(days.first().toString())
+                        .setLastDay(days.last().toString()));
+        rules.terms().texts().forEach((rule, text) -> message.setField(field(rule), text));
         rules.values()
-                .forEach((rule, value) ->
-                        message.setField(field(rule), rule.isTimeOfDay() ? ClockTime.text(value) : value));
+                .forEach((rule, value) -> message.setField(
+                        field(rule),
+                        switch (rule.kind()) {
+                            case TIME_OF_DAY -> ClockTime.text(value);
+                            case FLAG -> value > 0;
+                            case NUMBER, TEXT -> value;
+                        }));
+        return message.build();
+    }
+
+    private static BookingRules message(RuleBook.InEffect found) {
+        var message = message(found.rules()).toBuilder();
+        found.sources().forEach((rule, set) -> {
+            RuleSource.Builder source = message.addSourcesBuilder()
+                    .setRule(rule.field())
+                    .setBranch(set.scope().branch())
+                    .setArea(set.scope().area())
+                    .setGroup(set.scope().group())
+                    .setExplanation(set.terms().explanation());
+            set.terms()
+                    .days()
+                    .ifPresent(days -> source.setFirstDay(days.first().toString())
+                            .setLastDay(days.last().toString()));
+            Optional.ofNullable(set.since().get(rule)).map(Convert::timestamp).ifPresent(source::setSetTime);
+        });
         return message.build();
     }
 }

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -162,5 +163,10 @@ final class HoursMessages {
         return minutes.isPresent()
                 ? Result.ok(minutes.getAsInt())
                 : bad(field, "'" + text + "' is no time of day, such as 08:30");
+    }
+
+    /** A date that may be left out. */
+    static Result<Optional<LocalDate>> optionalDate(String field, String text) {
+        return text.isEmpty() ? Result.ok(Optional.empty()) : date(field, text).map(Optional::of);
     }
 }

@@ -2,6 +2,7 @@ package dlsms.v1;
 
 import com.google.api.HttpBody;
 import dlsms.grpc.Replies;
+import dlsms.seat.Proof;
 import dlsms.service.ReportTables;
 import dlsms.service.Reports;
 import dlsms.service.Result;
@@ -14,8 +15,7 @@ import dlsms.wire.v1.HourReport;
 import dlsms.wire.v1.ReportServiceGrpc;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
-import java.time.LocalDate;
-import java.util.Optional;
+import java.util.stream.Stream;
 
 /** dlsms.v1.ReportService. */
 final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
@@ -48,14 +48,9 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
     }
 
     private static Result<Reports.Days> days(String first, String last) {
-        return day("first_day", first)
-                .flatMap(from -> day("last_day", last).map(until -> new Reports.Days(from, until)));
-    }
-
-    private static Result<Optional<LocalDate>> day(String field, String text) {
-        return text.isEmpty()
-                ? Result.ok(Optional.empty())
-                : HoursMessages.date(field, text).map(Optional::of);
+        return HoursMessages.optionalDate("first_day", first)
+                .flatMap(from ->
+                        HoursMessages.optionalDate("last_day", last).map(until -> new Reports.Days(from, until)));
     }
 
     private static BranchReport message(Reports.Report report) {
@@ -79,6 +74,9 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setReservedMinutes(area.total().reserved())
                 .setUsedMinutes(area.total().used());
         message.setWaitersTold(area.told());
+        Stream.of(Proof.values())
+                .filter(proof -> area.proven(proof) > 0)
+                .forEach(proof -> message.putProven(proof.field(), area.proven(proof)));
         area.waited().map(Duration::toMinutes).ifPresent(message::setMedianWaitMinutes);
         area.hours()
                 .forEach((hour, minutes) -> message.addHours(HourReport.newBuilder()

@@ -8,12 +8,14 @@ import dlsms.grpc.Replies;
 import dlsms.seat.ReservationId;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
+import dlsms.seat.UserId;
 import dlsms.service.AgendaPlace;
 import dlsms.service.Gateway;
 import dlsms.service.PersonalCalendars;
 import dlsms.service.ReservationList;
 import dlsms.service.Reservations;
 import dlsms.service.Result;
+import dlsms.service.Rooms;
 import dlsms.service.SeveralReservations;
 import dlsms.service.UseCases;
 import dlsms.wire.v1.BatchCreateReservationsRequest;
@@ -66,6 +68,7 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
     private final PersonalCalendars calendars;
     private final dlsms.service.SeatActions actions;
     private final Accounts accounts;
+    private final Rooms rooms;
 
     ReservationApi(UseCases useCases, Accounts accounts) {
         this.gateway = useCases.gateway();
@@ -75,6 +78,7 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
         this.calendars = useCases.calendars();
         this.actions = useCases.seatActions();
         this.accounts = accounts;
+        this.rooms = useCases.rooms();
     }
 
     @Override
@@ -84,26 +88,40 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
                 to,
                 incoming -> Convert.slot(request.getStartTime(), request.getEndTime())
                         .then(slot -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(user -> request.getValidateOnly()
-                                        ? reservations.tryToReserve(incoming.read(), user, seat, slot)
-                                        : reservations.reserve(
-                                                incoming.call("").because(request.getReason()), user, seat, slot)))));
+                                .thenCompose(result -> result.then(user -> rooms.wish(
+                                                incoming.read(), user, request.getPeople(), request.getGuestsList())
+                                        .thenApply(wish -> wish.map(
+                                                party -> new SeatCommand.Reserve(user, seat, slot, false, party))))))
+                        .thenCompose(result -> result.then(command -> request.getValidateOnly()
+                                ? reservations.tryToReserve(incoming.read(), command)
+                                : reservations.reserve(incoming.call("").because(request.getReason()), command))));
     }
 
     @Override
     public void batchCreateReservations(
             BatchCreateReservationsRequest request, StreamObserver<BatchCreateReservationsResponse> to) {
-        int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
+
         Replies.send(
                 to,
                 incoming -> Result.each(request.getReservationsList(), ReservationApi::seatTime)
                         .then(wanted -> accounts.resolve(incoming.read(), request.getUser())
                                 .thenCompose(result ->
-                                        result.then(user -> several.reserve(incoming.call(""), user, wanted, weeks)))),
+                                        result.then(user -> reserveSeveral(incoming, user, wanted, request)))),
                 made -> BatchCreateReservationsResponse.newBuilder()
                         .addAllReservations(
-                                made.stream().map(ReservationApi::reservation).toList())
+                                made.stream().map(ReservationMessages::of).toList())
                         .build());
+    }
+
+    private CompletableFuture<Result<List<Reservations.Detail>>> reserveSeveral(
+            CallContext incoming,
+            UserId user,
+            List<SeatCommand.SeatTime> wanted,
+            BatchCreateReservationsRequest request) {
+        int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
+        return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
+                .thenCompose(
+                        result -> result.then(party -> several.reserve(incoming.call(""), user, wanted, weeks, party)));
     }
 
     private static Result<SeatCommand.SeatTime> seatTime(SeatTime wanted) {
@@ -117,7 +135,10 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
         write(
                 to,
                 incoming -> reservations.move(
-                        incoming.call("").because(request.getReason()), id, new SeatId(request.getSeatId())));
+                        incoming.call("").because(request.getReason()),
+                        id,
+                        new SeatId(request.getSeatId()),
+                        request.getCode()));
     }
 
     @Override
@@ -125,7 +146,7 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
         Replies.send(
                 to,
                 incoming -> reservations.get(incoming.read(), new ReservationId(request.getReservationId())),
-                ReservationApi::reservation);
+                ReservationMessages::of);
     }
 
     @Override
@@ -153,7 +174,7 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
                 .toList();
         return Result.ok(ListReservationsResponse.newBuilder()
                 .addAllReservations(
-                        page.of(rest).stream().map(ReservationApi::reservation).toList())
+                        page.of(rest).stream().map(ReservationMessages::of).toList())
                 .setNextPageToken(page.next(rest, each -> place(each, now)))
                 .build());
     }
@@ -186,7 +207,7 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
     @Override
     public void checkIn(CheckInRequest request, StreamObserver<Reservation> to) {
         var id = new ReservationId(request.getReservationId());
-        write(to, incoming -> reservations.checkIn(incoming.call(""), id));
+        write(to, incoming -> reservations.checkIn(incoming.call(""), id, request.getCode()));
     }
 
     @Override
@@ -202,8 +223,8 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
                 to,
                 incoming -> Convert.instant(END_TIME, request.getEndTime())
                         .then(end -> accounts.resolve(incoming.read(), request.getUser())
-                                .thenCompose(result -> result.then(
-                                        user -> reservations.sitDown(incoming.call(""), user, seat, end)))));
+                                .thenCompose(result -> result.then(user ->
+                                        reservations.sitDown(incoming.call(""), user, seat, end, request.getCode())))));
     }
 
     @Override
@@ -262,7 +283,7 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
     private static ListSeatReservationsResponse ofSeat(Page page, List<Reservations.Detail> found) {
         return ListSeatReservationsResponse.newBuilder()
                 .addAllReservations(
-                        page.of(found).stream().map(ReservationApi::reservation).toList())
+                        page.of(found).stream().map(ReservationMessages::of).toList())
                 .setNextPageToken(
                         page.next(found, each -> each.reservation().slot().end()))
                 .build();
@@ -286,7 +307,7 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
     private static ListBranchReservationsResponse day(Page page, List<Reservations.Detail> found) {
         return ListBranchReservationsResponse.newBuilder()
                 .addAllReservations(
-                        page.of(found).stream().map(ReservationApi::reservation).toList())
+                        page.of(found).stream().map(ReservationMessages::of).toList())
                 .setNextPageToken(page.next(found, each -> each.reservation().id()))
                 .build();
     }
@@ -320,33 +341,6 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
                 to,
                 incoming ->
                         useCase.apply(incoming).thenCompose(written -> reservations.detailed(incoming.read(), written)),
-                ReservationApi::reservation);
-    }
-
-    private static Reservation reservation(Reservations.Detail detail) {
-        dlsms.seat.Reservation reservation = detail.reservation();
-        var message = Reservation.newBuilder()
-                .setId(reservation.id().value())
-                .setUserId(reservation.user().value())
-                .setSeatId(reservation.seat().value())
-                .setStartTime(Convert.timestamp(reservation.slot().start()))
-                .setEndTime(Convert.timestamp(reservation.slot().end()))
-                .setStatus(Reservation.Status.valueOf(reservation.status().name()))
-                .setCreateTime(Convert.timestamp(reservation.created()))
-                .setBranch(detail.seat().branch())
-                .setArea(detail.seat().area())
-                .setSeatLabel(detail.seat().label())
-                .setStudentId(detail.user().studentId())
-                .setUserName(detail.user().name());
-        reservation.checkedIn().map(Convert::timestamp).ifPresent(message::setCheckInTime);
-        if (reservation.status() == dlsms.seat.Reservation.Status.CONFIRMED || reservation.isAway()) {
-            detail.dueAt().map(Convert::timestamp).ifPresent(message::setCheckInDeadline);
-        }
-        reservation
-                .details()
-                .origin()
-                .ifPresent(first -> message.setFirstId(first.id().value()));
-        message.setAway(reservation.isAway());
-        return message.build();
+                ReservationMessages::of);
     }
 }

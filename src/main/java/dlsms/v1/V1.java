@@ -22,6 +22,8 @@ public final class V1 {
                 new LibraryApi(useCases.places()),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
                 new ReservationApi(useCases, access.accounts()),
+                new RoomApi(useCases, access.accounts()),
+                new PresenceApi(useCases, access),
                 new WaitlistApi(useCases.waitlist(), access.accounts()),
                 new NoticeApi(useCases.noticeList(), access.accounts()),
                 new MessageApi(useCases, access.accounts()),

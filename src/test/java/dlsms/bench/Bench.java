@@ -53,7 +53,7 @@ public final class Bench implements Callable<Integer> {
                             + "HOST:PORT: a proxy before others")
     private List<String> through;
 
-    @Option(names = "--in-turns", description = "measures the workloads in turns, and compares the first with the others")
+    @Option(names = "--in-turns", description = "measures the workloads in turns, and prints the ratios")
     private boolean inTurns;
 
     @Mixin

@@ -267,7 +267,8 @@ class StudentPagesTest {
         Map<String, Object> widest = new TreeMap<>(Map.of("branch", "Engineering Library"));
         for (BookingRule rule : BookingRule.values()) {
             boolean isLimit = rule.field().endsWith("_max") || rule == BookingRule.CHECK_IN_LATE_MINUTES;
-            if (!rule.isTimeOfDay() && (isLimit || rule.field().startsWith("away"))) {
+            if (rule.kind() == BookingRule.Kind.NUMBER
+                    && (isLimit || rule.field().startsWith("away"))) {
                 widest.put(rule.field(), rule.max());
             }
         }

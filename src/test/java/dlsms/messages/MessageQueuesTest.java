@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.sun.net.httpserver.HttpServer;
 import dlsms.http.LogWatch;
 import dlsms.seat.MessageChannel;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.QueuedMessage;
 import dlsms.seat.SeatCommand;
@@ -173,7 +174,7 @@ class MessageQueuesTest {
                             .postponed(later, "away"))
                     .toList();
             Dispatch.value(node.gateway
-                    .propose(CALL, new SeatCommand.QueueMessages(waiting), answer -> true)
+                    .propose(CALL, new MessagingCommand.QueueMessages(waiting), answer -> true)
                     .join());
         }
         try (var log = new LogWatch()) {

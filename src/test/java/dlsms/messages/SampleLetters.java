@@ -1,5 +1,6 @@
 package dlsms.messages;
 
+import dlsms.seat.AccountHistory;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.NoticeId;
 import dlsms.seat.PersonalNotice;
@@ -66,7 +67,7 @@ public final class SampleLetters {
                 Optional.empty(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(),
+                AccountHistory.NONE,
                 List.of(),
                 List.of());
         return new User(new UserId(7), "s7", "Ann", "", Role.STUDENT, NOW, standing);

@@ -49,13 +49,13 @@ class BookingRulesTest {
         set("Main", "Silent", Map.of(BookingRule.MINUTES_MAX, 180));
 
         RuleBook book = library.state.rules();
-        assertThat(book.at(new Scope("Main", "Silent")).value(BookingRule.MINUTES_MAX))
+        assertThat(book.at(new Scope("Main", "Silent"), library.now()).value(BookingRule.MINUTES_MAX))
                 .contains(180);
-        assertThat(book.at(new Scope("Main", "Silent")).value(BookingRule.MINUTES_MIN))
+        assertThat(book.at(new Scope("Main", "Silent"), library.now()).value(BookingRule.MINUTES_MIN))
                 .contains(10);
-        assertThat(book.at(new Scope("Main", "Other")).value(BookingRule.MINUTES_MAX))
+        assertThat(book.at(new Scope("Main", "Other"), library.now()).value(BookingRule.MINUTES_MAX))
                 .contains(120);
-        assertThat(book.at(new Scope("Other", "Silent")).value(BookingRule.MINUTES_MAX))
+        assertThat(book.at(new Scope("Other", "Silent"), library.now()).value(BookingRule.MINUTES_MAX))
                 .contains(60);
         assertThat(reserve(1, slot(0, 181))).isEqualTo(Refusal.LONGER_THAN_ALLOWED.rejected(180));
         assertThat(reserve(1, slot(0, 180))).isInstanceOf(Outcome.Reserved.class);

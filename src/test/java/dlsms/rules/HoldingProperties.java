@@ -2,6 +2,7 @@ package dlsms.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.seat.Holding;
 import dlsms.seat.Policy;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationDetails;
@@ -36,7 +37,7 @@ class HoldingProperties {
         SeatSchedule schedule = state.schedule(SEAT).orElseThrow();
         for (int second = -1; second <= SECONDS + 1; second++) {
             Instant now = at(second);
-            SeatState.Holding held = schedule.held(now);
+            Holding held = schedule.held(now);
 
             assertThat(held.by()).isEqualTo(Library.holding(state, SEAT, now));
             assertThat(held.unchanged().contains(now)).isTrue();

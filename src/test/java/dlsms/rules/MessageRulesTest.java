@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.seat.Actor;
 import dlsms.seat.Announcement;
 import dlsms.seat.MessageChannel;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
 import dlsms.seat.ProfileField;
@@ -137,7 +138,8 @@ class MessageRulesTest {
             parts.add(new Announcement.Part(i, time, "Painting", List.of(new UserId(i))));
         }
         long before = library.state.hash();
-        library.does(Actor.SYSTEM, new SeatCommand.QueueMessages(Optional.empty(), Optional.empty(), List.of(), parts));
+        library.does(
+                Actor.SYSTEM, new MessagingCommand.QueueMessages(Optional.empty(), Optional.empty(), List.of(), parts));
         assertThat(library.state.messages().announcements())
                 .extracting(each -> each.people().size())
                 .containsExactly(1, 3);

@@ -3,6 +3,7 @@ package dlsms.rules;
 import dlsms.seat.Announcement;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.MessageProgress;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.NoticeId;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.ProfileField;
@@ -34,8 +35,8 @@ final class MessageSteps {
             case SUBSCRIBE -> subscribe(number, user);
             case MARK_ADDRESS -> new SeatCommand.MarkAddress(new UserId(user), EMAIL, one > 0);
             case QUEUE_MESSAGES -> queue(now, one, user);
-            case SET_WEBHOOK -> new SeatCommand.SetWebhook(webhook(now, "hook-" + one));
-            case REMOVE_WEBHOOK -> new SeatCommand.RemoveWebhook("hook-" + one);
+            case SET_WEBHOOK -> new MessagingCommand.SetWebhook(webhook(now, "hook-" + one));
+            case REMOVE_WEBHOOK -> new MessagingCommand.RemoveWebhook("hook-" + one);
             case SETTLE_MESSAGES -> settle(now, one);
             default -> throw new IllegalStateException("no command for " + kind);
         };
@@ -77,7 +78,7 @@ final class MessageSteps {
 
     /** @param before the position of the last such command, or another one */
     static SeatCommand queue(Instant now, int before, int user) {
-        return new SeatCommand.QueueMessages(
+        return new MessagingCommand.QueueMessages(
                 before == 0 ? Optional.empty() : Optional.of(new NoticeId(before, 0)),
                 Optional.of(new MessageProgress(new NoticeId(before + 1, 0), now)),
                 List.of(message(now, user, before % 4)),
@@ -89,9 +90,10 @@ final class MessageSteps {
     }
 
     static SeatCommand settle(Instant now, int number) {
-        return new SeatCommand.SettleMessages(
+        return new MessagingCommand.SettleMessages(
                 List.of(number + "-1-mail"),
                 List.of("unknown"),
-                List.of(new SeatCommand.Postponed((number + 1) % 4 + "-1-mail", now.plusSeconds(60), "greylisted")));
+                List.of(new MessagingCommand.Postponed(
+                        (number + 1) % 4 + "-1-mail", now.plusSeconds(60), "greylisted")));
     }
 }

@@ -143,8 +143,6 @@ final class NaiveChanges {
 
     /** Returns what a reservation remembers of the one from which its user has moved. */
     static ReservationDetails afterMove(NaiveLibrary library, Reservation old) {
-        return library.isReleased() || old.details().origin().isPresent()
-                ? old.details()
-                : new ReservationDetails(Optional.of(new ReservationDetails.Origin(old.id(), old.created())));
+        return library.isReleased() ? old.details() : ReservationDetails.movedFrom(old);
     }
 }

@@ -1,6 +1,7 @@
 package dlsms.rules;
 
 import dlsms.seat.AccountFlag;
+import dlsms.seat.AccountHistory;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.Actor;
 import dlsms.seat.Outcome;
@@ -119,7 +120,7 @@ final class NaiveClosing {
                 Optional.empty(),
                 Optional.of(now),
                 List.of(),
-                Optional.empty(),
+                AccountHistory.NONE,
                 List.of(),
                 List.of());
     }

@@ -69,7 +69,7 @@ final class NaiveLibrary {
             case SeatCommand.Register register -> accounts.register(actor, now, register);
             case SeatCommand.AddSeat addSeat -> addSeat(actor, addSeat);
             case SeatCommand.Reserve reserve -> reserve(actor, now, reserve);
-            case SeatCommand.CheckIn(ReservationId id) -> checkIn(actor, now, id);
+            case SeatCommand.CheckIn checkIn -> checkIn(actor, now, checkIn.reservation());
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
             case SeatCommand.Move move -> changes.move(actor, now, move);
             case SeatCommand.ReserveSeveral several -> changes.reserveSeveral(actor, now, several);
@@ -99,7 +99,7 @@ final class NaiveLibrary {
             case SeatCommand.ChangeUser(UserId user, UserChange change) -> stays.changeUser(actor, now, user, change);
             case SeatCommand.SetOpeningHours set -> hours.set(actor, now, set);
             case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> hours.renew(actor, zone);
-            case SeatCommand.OfMessages messages -> ofMessages(actor);
+            case SeatCommand.SinceTwo newer -> ofMessages(actor);
             case SeatCommand.RaiseLevel raise -> raiseLevel(actor, raise.level());
         };
     }

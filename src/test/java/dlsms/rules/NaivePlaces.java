@@ -50,7 +50,8 @@ final class NaivePlaces {
                 command.change().floor().orElse(old.floor()),
                 command.change().contact().orElse(old.contact()),
                 command.change().plan().orElse(old.plan()),
-                merged(old.library(), command.change().library()));
+                merged(old.library(), command.change().library()),
+                Optional.empty());
         before.ifPresent(all::remove);
         if (!(changed.name() + changed.floor() + changed.contact()).isEmpty()
                 || !changed.plan().isEmpty()

@@ -2,7 +2,9 @@ package dlsms.rules;
 
 import dlsms.seat.AccountStanding;
 import dlsms.seat.BookingRule;
+import dlsms.seat.LimitPeriod;
 import dlsms.seat.Outcome;
+import dlsms.seat.PeriodUse;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Scope;
@@ -12,7 +14,6 @@ import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
-import dlsms.seat.WeekUse;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -54,7 +55,7 @@ final class NaiveWeeks {
                 : Optional.empty();
     }
 
-    private WeekUse.Amount had(BookingRule limit, SeatCommand.Reserve command, List<Reservation> others) {
+    private PeriodUse.Amount had(BookingRule limit, SeatCommand.Reserve command, List<Reservation> others) {
         LocalDate monday = monday(command.seat(), command.slot());
         int minutes = 0;
         int number = 0;
@@ -64,19 +65,23 @@ final class NaiveWeeks {
                 number += 1;
             }
         }
-        Optional<WeekUse> used =
-                library.user(command.user()).orElseThrow().standing().week();
-        if (used.isPresent() && used.get().monday().equals(monday)) {
+        Optional<PeriodUse> used = library.user(command.user())
+                .orElseThrow()
+                .standing()
+                .history()
+                .uses(LimitPeriod.WEEK)
+                .findFirst();
+        if (used.isPresent() && used.get().first().equals(monday)) {
             minutes += used.get().somewhere().minutes();
             number += used.get().somewhere().reservations();
-            for (Map.Entry<Scope, WeekUse.Amount> area : used.get().areas().entrySet()) {
+            for (Map.Entry<Scope, PeriodUse.Amount> area : used.get().areas().entrySet()) {
                 if (library.rules.countsThere(limit, command, area.getKey())) {
                     minutes += area.getValue().minutes();
                     number += area.getValue().reservations();
                 }
             }
         }
-        return new WeekUse.Amount(minutes, number);
+        return new PeriodUse.Amount(minutes, number);
     }
 
     /** To another seat, where it is over later. */
@@ -121,28 +126,11 @@ final class NaiveWeeks {
         User user = library.user(reservation.user()).orElseThrow();
         AccountStanding standing = user.standing();
         LocalDate monday = monday(reservation.seat(), reservation.slot());
-        var amount = new WeekUse.Amount((int) reservation.slot().length().toMinutes(), times);
+        var amount = new PeriodUse.Amount((int) reservation.slot().length().toMinutes(), times);
         Seat seat = library.seat(reservation.seat()).orElseThrow();
-        WeekUse use = library.isReleased()
-                ? WeekUse.somewhere(monday, amount)
-                : WeekUse.at(new Scope(seat.branch(), seat.area()), monday, amount);
-        if (standing.week().isPresent()) {
-            WeekUse before = standing.week().get();
-            if (before.monday().isAfter(monday)) {
-                return;
-            }
-            use = before.monday().equals(monday) ? before.plus(use) : use;
-        }
-        library.replace(user.with(new AccountStanding(
-                standing.profile(),
-                standing.flags(),
-                standing.noShows(),
-                standing.pausedUntil(),
-                standing.code(),
-                standing.signedOut(),
-                standing.branches(),
-                Optional.of(use),
-                standing.identities(),
-                standing.subscriptions())));
+        PeriodUse use = library.isReleased()
+                ? PeriodUse.somewhere(monday, amount)
+                : PeriodUse.at(new Scope(seat.branch(), seat.area()), LimitPeriod.WEEK, monday, amount);
+        library.replace(user.with(standing.with(standing.history().with(use))));
     }
 }

@@ -96,7 +96,7 @@ class RuleSetsTest {
                 .filter(rule -> place.has(rule.field()))
                 .forEach(rule -> {
                     JsonElement value = place.get(rule.field());
-                    int number = rule.isTimeOfDay()
+                    int number = rule.kind() == BookingRule.Kind.TIME_OF_DAY
                             ? ClockTime.minutes(value.getAsString()).orElseThrow()
                             : value.getAsInt();
                     assertThat(number).isBetween(rule.min(), rule.max());

@@ -60,7 +60,13 @@ class RulesDocumentTest {
                     .matcher(api);
             assertThat(field.find()).as(rule.field()).isTrue();
             assertThat(field.group(1).replaceAll("\\s+//", ""))
-                    .contains(rule.isTimeOfDay() ? "time of day" : inWords(rule.min()) + " to " + inWords(rule.max()));
+                    .contains(
+                            switch (rule.kind()) {
+                                case NUMBER -> inWords(rule.min()) + " to " + inWords(rule.max());
+                                case TIME_OF_DAY -> "time of day";
+                                case FLAG -> "Whether";
+                                case TEXT -> rule == BookingRule.PRESENCE ? "`desk`" : "A list of";
+                            });
         }
     }
 

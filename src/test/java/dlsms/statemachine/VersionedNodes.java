@@ -3,6 +3,7 @@ package dlsms.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.raft.LogEntry;
+import dlsms.seat.Holding;
 import dlsms.seat.Role;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
@@ -196,7 +197,7 @@ final class VersionedNodes {
             view.add(schedule.seat().toString());
             Instant from = Instant.EPOCH;
             while (from.isBefore(NEVER)) {
-                SeatState.Holding held = schedule.held(from);
+                Holding held = schedule.held(from);
                 held.by().ifPresent(taken -> view.add(taken.slot() + " " + taken.status()));
                 from = held.unchanged().end();
             }

@@ -6,15 +6,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The use of seats by one user in a week, without reservations that are not over.
+ * The use of seats by one user in a week, a month or a term, without reservations that are not over.
  *
- * @param monday on which the week begins where the seats stand
+ * @param first the day on which the period begins where the seats stand
  * @param somewhere what was counted below level 2: nobody knows where, so it counts everywhere until the week is over
  * @param areas what was counted since then, by area
  */
-public record WeekUse(LocalDate monday, Amount somewhere, SortedMap<Scope, Amount> areas) {
+public record PeriodUse(LimitPeriod period, LocalDate first, Amount somewhere, SortedMap<Scope, Amount> areas) {
 
-    public WeekUse {
+    public PeriodUse {
         areas = Collections.unmodifiableSortedMap(new TreeMap<>(areas));
     }
 
@@ -33,19 +33,19 @@ public record WeekUse(LocalDate monday, Amount somewhere, SortedMap<Scope, Amoun
         }
     }
 
-    public static WeekUse somewhere(LocalDate monday, Amount amount) {
-        return new WeekUse(monday, amount, new TreeMap<>());
+    public static PeriodUse somewhere(LocalDate monday, Amount amount) {
+        return new PeriodUse(LimitPeriod.WEEK, monday, amount, new TreeMap<>());
     }
 
-    public static WeekUse at(Scope area, LocalDate monday, Amount amount) {
+    public static PeriodUse at(Scope area, LimitPeriod period, LocalDate first, Amount amount) {
         var areas = new TreeMap<Scope, Amount>();
         areas.put(area, amount);
-        return new WeekUse(monday, Amount.NONE, areas);
+        return new PeriodUse(period, first, Amount.NONE, areas);
     }
 
-    public WeekUse plus(WeekUse other) {
+    public PeriodUse plus(PeriodUse other) {
         var all = new TreeMap<>(areas);
         other.areas.forEach((area, amount) -> all.merge(area, amount, Amount::plus));
-        return new WeekUse(monday, somewhere.plus(other.somewhere), all);
+        return new PeriodUse(period, first, somewhere.plus(other.somewhere), all);
     }
 }

@@ -1,0 +1,91 @@
+package dlsms.codec;
+
+import dlsms.seat.AccountHistory;
+import dlsms.seat.LimitPeriod;
+import dlsms.seat.Micros;
+import dlsms.seat.PeriodUse;
+import dlsms.seat.Scope;
+import dlsms.wire.command.AreaUse;
+import dlsms.wire.command.Standing;
+import dlsms.wire.command.WeekUse;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What the rules remember of a user's past. It is a part of the account's record. */
+final class HistoryCodec {
+
+    private HistoryCodec() {}
+
+    static void write(AccountHistory history, Standing.Builder record) {
+        for (PeriodUse use : history.uses()) {
+            switch (use.period()) {
+                case WEEK ->
+                    record.setWeek(WeekUse.newBuilder()
+                            .setMonday(use.first().toEpochDay())
+                            .setMinutes(use.somewhere().minutes())
+                            .setReservations(use.somewhere().reservations())
+                            .addAllAreas(areas(use)));
+                case MONTH -> record.addMonths(encode(use));
+                case TERM -> record.addTerms(encode(use));
+            }
+        }
+        history.pauses().forEach(pause -> record.addPauses(ValueCodec.encode(pause)));
+        history.pausedFor().forEach(start -> record.addPausedFor(Micros.of(start)));
+        history.passage().map(PresenceCodec::encode).ifPresent(record::setPassage);
+    }
+
+    private static dlsms.wire.command.PeriodUse encode(PeriodUse use) {
+        return dlsms.wire.command.PeriodUse.newBuilder()
+                .setFirstDay(use.first().toEpochDay())
+                .addAllAreas(areas(use))
+                .build();
+    }
+
+    private static List<AreaUse> areas(PeriodUse use) {
+        return use.areas().entrySet().stream()
+                .map(each -> AreaUse.newBuilder()
+                        .setBranch(each.getKey().branch())
+                        .setArea(each.getKey().area())
+                        .setMinutes(each.getValue().minutes())
+                        .setReservations(each.getValue().reservations())
+                        .build())
+                .toList();
+    }
+
+    static AccountHistory read(Standing record) {
+        List<PeriodUse> uses = new ArrayList<>();
+        if (record.hasWeek()) {
+            WeekUse week = record.getWeek();
+            var somewhere = new PeriodUse.Amount(week.getMinutes(), week.getReservations());
+            uses.add(new PeriodUse(
+                    LimitPeriod.WEEK, LocalDate.ofEpochDay(week.getMonday()), somewhere, areas(week.getAreasList())));
+        }
+        record.getMonthsList().forEach(month -> uses.add(decode(LimitPeriod.MONTH, month)));
+        record.getTermsList().forEach(term -> uses.add(decode(LimitPeriod.TERM, term)));
+        return new AccountHistory(
+                uses,
+                record.getPausesList().stream().map(ValueCodec::decode).toList(),
+                record.getPausedForList().stream().map(Micros::toInstant).toList(),
+                record.hasPassage() ? Optional.of(PresenceCodec.decode(record.getPassage())) : Optional.empty());
+    }
+
+    private static PeriodUse decode(LimitPeriod period, dlsms.wire.command.PeriodUse record) {
+        return new PeriodUse(
+                period,
+                LocalDate.ofEpochDay(record.getFirstDay()),
+                PeriodUse.Amount.NONE,
+                areas(record.getAreasList()));
+    }
+
+    private static SortedMap<Scope, PeriodUse.Amount> areas(List<AreaUse> records) {
+        var areas = new TreeMap<Scope, PeriodUse.Amount>();
+        records.forEach(each -> areas.put(
+                new Scope(each.getBranch(), each.getArea()),
+                new PeriodUse.Amount(each.getMinutes(), each.getReservations())));
+        return areas;
+    }
+}

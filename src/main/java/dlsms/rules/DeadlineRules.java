@@ -1,0 +1,79 @@
+package dlsms.rules;
+
+import dlsms.seat.BookingRule;
+import dlsms.seat.BookingRules;
+import dlsms.seat.Outcome;
+import dlsms.seat.Refusal;
+import dlsms.seat.Reservation;
+import dlsms.seat.ReservationDetails;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The first and the last moments at which people can reserve, extend and cancel. */
+final class DeadlineRules {
+
+    /** A phone's clock may be ahead, and its "now" with it. */
+    private static final Duration STILL_NOW = Duration.ofMinutes(1);
+
+    private DeadlineRules() {}
+
+    static Optional<Outcome.Rejected> tooEarlyToAsk(BookingRules rules, Instant start, Instant now) {
+        if (rules.isOn(BookingRule.ONLY_FOR_NOW) && start.isAfter(now.plus(STILL_NOW))) {
+            return Optional.of(Refusal.ONLY_FOR_NOW.rejected().from(start));
+        }
+        return rules.value(BookingRule.AHEAD_HOURS_MAX).flatMap(hours -> {
+            Instant opens = start.minus(Duration.ofHours(hours));
+            return now.isBefore(opens)
+                    ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).from(opens))
+                    : Optional.empty();
+        });
+    }
+
+    /** It doesn't apply to a change of a reservation, which was made in time. */
+    static Optional<Outcome.Rejected> tooLateToAsk(BookingRules rules, SeatRequest request, Instant now) {
+        if (request.instead().isPresent()) {
+            return Optional.empty();
+        }
+        if (request.sitsDown()) {
+            return rules.isOn(BookingRule.RESERVATION_NEEDED)
+                    ? Optional.of(Refusal.RESERVATION_NEEDED.rejected())
+                    : Optional.empty();
+        }
+        return rules.positive(BookingRule.RESERVE_BEFORE_MINUTES).flatMap(minutes -> {
+            Instant earliest = now.plus(Duration.ofMinutes(minutes));
+            return request.slot().start().isBefore(earliest)
+                    ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).from(earliest))
+                    : Optional.empty();
+        });
+    }
+
+    /** A reservation that was made after the last moment, or is still pending, can always be cancelled. */
+    static Optional<Outcome.Rejected> tooLateToCancel(RuleContext context, Reservation reservation) {
+        return context.binding(reservation)
+                .positive(BookingRule.CANCEL_BEFORE_MINUTES)
+                .filter(minutes -> {
+                    Instant last = reservation.slot().start().minus(Duration.ofMinutes(minutes));
+                    return reservation.status() == Reservation.Status.CONFIRMED
+                            && !reservation.isPending()
+                            && context.now().isAfter(last)
+                            && !ReservationDetails.Origin.of(reservation)
+                                    .created()
+                                    .isAfter(last);
+                })
+                .map(Refusal.TOO_LATE_TO_CANCEL::rejected);
+    }
+
+    static Optional<Outcome.Rejected> tooEarlyToExtend(RuleContext context, Reservation reservation) {
+        return context.binding(reservation)
+                .positive(BookingRule.EXTEND_WITHIN_MINUTES)
+                .flatMap(minutes -> {
+                    Instant first = reservation.slot().end().minus(Duration.ofMinutes(minutes));
+                    return context.now().isBefore(first)
+                            ? Optional.of(Refusal.TOO_EARLY_TO_EXTEND
+                                    .rejected(minutes)
+                                    .from(first))
+                            : Optional.empty();
+                });
+    }
+}

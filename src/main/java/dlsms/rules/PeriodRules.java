@@ -1,0 +1,204 @@
+package dlsms.rules;
+
+import dlsms.hours.Calendar;
+import dlsms.seat.AccountHistory;
+import dlsms.seat.BookingRule;
+import dlsms.seat.BookingRules;
+import dlsms.seat.Cause;
+import dlsms.seat.Level;
+import dlsms.seat.LimitPeriod;
+import dlsms.seat.Outcome;
+import dlsms.seat.PeriodUse;
+import dlsms.seat.Refusal;
+import dlsms.seat.Reservation;
+import dlsms.seat.Reservation.Status;
+import dlsms.seat.RuleTerms;
+import dlsms.seat.Scope;
+import dlsms.seat.Seat;
+import dlsms.seat.SeatEvent;
+import dlsms.seat.Slot;
+import dlsms.seat.User;
+import dlsms.seat.UserId;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Limits how much a user may reserve in a week, a month and a term. A reservation counts in the period in which it
+ * starts. Past reservations leave the state after a day, so the user's account remembers their sum.
+ */
+final class PeriodRules {
+
+    private PeriodRules() {}
+
+    /** One period at the place of a request. @param others the user's open reservations that start in it */
+    private record Period(LimitPeriod kind, LocalDate first, Instant end, List<Reservation> others) {}
+
+    static boolean isLimited(BookingRules rules) {
+        return LimitPeriod.WEEK.isLimitedBy(rules)
+                || LimitPeriod.MONTH.isLimitedBy(rules)
+                || LimitPeriod.TERM.isLimitedBy(rules);
+    }
+
+    /** Why the user can't have the seat then. @param others {@link SeatRequest#others} */
+    static Optional<Outcome.Rejected> refused(
+            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
+        BookingRules rules = context.binding(seat, request.user());
+        Optional<Outcome.Rejected> refused = Optional.empty();
+        for (LimitPeriod kind : LimitPeriod.ALL) {
+            if (refused.isEmpty() && kind.isLimitedBy(rules)) {
+                Calendar calendar = context.calendar(seat);
+                RuleTerms.Days days = kind.around(calendar.day(request.slot().start()), rules);
+                var time = new Slot(
+                        calendar.begin(days.first()), calendar.begin(days.last().plusDays(1)));
+                var then = new ArrayList<>(others);
+                then.removeIf(each -> !each.status().isOpen()
+                        || each.details().uncounted()
+                        || !time.contains(each.slot().start()));
+                refused = refused(context, seat, request, new Period(kind, days.first(), time.end(), then));
+            }
+        }
+        return refused;
+    }
+
+    private static Optional<Outcome.Rejected> refused(
+            RuleContext context, Seat seat, SeatRequest request, Period period) {
+        BookingRules rules = context.binding(seat, request.user());
+        LimitPeriod kind = period.kind();
+        return rules.value(kind.minutesMax())
+                .filter(max -> had(context, kind.minutesMax(), seat, request.user(), period)
+                                .plus(amount(request.slot()))
+                                .minutes()
+                        > max)
+                .map(max -> tooLong(kind).rejected(max))
+                .or(() -> rules.value(kind.reservationsMax())
+                        .filter(max -> had(context, kind.reservationsMax(), seat, request.user(), period)
+                                        .reservations()
+                                >= max)
+                        .map(max -> hasEnough(kind).rejected(max)))
+                .map(refused -> refused.from(period.end()));
+    }
+
+    private static Refusal tooLong(LimitPeriod kind) {
+        return switch (kind) {
+            case WEEK -> Refusal.WEEK_TOO_LONG;
+            case MONTH -> Refusal.MONTH_TOO_LONG;
+            case TERM -> Refusal.TERM_TOO_LONG;
+        };
+    }
+
+    private static Refusal hasEnough(LimitPeriod kind) {
+        return switch (kind) {
+            case WEEK -> Refusal.WEEK_HAS_ENOUGH;
+            case MONTH -> Refusal.MONTH_HAS_ENOUGH;
+            case TERM -> Refusal.TERM_HAS_ENOUGH;
+        };
+    }
+
+    /** What counts towards a limit at the seat. */
+    private static PeriodUse.Amount had(RuleContext context, BookingRule limit, Seat seat, UserId user, Period period) {
+        PeriodUse.Amount had = context.state()
+                .user(user)
+                .flatMap(each -> each.standing().history().use(period.kind(), period.first()))
+                .map(use -> used(context, limit, seat, user, use))
+                .orElse(PeriodUse.Amount.NONE);
+        for (Reservation each : context.countedWith(limit, seat, user, period.others())) {
+            had = had.plus(amount(each.slot()));
+        }
+        return had;
+    }
+
+    private static PeriodUse.Amount used(
+            RuleContext context, BookingRule limit, Seat seat, UserId user, PeriodUse use) {
+        Optional<Scope> place = context.setFor(limit, Scope.of(seat), user);
+        return use.areas().entrySet().stream()
+                .filter(area -> context.setFor(limit, area.getKey(), user).equals(place))
+                .map(Map.Entry::getValue)
+                .reduce(use.somewhere(), PeriodUse.Amount::plus);
+    }
+
+    private static PeriodUse.Amount amount(Slot slot) {
+        return new PeriodUse.Amount((int) slot.length().toMinutes(), 1);
+    }
+
+    /** The same decision; where it completes reservations, their users' accounts remember them. */
+    static Decision counted(RuleContext context, Decision decision) {
+        SortedMap<UserId, User> users = new TreeMap<>(); // those whom the decision changes
+        SortedMap<UserId, List<PeriodUse>> uses = new TreeMap<>();
+        for (SeatEvent event : decision.events()) {
+            if (event instanceof SeatEvent.Changed changed) {
+                if (changed.cause() == Cause.USER_ERASED) {
+                    return decision; // nothing is remembered of them
+                }
+                if (changed.record() instanceof User user) {
+                    users.put(user.id(), user);
+                }
+                completed(changed)
+                        .ifPresent(over -> uses(context.about(over.slot()), over, changed.cause(), decision)
+                                .forEach(use -> uses.computeIfAbsent(over.user(), user -> new ArrayList<>())
+                                        .add(use)));
+            }
+        }
+        if (uses.isEmpty()) {
+            return decision;
+        }
+        List<SeatEvent> events = new ArrayList<>(decision.events());
+        uses.forEach((id, added) -> Optional.ofNullable(users.get(id))
+                .or(() -> context.state().user(id))
+                .ifPresent(user -> events.add(SeatEvent.Changed.updated(Cause.USE_COUNTED, user, with(user, added)))));
+        return new Decision(decision.outcome(), List.copyOf(events));
+    }
+
+    private static User with(User user, List<PeriodUse> uses) {
+        AccountHistory history = user.standing().history();
+        for (PeriodUse use : uses) {
+            history = history.with(use);
+        }
+        return user.with(user.standing().with(history));
+    }
+
+    private static Optional<Reservation> completed(SeatEvent.Changed changed) {
+        return changed.before().isPresent()
+                        && changed.before().get() instanceof Reservation before
+                        && before.status().isOpen()
+                        && changed.record() instanceof Reservation after
+                        && after.status() == Status.COMPLETED
+                        && !after.details().uncounted()
+                ? Optional.of(after)
+                : Optional.empty();
+    }
+
+    /** Whether it counts as one with the reservation that takes its place. */
+    private static boolean goesOn(RuleContext context, BookingRule limit, Reservation left, Decision decision) {
+        return !context.isFrom(Level.TWO)
+                || decision.events().stream()
+                        .flatMap(event -> event.changed().stream())
+                        .filter(changed -> changed.before().isEmpty() && changed.record() instanceof Reservation)
+                        .map(changed -> (Reservation) changed.record())
+                        .anyMatch(next -> next.user().equals(left.user())
+                                && next.slot().start().equals(left.slot().end())
+                                && context.isSameLimit(limit, left.user(), left.seat(), next.seat()));
+    }
+
+    /** What a reservation that is over adds to each period for which there is a limit. */
+    private static Stream<PeriodUse> uses(RuleContext context, Reservation over, Cause cause, Decision decision) {
+        BookingRules rules = context.rules(over);
+        return LimitPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).map(kind -> {
+            Seat seat = context.seatOf(over);
+            LocalDate first = kind.around(context.calendar(seat).day(over.slot().start()), rules)
+                    .first();
+            PeriodUse.Amount amount = amount(over.slot());
+            boolean goesOn = cause == Cause.MOVED && goesOn(context, kind.reservationsMax(), over, decision);
+            PeriodUse.Amount counted = goesOn ? amount.goingOn() : amount;
+            return context.isFrom(Level.TWO)
+                    ? PeriodUse.at(Scope.of(seat), kind, first, counted)
+                    : PeriodUse.somewhere(first, counted);
+        });
+    }
+}

@@ -1,0 +1,14 @@
+package dlsms.seat;
+
+/** A command about the guests or the approval of a reservation. */
+public sealed interface PartyCommand extends SeatCommand.SinceTwo, SeatCommand.OfReservation {
+
+    /** Replaces the number of people and the guests. */
+    record ChangeParty(ReservationId reservation, PartyWish party) implements PartyCommand {}
+
+    /** A guest confirms or declines. */
+    record AnswerInvitation(ReservationId reservation, UserId guest, boolean accepted) implements PartyCommand {}
+
+    /** Staff approve a reservation, or cancel it. */
+    record DecideApproval(ReservationId reservation, boolean approved) implements PartyCommand, SeatCommand.ForStaff {}
+}

@@ -1,0 +1,31 @@
+package dlsms.seat;
+
+import java.time.LocalDate;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The parts of a place's rules that are no numbers. All of them need level 2.
+ *
+ * @param texts the rules whose values are texts
+ * @param days absent: the rules apply on all days
+ * @param explanation for the people whom the rules bind; empty: none
+ */
+public record RuleTerms(SortedMap<BookingRule, String> texts, Optional<Days> days, String explanation) {
+
+    public static final RuleTerms NONE = new RuleTerms(new TreeMap<>(), Optional.empty(), "");
+
+    public RuleTerms {
+        texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
+    }
+
+    /** Local days; both are included. */
+    public record Days(LocalDate first, LocalDate last) {
+
+        public boolean has(LocalDate day) {
+            return !day.isBefore(first) && !day.isAfter(last);
+        }
+    }
+}

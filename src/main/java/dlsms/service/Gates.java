@@ -1,0 +1,142 @@
+package dlsms.service;
+
+import dlsms.auth.DeviceKeys;
+import dlsms.seat.Actor;
+import dlsms.seat.Outcome;
+import dlsms.seat.Passage;
+import dlsms.seat.Presence;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.ProfileField;
+import dlsms.seat.Refusal;
+import dlsms.seat.Reservation;
+import dlsms.seat.Role;
+import dlsms.seat.SeatState;
+import dlsms.seat.TextRule;
+import dlsms.seat.Timetable;
+import dlsms.seat.User;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the passages that gates and card readers report. Any thread. */
+public final class Gates {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Gates.class);
+
+    /** A passage from further in the future would make the card's next ones look outdated. */
+    private static final Duration AHEAD_MAX = Duration.ofMinutes(5);
+
+    private final Gateway gateway;
+    private final DeviceKeys keys;
+
+    Gates(Gateway gateway) {
+        this.gateway = gateway;
+        this.keys = new DeviceKeys(gateway::clusterSecret);
+    }
+
+    /** A passage as a gate reports it. */
+    public record Report(String card, Instant time, long number, boolean entered) {}
+
+    /** The names stand in the API. */
+    public enum Effect {
+        CHECKED_IN,
+        BREAK_STARTED,
+        NOTHING_DUE,
+        OUTDATED,
+        CARD_UNKNOWN
+    }
+
+    /**
+     * What the state says about a passage.
+     *
+     * @param live the user's reservations
+     * @param seats all of the library
+     * @param needsGate whether a rule of the branch asks for the desk or a gate
+     */
+    private record Found(
+            DeviceKeys.Device gate, Optional<User> user, List<Reservation> live, Timetable seats, boolean needsGate) {}
+
+    /** A device acts for people, as staff do. The log names its account. */
+    static Actor actor(DeviceKeys.Device device) {
+        return new Actor(device.account().id(), Role.STAFF, device.account().name());
+    }
+
+    public CompletableFuture<Result<Effect>> pass(Call call, String key, Report report) {
+        return gateway.read(
+                        call,
+                        state -> keys.read(key, DeviceKeys.Kind.GATE, state::user, gateway.now())
+                                .map(gate -> find(state, gate, report.card())))
+                .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
+                        .flatMap(found -> Inputs.check(
+                                        Inputs.required(TextRule.CARD, report.card()), ahead(found, report))
+                                .map(fine -> found))
+                        .then(found -> found.user()
+                                .map(user -> pass(call, found, user, report))
+                                .orElseGet(() -> done(Effect.CARD_UNKNOWN))));
+    }
+
+    private static Found find(SeatState state, DeviceKeys.Device gate, String card) {
+        Optional<User> user = state.userWith(ProfileField.CARD, card);
+        boolean needsGate = state.rules().all().stream()
+                .filter(rules ->
+                        rules.scope().holds(gate.place()) || gate.place().holds(rules.scope()))
+                .anyMatch(rules -> Presence.of(rules) == Presence.DESK);
+        return new Found(
+                gate,
+                user,
+                user.map(each -> state.reservationsOf(each.id())).orElse(List.of()),
+                state.timetable(),
+                needsGate);
+    }
+
+    private Optional<Failure> ahead(Found found, Report report) {
+        Instant now = gateway.now();
+        if (!report.time().isAfter(now.plus(AHEAD_MAX))) {
+            return Optional.empty();
+        }
+        LOG.warn(
+                "event=gate-clock-ahead user={} time={}", found.gate().account().id(), report.time());
+        return Optional.of(Failure.Invalid.of(
+                Failure.Flaw.BAD_TIME, "time", "time lies in the future: it is " + now + ". Set the gate's clock"));
+    }
+
+    /** A passage that can't matter to any seat is not stored, because it would only record people's movements. */
+    private CompletableFuture<Result<Effect>> pass(Call call, Found found, User user, Report report) {
+        var passage = new Passage(found.gate().place().branch(), report.time(), report.number(), report.entered());
+        Optional<Passage> newest = user.standing().history().passage();
+        if (!newest.stream().allMatch(passage::isNewerThan)) {
+            return done(Effect.OUTDATED);
+        }
+        return gateway.aside(() -> Proofs.recent(gateway, user.id(), found.live(), report.time()).stream()
+                        .filter(each -> found.seats().seat(each.seat()).stream()
+                                .anyMatch(there -> found.gate().place().has(there.seat())))
+                        .map(Reservation::id)
+                        .toList())
+                .thenCompose(recent -> recent.isEmpty()
+                                && !found.needsGate()
+                                && newest.filter(Passage::entered).isEmpty()
+                        ? done(Effect.NOTHING_DUE)
+                        : gateway.propose(
+                                call.by(actor(found.gate())),
+                                new PresenceCommand.PassGate(user.id(), passage, recent),
+                                answer -> effect(answer.outcome(), passage)));
+    }
+
+    private static Effect effect(Outcome outcome, Passage passage) {
+        if (!(outcome instanceof Outcome.ReservedSeveral(List<Reservation> changed))) {
+            return Effect.OUTDATED;
+        }
+        if (changed.isEmpty()) {
+            return Effect.NOTHING_DUE;
+        }
+        return passage.entered() ? Effect.CHECKED_IN : Effect.BREAK_STARTED;
+    }
+
+    private static CompletableFuture<Result<Effect>> done(Effect effect) {
+        return CompletableFuture.completedFuture(Result.ok(effect));
+    }
+}

@@ -1,0 +1,65 @@
+package dlsms.statemachine;
+
+import dlsms.seat.BookingRule;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.Scope;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * What a node knows about presence without asking its main loop. The times at which screens were seen are no part of
+ * the state: each node takes them from the log, and forgets them when it stops. It is changed on the loop's thread, and
+ * any thread may read it.
+ */
+public final class PresenceWatch {
+
+    private final Map<Scope, Instant> screensSeen = new ConcurrentHashMap<>();
+    private volatile boolean isNeeded;
+    private volatile long suspendedAreas;
+
+    PresenceWatch() {}
+
+    void applied(SeatCommand command, Instant stamp, SeatState state) {
+        switch (command) {
+            case PresenceCommand.SeeScreen(Scope place) -> {
+                screensSeen.put(place, stamp);
+                load(state);
+            }
+            case PresenceCommand.SuspendPresence suspend -> load(state);
+            case SeatCommand.SetBookingRules set -> load(state);
+            default -> {}
+        }
+    }
+
+    void load(SeatState state) {
+        isNeeded = state.rules().isSet(BookingRule.PRESENCE);
+        suspendedAreas = state.places().details().all().stream()
+                .filter(place -> place.suspendedSince().isPresent())
+                .count();
+    }
+
+    /** Whether the rule of presence is set for any place. */
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    /** The number of areas that need no code, because their screens are off. */
+    public long suspendedAreas() {
+        return suspendedAreas;
+    }
+
+    /** When a screen of the place, or of its whole branch, last fetched a code. */
+    public Optional<Instant> screenSeen(Scope place) {
+        return Stream.of(place, new Scope(place.branch(), ""))
+                .map(screensSeen::get)
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder());
+    }
+}
