@@ -13,8 +13,10 @@ import dlsms.wire.v1.Messages;
 import dlsms.wire.v1.Notices;
 import dlsms.wire.v1.OpeningHoursProto;
 import dlsms.wire.v1.Operator;
+import dlsms.wire.v1.PresenceProto;
 import dlsms.wire.v1.ReportsProto;
 import dlsms.wire.v1.Reservations;
+import dlsms.wire.v1.RoomsProto;
 import dlsms.wire.v1.Seats;
 import dlsms.wire.v1.Waitlist;
 import java.util.stream.Stream;
@@ -30,6 +32,8 @@ public final class PublicApi {
                 Accounts.getDescriptor(),
                 Seats.getDescriptor(),
                 Reservations.getDescriptor(),
+                RoomsProto.getDescriptor(),
+                PresenceProto.getDescriptor(),
                 Waitlist.getDescriptor(),
                 LibraryProto.getDescriptor(),
                 Notices.getDescriptor(),
