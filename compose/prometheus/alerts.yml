@@ -74,6 +74,13 @@ groups:
         annotations:
           summary: "The certificate that {{ $labels.node }} shows to users ends in {{ $value | humanizeDuration }}. After that, nobody gets in"
           runbook: docs/runbook.md#a-certificate-ends
+      - alert: ScreensOff
+        expr: max(dlsms_presence_suspended_areas) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Areas in which check-in needs no code, because their screens are off: {{ $value }}"
+          runbook: docs/runbook.md#a-screen-is-off
       - alert: BackupFailed
         expr: dlsms_backup_failed == 1
         labels: {severity: warning}

@@ -91,6 +91,17 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: n1}
             exp_annotations: {summary: "n1's certificate ends in 10d 0h 0m 0s", runbook: "docs/runbook.md#a-certificate-ends"}
+  - name: the screens of two areas are off
+    interval: 5s
+    input_series:
+      - {series: 'dlsms_presence_suspended_areas{node="n1"}', values: "2x240"}
+      - {series: 'dlsms_presence_suspended_areas{node="n2"}', values: "2x240"}
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: ScreensOff
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Areas in which check-in needs no code, because their screens are off: 2", runbook: "docs/runbook.md#a-screen-is-off"}
   - name: Redis is away
     interval: 5s
     input_series:

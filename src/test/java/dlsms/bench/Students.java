@@ -47,6 +47,9 @@ final class Students implements Workload {
             .setAwayMinutes(30)
             .setHoldMinutes(10)
             .setNoShowsMax(3)
+            .setMonthMinutesMax(44_640)
+            .setLengthStepMinutes(30)
+            .setGroupsExcluded("guest")
             .build();
 
     static final OpeningHours HOURS = OpeningHours.newBuilder()

@@ -47,6 +47,8 @@ class DemandsTest {
     static void start(@TempDir Path folder) throws Exception {
         node = WebNode.withSampleData(folder);
         String from = "\"" + node.one.clock.now().plus(1, ChronoUnit.DAYS) + "\"";
+        SAMPLES.putAll(
+                Map.of("accept", "true", "approve", "true", "kind", "\"GATE\"", "direction", "\"IN\"", "time", from));
         String until = "\"" + node.one.clock.now().plus(25, ChronoUnit.HOURS) + "\"";
         SAMPLES.put("start_time", from);
         SAMPLES.put("end_time", until);

@@ -79,9 +79,8 @@ public final class SampleLetters {
             default -> true;
         };
         boolean isReserved = switch (kind) {
-            case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON ->
-                true;
-            default -> kind.isOwn();
+            case SEAT_FREE, WAITS_ON, WAIT_ENDED -> false;
+            default -> isAboutSeat;
         };
         var reservation = new Reservation(
                 new ReservationId(number),
@@ -91,7 +90,8 @@ public final class SampleLetters {
                 Reservation.Status.CONFIRMED,
                 NOW.minus(Duration.ofDays(1)),
                 Optional.empty(),
-                Optional.empty(),
+                Optional.of(TIME.start().plus(Duration.ofMinutes(15)))
+                        .filter(any -> kind == PersonalNotice.Kind.REPORTED_EMPTY),
                 ReservationDetails.USUAL);
         Optional<Instant> until = switch (kind) {
             case SEAT_FREE -> Optional.of(NOW.plus(Duration.ofMinutes(10)));

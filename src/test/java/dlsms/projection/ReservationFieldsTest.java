@@ -3,6 +3,9 @@ package dlsms.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.codec.ReservationCodec;
+import dlsms.seat.Guest;
+import dlsms.seat.Party;
+import dlsms.seat.Proof;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationDetails;
 import dlsms.seat.ReservationId;
@@ -10,6 +13,7 @@ import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import dlsms.seat.UserId;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,8 +34,26 @@ class ReservationFieldsTest {
             ReservationDetails.USUAL);
 
     /** Each example sets one field. Its key is the field's name in the API and in PostgreSQL. */
-    private static final Map<String, ReservationDetails> EXAMPLES =
-            Map.of("first_id", ReservationDetails.movedFrom(USUAL));
+    private static final Map<String, ReservationDetails> EXAMPLES = Map.of(
+            "first_id",
+            ReservationDetails.movedFrom(USUAL),
+            "proof",
+            ReservationDetails.USUAL.withProof(Optional.of(Proof.GATE)),
+            "uncounted",
+            ReservationDetails.USUAL.withUncounted(true),
+            "reported_at",
+            ReservationDetails.USUAL.with(new ReservationDetails.EmptyReport(NOW, true)),
+            "party",
+            ReservationDetails.USUAL.with(new Party(
+                    3,
+                    List.of(Guest.invited(new UserId(2), true).answering(false)),
+                    2,
+                    Optional.of(NOW),
+                    Optional.of(NOW.plusSeconds(60)),
+                    false)));
+
+    /** The API says only whether a report is open. */
+    private static final Map<String, String> OTHER_NAMES_IN_API = Map.of("reported_at", "reported_empty");
 
     @Test
     void eachFieldHasAnExample() {
@@ -48,7 +70,8 @@ class ReservationFieldsTest {
             assertThat(RecordTable.json(example).get(field))
                     .as("%s in RecordTable", field)
                     .isNotEqualTo(RecordTable.json(USUAL).get(field));
-            assertThat(dlsms.wire.v1.Reservation.getDescriptor().findFieldByName(field))
+            assertThat(dlsms.wire.v1.Reservation.getDescriptor()
+                            .findFieldByName(OTHER_NAMES_IN_API.getOrDefault(field, field)))
                     .as("%s in reservations.proto", field)
                     .isNotNull();
         });

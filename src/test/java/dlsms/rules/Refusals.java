@@ -44,6 +44,26 @@ public final class Refusals {
             case DAY_HAS_ENOUGH -> refusal.rejected(2).from(Instant.EPOCH);
             case WEEK_TOO_LONG -> refusal.rejected(1_200).from(Instant.EPOCH);
             case WEEK_HAS_ENOUGH -> refusal.rejected(5).from(Instant.EPOCH);
+            default -> ofLevelTwo(refusal);
+        };
+    }
+
+    private static Outcome.Rejected ofLevelTwo(Refusal refusal) {
+        return switch (refusal) {
+            case NOT_A_SLOT -> refusal.rejected("slots", "08:00-13:00").from(Instant.EPOCH);
+            case LENGTH_BETWEEN_STEPS, TOO_LATE_TO_CANCEL -> refusal.rejected(30);
+            case TOO_LATE_TO_RESERVE -> refusal.rejected(5).from(Instant.EPOCH);
+            case ONLY_FOR_NOW, REPORTED_RECENTLY -> refusal.rejected().from(Instant.EPOCH);
+            case TOO_EARLY_TO_EXTEND -> refusal.rejected(60).from(Instant.EPOCH);
+            case OTHERS_WAIT -> refusal.rejected(240);
+            case MONTH_TOO_LONG, TERM_TOO_LONG -> refusal.rejected(960).from(Instant.EPOCH);
+            case MONTH_HAS_ENOUGH, TERM_HAS_ENOUGH -> refusal.rejected(20).from(Instant.EPOCH);
+            case ONLY_FOR_GROUPS -> refusal.rejected("groups_only", "doctoral");
+            case NOT_FOR_GROUP -> refusal.rejected("groups_excluded", "guest");
+            case TOO_FEW_PEOPLE, TOO_MANY_PEOPLE, TOO_FEW_GUESTS, NOT_CONFIRMED_YET -> refusal.rejected(3);
+            case GUEST_UNKNOWN -> refusal.rejected("guest", "S7");
+            case GUEST_BUSY -> refusal.rejected(SLOT);
+            case NOT_AWAITING_APPROVAL -> refusal.rejected(Reservation.Status.CANCELLED);
             // The others name a status, or nothing.
             default ->
                 refusal.text().contains("%s") ? refusal.rejected(Reservation.Status.CANCELLED) : refusal.rejected();
