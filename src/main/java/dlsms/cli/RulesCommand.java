@@ -1,5 +1,6 @@
 package dlsms.cli;
 
+import com.google.gson.JsonPrimitive;
 import dlsms.client.LibraryClient;
 import dlsms.server.ExitCode;
 import dlsms.server.FatalCondition;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(description = "Shows and sets the rules for booking.", synopsisSubcommandLabel = "COMMAND")
 final class RulesCommand {
 
-    private static final List<String> HEADER = List.of("BRANCH", "AREA", "GROUP", "RULES");
+    private static final List<String> HEADER = List.of("BRANCH", "AREA", "GROUP", "DAYS", "RULES");
 
     @Command(name = "list", description = "Shows what was set: for all seats, for branches and for areas.")
     int list(@Mixin ClusterOptions cluster, @Mixin Output output) {
@@ -41,7 +42,9 @@ final class RulesCommand {
                         + " BookingRules in the API, such as:",
                 "  {\"branch\": \"Main Library\", \"minutes_max\": 240, \"ahead_hours_max\": 72}",
                 "Without branch they are for all seats. What is left out is as in the wider place. A list of such"
-                        + " objects sets several places and groups."
+                        + " objects sets several places and groups.",
+                "With first_day and last_day the rules apply only on these days, and replace only those that were set"
+                        + " for the same days. An object without any rule removes what was set."
             })
     int set(
             @Mixin ClusterOptions cluster,
@@ -64,7 +67,7 @@ final class RulesCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Option(names = "--days", paramLabel = "N", description = "looks back so far, 1 to 100 (28)") int days,
-            @Parameters(paramLabel = "FILE", description = "the rules of one place") Path file) {
+            @Parameters(paramLabel = "FILE", description = "the rules, as for set") Path file) {
         List<BookingRules> places = JsonFile.readAll(file, BookingRules::newBuilder, "rules for booking");
         if (places.isEmpty()) {
             throw new FatalCondition(ExitCode.USAGE, file + " has no rules");
@@ -95,13 +98,21 @@ final class RulesCommand {
 
     private static List<String> row(BookingRules rules) {
         String values = rules.getAllFields().entrySet().stream()
-                .filter(each -> each.getKey().hasPresence())
-                .map(each -> each.getKey().getName() + "=" + each.getValue())
+                .filter(each -> each.getKey().hasPresence()
+                        || each.getKey().getNumber() == BookingRules.EXPLANATION_FIELD_NUMBER)
+                .map(each ->
+                        each.getKey().getName() + "=" + word(each.getValue().toString()))
                 .collect(Collectors.joining(" "));
         return List.of(
                 rules.getBranch().isEmpty() ? "all" : rules.getBranch(),
                 rules.getArea().isEmpty() ? "all" : rules.getArea(),
                 rules.getGroup().isEmpty() ? "all" : rules.getGroup(),
+                rules.getFirstDay().isEmpty() ? "all" : rules.getFirstDay() + " to " + rules.getLastDay(),
                 values.isEmpty() ? "-" : values);
+    }
+
+    /** Quotes a value that is empty or has blanks, because blanks separate the rules. */
+    private static String word(String value) {
+        return value.matches("\\S+") ? value : new JsonPrimitive(value).toString();
     }
 }

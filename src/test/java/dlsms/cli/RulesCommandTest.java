@@ -1,0 +1,59 @@
+package dlsms.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Staff try, set, list and remove rules with dates and lists, on a real node. */
+class RulesCommandTest {
+
+    private static final String WINTER = "\"first_day\": \"2027-01-18\", \"last_day\": \"2027-02-12\"";
+    private static final String RULES = """
+            [{"branch": "Main Library", "slots": "13:00-18:00; 8:00-13:00", "groups_excluded": ""},
+             {"branch": "Main Library", %s, "reservation_needed": true, "explanation": "Exam weeks"},
+             {"branch": "Main Library", "first_day": "2027-06-14", "last_day": "2027-07-09", "minutes_max": 300}]
+            """.formatted(WINTER);
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void onePlaceHasRulesForSeveralPeriods() throws IOException {
+        try (var node = new NodeAtHand(folder, Map.of())) {
+            // The rules of the sample data come when the new cluster's level allows them.
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> node.type("rules", "list").out().contains("offer_minutes"));
+            assertThat(typed(node, "try", RULES)).contains("would have been refused");
+            typed(node, "set", RULES);
+            assertThat(node.type("rules", "list").out().replaceAll(" +", " ").lines())
+                    .contains(
+                            "BRANCH AREA GROUP DAYS RULES",
+                            "Main Library all all all slots=\"08:00-13:00, 13:00-18:00\" groups_excluded=\"\"",
+                            "Main Library all all 2027-01-18 to 2027-02-12 explanation=\"Exam weeks\""
+                                    + " reservation_needed=true",
+                            "Main Library all all 2027-06-14 to 2027-07-09 minutes_max=300");
+
+            String saved = node.type("rules", "list", "--json").out();
+            typed(node, "set", "{\"branch\": \"Main Library\", " + WINTER + "}");
+            assertThat(node.type("rules", "list").out())
+                    .contains("2027-06-14", "slots")
+                    .doesNotContain("2027-01-18");
+            typed(node, "set", saved);
+            assertThat(node.type("rules", "list", "--json").out()).isEqualTo(saved);
+        }
+    }
+
+    private String typed(NodeAtHand node, String command, String json) throws IOException {
+        Path file = Files.writeString(folder.resolve("rules.json"), json);
+        NodeAtHand.Said said = node.type("rules", command, file.toString());
+        assertThat(said.code()).as(said.text()).isZero();
+        return said.out();
+    }
+}
