@@ -98,7 +98,7 @@ final class BookingRulesApi extends BookingRulesServiceImplBase {
         return BookingRules.getDescriptor().findFieldByName(rule.field());
     }
 
-    private static Result<SeatCommand.SetBookingRules> command(BookingRules message) {
+    static Result<SeatCommand.SetBookingRules> command(BookingRules message) {
         var values = new TreeMap<BookingRule, Integer>();
         var texts = new TreeMap<BookingRule, String>();
         for (BookingRule rule : BookingRule.values()) {

@@ -4,29 +4,20 @@ import static dlsms.rules.Library.hours;
 import static dlsms.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
-import dlsms.hours.ClockTime;
-import dlsms.seat.BookingRule;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
-import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
-import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -34,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each file in docs/rules does what docs/rules.md says of it. It is eight o'clock in the morning. */
+/** Each file in docs/rules does what docs/rule-sets.md says of it. It is eight o'clock in the morning. */
 class RuleSetsTest {
 
     private static final int LINES_MAX = 20;
@@ -52,7 +43,8 @@ class RuleSetsTest {
             "a-new-day-opens-at-seven", RuleSetsTest::aNewDayOpensAtSeven,
             "the-whole-day-at-one-desk", RuleSetsTest::theWholeDayAtOneDesk);
 
-    private final Library library = Library.open();
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
 
     /** By file name, without its ending. */
     private static Map<String, String> sets() throws IOException {
@@ -71,8 +63,9 @@ class RuleSetsTest {
 
     @Test
     void eachHasItsWalkAndFitsOnAScreen() throws IOException {
-        assertThat(sets()).containsOnlyKeys(WALKS.keySet()).hasSize(10);
-        String manual = Files.readString(Path.of("docs/rules.md"));
+        assertThat(Stream.of(WALKS, TimeWalks.ALL, PeopleWalks.ALL).flatMap(walks -> walks.keySet().stream()))
+                .containsExactlyInAnyOrderElementsOf(names());
+        String manual = Files.readString(Path.of("docs/rule-sets.md"));
         assertThat(sets().keySet()).allMatch(name -> manual.contains("(rules/" + name + ".json)"));
         assertThat(sets().values()).allSatisfy(file -> assertThat(file.lines()).hasSizeLessThanOrEqualTo(LINES_MAX));
     }
@@ -80,37 +73,12 @@ class RuleSetsTest {
     @ParameterizedTest
     @MethodSource("names")
     void aStudentFindsWhatTheWordsSay(String name) throws IOException {
-        library.raiseLevel();
-        library.does(new SeatCommand.AddSeat("Main", "Groups", false, false, false)); // seat 3
-        library.does(new SeatCommand.AddSeat("Main", "Groups", false, false, false)); // seat 4
-        JsonElement file = JsonParser.parseString(sets().get(name));
-        for (JsonElement each : file.isJsonArray() ? file.getAsJsonArray().asList() : List.of(file)) {
-            assertThat(library.does(rules(each.getAsJsonObject()))).isInstanceOf(Outcome.Changed.class);
+        campus.sets(sets().get(name));
+        if (WALKS.containsKey(name)) {
+            WALKS.get(name).accept(this);
+        } else {
+            TimeWalks.ALL.getOrDefault(name, PeopleWalks.ALL.get(name)).accept(campus);
         }
-        WALKS.get(name).accept(this);
-    }
-
-    private static SeatCommand rules(JsonObject place) {
-        var values = new TreeMap<BookingRule, Integer>();
-        Arrays.stream(BookingRule.values())
-                .filter(rule -> place.has(rule.field()))
-                .forEach(rule -> {
-                    JsonElement value = place.get(rule.field());
-                    int number = rule.kind() == BookingRule.Kind.TIME_OF_DAY
-                            ? ClockTime.minutes(value.getAsString()).orElseThrow()
-                            : value.getAsInt();
-                    assertThat(number).isBetween(rule.min(), rule.max());
-                    values.put(rule, number);
-                });
-        long names =
-                List.of("branch", "area", "group").stream().filter(place::has).count();
-        assertThat(place.size()).as("every rule is known").isEqualTo(values.size() + (int) names);
-        return new SeatCommand.SetBookingRules(
-                new Scope(text(place, "branch"), text(place, "area"), text(place, "group")), values);
-    }
-
-    private static String text(JsonObject place, String name) {
-        return place.has(name) ? place.get(name).getAsString() : "";
     }
 
     private Outcome reserve(int user, int seat, Slot slot) {
@@ -125,11 +93,6 @@ class RuleSetsTest {
         assertThat(reserve(1, seat, slot))
                 .isInstanceOfSatisfying(
                         Outcome.Rejected.class, no -> assertThat(no.refusal()).isEqualTo(why));
-    }
-
-    private void isOf(int user, String group) {
-        library.does(new SeatCommand.ChangeUser(
-                new UserId(user), UserChange.described(Optional.empty(), Optional.empty(), Optional.of(group))));
     }
 
     private static Slot onDay(int day, int from, int to) {
@@ -160,7 +123,7 @@ class RuleSetsTest {
         refused(Refusal.DAY_TOO_LONG, 1, hours(5, 6));
         fine(1, onDay(3, 1, 3));
         refused(Refusal.DAY_NOT_OPEN_YET, 1, onDay(4, 1, 3));
-        isOf(2, "doctoral");
+        campus.ben.joins("doctoral");
         assertThat(reserve(2, 1, onDay(14, 1, 3))).isInstanceOf(Outcome.Reserved.class);
         library.waitUntil(onDay(3, 1, 3).start());
         later(20); // all three were missed by now
@@ -231,7 +194,7 @@ class RuleSetsTest {
 
     private void guests() {
         fine(1, onDay(7, 1, 9));
-        isOf(1, "guest");
+        campus.ann.joins("guest");
         refused(Refusal.DAY_NOT_OPEN_YET, 1, onDay(1, 1, 2));
         fine(1, hours(1, 3));
         refused(Refusal.DAY_TOO_LONG, 1, hours(4, 5));

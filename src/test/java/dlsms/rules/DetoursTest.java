@@ -1,0 +1,26 @@
+package dlsms.rules;
+
+import static dlsms.rules.Campus.DESK;
+import static dlsms.rules.Campus.accepted;
+import static dlsms.rules.Campus.refused;
+
+import dlsms.seat.Refusal;
+import dlsms.seat.Reservation;
+import org.junit.jupiter.api.Test;
+
+/** Changing a reservation gives nobody what the rules would refuse to a new one. */
+class DetoursTest {
+
+    private final Campus campus = new Campus();
+    private final Student ann = campus.ann;
+
+    @Test
+    void anExtensionFollowsTheLimitsOfTheReservationsDay() {
+        campus.sets("{first_day: '2026-03-09', last_day: '2026-03-15', day_minutes_max: 120}");
+        Reservation made = accepted(ann.reserves(DESK, campus.from("2026-03-09 09:00", "11:00")));
+        refused(Refusal.DAY_TOO_LONG, ann.changesEnd(made, campus.at("2026-03-09 18:00")));
+        campus.waitsUntil("2026-03-09 08:00");
+        Reservation later = accepted(ann.reserves(DESK, campus.from("2026-03-16 09:00", "11:00")));
+        accepted(ann.changesEnd(later, campus.at("2026-03-16 18:00")));
+    }
+}

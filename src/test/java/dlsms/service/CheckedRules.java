@@ -1,0 +1,13 @@
+package dlsms.service;
+
+import dlsms.seat.SeatCommand;
+
+/** Gives tests of other packages the check through which rules for booking go before they are proposed. */
+public final class CheckedRules {
+
+    private CheckedRules() {}
+
+    public static Result<SeatCommand.SetBookingRules> of(SeatCommand.SetBookingRules typed) {
+        return BookingSettings.checked(typed);
+    }
+}
