@@ -72,6 +72,7 @@ final class ChangeRules {
                         .or(() -> tooLong(context, reservation, whole))
                         .or(() -> ReservationRules.seatRefused(context, seat, added))
                         .or(() -> UserRules.refused(context, user))
+                        .or(() -> BookingRuleChecks.wrongGroup(context.binding(reservation)))
                         .or(() -> BookingRuleChecks.hasSeatThen(context, seat, added, changed.others(context, seat)))
                         .or(() -> LocalDayRules.refused(context, seat, changed, changed.others(context, seat))));
     }

@@ -23,4 +23,12 @@ class DetoursTest {
         Reservation later = accepted(ann.reserves(DESK, campus.from("2026-03-16 09:00", "11:00")));
         accepted(ann.changesEnd(later, campus.at("2026-03-16 18:00")));
     }
+
+    @Test
+    void somebodyWhoseGroupMayNotReserveKeepsTheSeatButGetsNoMoreTime() {
+        Reservation made = accepted(ann.reserves(DESK, campus.from("08:00", "09:00")));
+        campus.sets("{groups_only: 'doctoral'}");
+        accepted(ann.checksIn(made));
+        refused(Refusal.ONLY_FOR_GROUPS, ann.changesEnd(made, campus.at("20:00")));
+    }
 }
