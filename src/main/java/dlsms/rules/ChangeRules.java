@@ -67,7 +67,7 @@ final class ChangeRules {
                 .seat(reservation.seat())
                 .flatMap(seat -> policy.refusesLength(whole, context.calendar(seat), context.now())
                         .or(() -> PartyRules.extensionRefused(context, reservation))
-                        .or(() -> DeadlineRules.tooEarlyToExtend(context, reservation))
+                        .or(() -> DeadlineRules.tooEarlyToExtend(context, reservation, whole))
                         .or(() -> wrongForm(context, reservation, whole))
                         .or(() -> tooLong(context, reservation, whole))
                         .or(() -> ReservationRules.seatRefused(context, seat, added))

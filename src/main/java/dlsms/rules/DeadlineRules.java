@@ -6,6 +6,7 @@ import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationDetails;
+import dlsms.seat.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -64,16 +65,28 @@ final class DeadlineRules {
                 .map(Refusal.TOO_LATE_TO_CANCEL::rejected);
     }
 
-    static Optional<Outcome.Rejected> tooEarlyToExtend(RuleContext context, Reservation reservation) {
+    static Optional<Outcome.Rejected> tooEarlyToExtend(RuleContext context, Reservation reservation, Slot whole) {
         return context.binding(reservation)
                 .positive(BookingRule.EXTEND_WITHIN_MINUTES)
                 .flatMap(minutes -> {
-                    Instant first = reservation.slot().end().minus(Duration.ofMinutes(minutes));
+                    Instant first = extendedFrom(context, reservation, whole).minus(Duration.ofMinutes(minutes));
                     return context.now().isBefore(first)
                             ? Optional.of(Refusal.TOO_EARLY_TO_EXTEND
                                     .rejected(minutes)
                                     .from(first))
                             : Optional.empty();
                 });
+    }
+
+    /** Extra time follows the longest usual stay. Else people would shorten a reservation to get it at once. */
+    private static Instant extendedFrom(RuleContext context, Reservation reservation, Slot whole) {
+        BookingRules rules = context.binding(reservation);
+        Slot wanted = context.inMinutes(whole);
+        Instant end = reservation.slot().end();
+        return rules.value(BookingRule.MINUTES_MAX)
+                .filter(any -> rules.isOn(BookingRule.EXTRA_MINUTES))
+                .map(max -> wanted.start().plus(Duration.ofMinutes(max)))
+                .filter(usual -> usual.isAfter(end) && usual.isBefore(wanted.end()))
+                .orElse(end);
     }
 }

@@ -3,6 +3,7 @@ package dlsms.rules;
 import static dlsms.rules.Campus.DESK;
 import static dlsms.rules.Campus.accepted;
 import static dlsms.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
@@ -30,5 +31,18 @@ class DetoursTest {
         campus.sets("{groups_only: 'doctoral'}");
         accepted(ann.checksIn(made));
         refused(Refusal.ONLY_FOR_GROUPS, ann.changesEnd(made, campus.at("20:00")));
+    }
+
+    @Test
+    void aShortReservationDoesNotBringTheExtraTimeEarlier() {
+        campus.sets("{minutes_max: 120, extra_minutes: 60, extend_within_minutes: 15}");
+        Reservation there = accepted(ann.sitsDown(DESK, campus.at("10:00")));
+        accepted(ann.changesEnd(there, campus.at("08:10")));
+        assertThat(refused(Refusal.TOO_EARLY_TO_EXTEND, ann.changesEnd(there, campus.at("11:00")))
+                        .possibleFrom())
+                .contains(campus.at("09:45"));
+        accepted(ann.changesEnd(there, campus.at("10:00")));
+        campus.waitsUntil("09:45");
+        accepted(ann.changesEnd(there, campus.at("11:00")));
     }
 }
