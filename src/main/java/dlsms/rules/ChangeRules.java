@@ -151,6 +151,7 @@ final class ChangeRules {
         var request = SeatRequest.insteadOf(from, context.rest(from.slot()));
         Optional<Outcome.Rejected> refused = reservations
                 .refused(context, to, request, from.party().wish())
+                .or(() -> DeadlineRules.tooLateToMoveIn(context, from, to))
                 // Else people would move to a place without the rule, and cancel there.
                 .or(() -> DeadlineRules.tooLateToCancel(context, from)
                         .filter(any ->

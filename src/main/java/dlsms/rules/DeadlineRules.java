@@ -6,6 +6,7 @@ import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationDetails;
+import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,6 +48,17 @@ final class DeadlineRules {
                     ? Optional.of(Refusal.TOO_LATE_TO_RESERVE.rejected(minutes).from(earliest))
                     : Optional.empty();
         });
+    }
+
+    /** A move into the place for which the last moment is set counts as reserving, or as sitting down, there. */
+    static Optional<Outcome.Rejected> tooLateToMoveIn(RuleContext context, Reservation from, SeatId to) {
+        if (context.isSameLimit(BookingRule.RESERVE_BEFORE_MINUTES, from.user(), from.seat(), to)) {
+            return Optional.empty();
+        }
+        BookingRules rules = context.binding(context.state().seat(to).orElseThrow(), from.user());
+        return from.status() == Reservation.Status.CHECKED_IN && !rules.isOn(BookingRule.RESERVATION_NEEDED)
+                ? Optional.empty()
+                : tooLateToAsk(rules, new SeatRequest(from.user(), context.rest(from.slot())), context.now());
     }
 
     /** A reservation that was made after the last moment, or is still pending, can always be cancelled. */

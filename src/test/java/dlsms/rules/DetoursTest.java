@@ -1,6 +1,8 @@
 package dlsms.rules;
 
+import static dlsms.rules.Campus.ANNEX_DESK;
 import static dlsms.rules.Campus.DESK;
+import static dlsms.rules.Campus.TABLE;
 import static dlsms.rules.Campus.accepted;
 import static dlsms.rules.Campus.refused;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,5 +46,17 @@ class DetoursTest {
         accepted(ann.changesEnd(there, campus.at("10:00")));
         campus.waitsUntil("09:45");
         accepted(ann.changesEnd(there, campus.at("11:00")));
+    }
+
+    @Test
+    void aMoveFromElsewhereDoesNotAvoidTheLastMomentToReserve() {
+        campus.sets("{branch: 'Main', reserve_before_minutes: 60}");
+        Reservation made = accepted(ann.reserves(ANNEX_DESK, campus.from("08:10", "12:00")));
+        refused(Refusal.TOO_LATE_TO_RESERVE, ann.moves(made, DESK));
+        campus.waitsUntil("08:10");
+        accepted(ann.checksIn(made));
+        campus.sets("{branch: 'Main', area: 'Groups', reserve_before_minutes: 60, reservation_needed: true}");
+        refused(Refusal.TOO_LATE_TO_RESERVE, ann.moves(made, TABLE));
+        accepted(ann.moves(made, DESK)); // she could sit down there
     }
 }
