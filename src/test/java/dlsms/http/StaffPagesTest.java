@@ -29,6 +29,7 @@ class StaffPagesTest {
             "rules",
             "people",
             "waiting",
+            "approvals",
             "reports",
             "library",
             "messages",

@@ -127,6 +127,26 @@ export async function look(work) {
   show();
 }
 
+/**
+ * Loads data that only adds a hint to the page. A failure is not shown, because the caller asks again soon.
+ *
+ * @param {() => Promise<void>} work
+ */
+export async function glance(work) {
+  const answered = work();
+  underWay.add(answered);
+  try {
+    await answered;
+    show();
+  } catch (error) {
+    if (!(error instanceof Problem)) {
+      throw error;
+    }
+  } finally {
+    underWay.delete(answered);
+  }
+}
+
 /** The current action, and the button that was pressed for it. */
 let current = { done: Promise.resolve(), pressed: /** @type {Element | null} */ (null) };
 

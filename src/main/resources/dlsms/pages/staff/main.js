@@ -8,6 +8,7 @@ import {
 } from '../session.js';
 import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
+import { attention, refreshAttention } from './attention.js';
 import {
   attempt, choose, close, desk, drawWith, enter, isOperator, isStaff, looked, show, signedOut,
 } from './desk.js';
@@ -31,6 +32,7 @@ const root = /** @type {HTMLElement} */ (document.getElementById('app'));
  * @property {boolean} [isForAll] also for staff of single branches
  * @property {boolean} [isOfLibrary] shows nothing before there is a branch
  * @property {boolean} [isOfCluster] also for operators, who see no other pages
+ * @property {() => boolean} [isNeeded] whether the menu lists it; absent: always
  * @property {() => number | undefined} [count]
  */
 
@@ -46,6 +48,8 @@ const pages = {
   people: { title: 'staff.people', page: async () => (await import('./people.js')).people, isForAll: true },
   waiting: { title: 'staff.waiting', page: async () => (await import('./waiting.js')).waiting, isForAll: true,
     isOfLibrary: true, count: () => desk.waiting },
+  approvals: { title: 'staff.approvals', page: async () => (await import('./approvals.js')).approvals, isForAll: true,
+    isOfLibrary: true, isNeeded: () => attention().needsApproval, count: () => attention().approvals?.length },
   reports: { title: 'staff.reports', page: async () => (await import('./reports.js')).reports, isForAll: true,
     isOfLibrary: true },
   library: { title: 'staff.library', page: async () => (await import('./library.js')).library },
@@ -83,6 +87,7 @@ async function turn() {
     }
   }
   show();
+  refreshAttention();
 }
 
 drawWith(() => {
@@ -149,12 +154,12 @@ const work = () => html`
   <aside class="menu">
     ${desk.branches.length > 1 ? html`
       <select class="branch" aria-label=${say('staff.branch')}
-          @change=${(/** @type {Event} */ event) => attempt(() => choose(value(event)))}>
+          @change=${(/** @type {Event} */ event) => attempt(() => choose(value(event)).then(refreshAttention))}>
         ${desk.branches.map((each) => html`
           <option value=${each.id} ?selected=${each.id === desk.branch}>${each.name || each.id}</option>`)}
       </select>` : html`<p class="branch">${desk.branches[0]?.name ?? say('staff.desk')}</p>`}
     <nav aria-label=${say('staff.menu')}>${Object.entries(pages)
-      .filter(([, page]) => isOpen(page))
+      .filter(([name, page]) => isOpen(page) && (name === shown || (page.isNeeded?.() ?? true)))
       .map(([name, page]) => html`
         <a href="#${name}" aria-current=${name === shown ? 'page' : nothing}>${say(page.title)}
           <small>${page.count?.() || nothing}</small></a>`)}</nav>

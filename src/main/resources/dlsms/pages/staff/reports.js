@@ -6,6 +6,7 @@ import { date } from '../times.js';
 import { byName, count, locale, say } from '../words.js';
 import { areaName, desk, look, path } from './desk.js';
 import { value } from './parts.js';
+import { proofs } from './reservation.js';
 import { weekdayName } from './weekdays.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
@@ -45,7 +46,7 @@ export const reports = {
       ${dayField('first', say('staff.from'))}${dayField('last', say('staff.until'))}
     </div>
     <div class="tools">${files('AREAS')}${files('HOURS')}</div>
-    ${state.areas ? html`${summary(state.areas)}${state.areas.map(area)}` : nothing}`,
+    ${state.areas ? html`${summary(state.areas)}${proven(state.areas)}${state.areas.map(area)}` : nothing}`,
 };
 
 /** @param {'HOURS' | 'AREAS'} table */
@@ -80,6 +81,19 @@ const summary = (areas) => html`
       <td class="number">${each.seats}</td><td>${bar(share(each.reserved_minutes, each.open_minutes))}</td>
       <td>${bar(share(each.used_minutes, each.open_minutes))}</td><td class="number">${each.reservations}</td>
       <td class="number">${each.no_shows}</td><td class="number">${each.cancelled}</td></tr>`)}</tbody></table></div>`;
+
+/** @param {Schemas['AreaReport']} each */
+const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
+
+/** Shows how people proved their presence, if anybody did. @param {Schemas['AreaReport'][]} areas */
+const proven = (areas) => (areas.some(provenCount) ? html`
+  <div class="sheets proven" tabindex="0" role="region" aria-label=${say('staff.proven')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.proven')}</th>
+      ${proofs.map((kind) => html`<th scope="col" class="number">${say(`staff.proof-${kind}`)}</th>`)}</tr></thead>
+    <tbody>${areas.map((each) => html`<tr><th scope="row">${areaName(each.area)}</th>
+      <td class="number">${provenCount(each)}</td>
+      ${proofs.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`)}</tbody>
+  </table></div>` : nothing);
 
 /** @param {number} part */
 const bar = (part) => html`<span class="bar"><svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">

@@ -1,149 +1,241 @@
 /** Shows the booking rules as sentences, and what they would have changed in the last weeks. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../api.js';
-import { count, say } from '../words.js';
-import { attempt, desk, look, path } from './desk.js';
-import { areaChoices, field, fields, select, value } from './parts.js';
+import { ask, Problem } from '../api.js';
+import { date, libraryNow } from '../times.js';
+import { byName, count, say } from '../words.js';
+import { refreshAttention } from './attention.js';
+import { attempt, close, desk, look, open, path, show } from './desk.js';
+import { areaChoices, field, fields, form, value } from './parts.js';
+import { refreshPresence } from './presence.js';
+import { draft, edited, isSameScope, ofBranch, saved, scopeName, scopeOf } from './rule-draft.js';
+import { addRule, hasHiddenRules, lists, ruleNames, ruleText, sentences } from './rule-sentences.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
+/** @typedef {import('./rule-draft.js').Scope} Scope */
 /** @typedef {import('../words.js').Text} Text */
 
 const restMillis = 400;
 const weeksTried = 4;
-
-/** The sentence of each rule has a gap for a number or a time of day. */
-const groups = /** @type {const} */ ({
-  length: ['minutes_min', 'minutes_max', 'start_step_minutes', 'day_minutes_max', 'day_reservations_max',
-    'week_minutes_max', 'week_reservations_max'],
-  ahead: ['ahead_days_max', 'ahead_from', 'ahead_hours_max', 'open_reservations_max', 'seats_at_a_time_max'],
-  'being-here': ['check_in_early_minutes', 'check_in_late_minutes', 'away_minutes', 'meal_away_minutes', 'meal_from',
-    'meal_until'],
-  missing: ['no_shows_max', 'no_show_days', 'pause_days'],
-  waits: ['hold_minutes', 'offer_minutes'],
-});
-
-const ofDay = ['ahead_from', 'meal_from', 'meal_until'];
+const noDays = { first_day: '', last_day: '' };
 
 const state = {
   branch: '',
-  place: '',
-  group: '',
-  /** @type {Schemas['BookingRules'][]} */
-  all: [],
-  /** The rules that apply there, wherever they are set. @type {Partial<Schemas['BookingRules']>} */
-  counts: {},
   /** @type {Schemas['BookingRulesTrial'] | undefined} */
   trial: undefined,
+  /** Why the typed rules can't be tried. */
+  flaw: '',
   isKnown: false,
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
 
-/** The scope of the rules. The place is `all`, `branch`, or `#` and the id of an area. */
-const scope = () => ({
-  branch: state.place === 'all' ? '' : desk.branch,
-  area: state.place.startsWith('#') ? state.place.slice(1) : '',
-  group: state.group,
-});
-
 const refresh = () => look(async () => {
+  const { scope } = draft;
   if (!desk.branch) {
     return;
   }
-  const { area, group } = scope();
-  const query = `area=${encodeURIComponent(area)}&group=${encodeURIComponent(group)}`;
-  const [all, counts] = await Promise.all([
-    ask('/v1/bookingRules'), ask(`${path(desk.branch)}/bookingRules?${query}`),
+  const query = new URLSearchParams({ area: scope.area ?? '', group: scope.group ?? '', day: scope.first_day ?? '' });
+  const [all, inEffect] = await Promise.all([
+    ask('/v1/bookingRules'), ask(`${path(desk.branch)}/bookingRules?${query}`), refreshPresence(),
   ]);
-  Object.assign(state, { all: all.booking_rules, counts, trial: undefined, isKnown: true });
+  if (scope === draft.scope) {
+    Object.assign(draft, { all: all.booking_rules, inEffect });
+    state.isKnown = true;
+  }
 });
+
+/** Shows the rules of a place, a group and a period. @param {Scope} scope */
+function turnTo(scope) {
+  clearTimeout(state.next);
+  Object.assign(draft, { scope: scopeOf(scope), inEffect: {}, edits: {}, added: new Set() });
+  Object.assign(state, { trial: undefined, flaw: '' });
+  show();
+  return refresh();
+}
 
 /** @type {import('./desk.js').Page} */
 export const rules = {
   enter() {
-    const isKnown = state.isKnown && state.branch === desk.branch;
-    Object.assign(state, { place: 'branch', group: '', branch: desk.branch, isKnown });
-    refresh();
+    Object.assign(state, { branch: desk.branch, isKnown: state.isKnown && state.branch === desk.branch });
+    turnTo({ branch: desk.branch });
   },
-  view() {
-    const groupsKnown = [...new Set(state.all.map((each) => each.group ?? '').filter(Boolean))];
-    const places = [
-      ...(desk.user?.role === 'STAFF' ? [{ id: 'all', text: say('staff.all-libraries') }] : []),
-      { id: 'branch', text: say('staff.whole-library') },
-      ...areaChoices().map((each) => ({ id: `#${each.id}`, text: each.text })),
-    ];
-    return html`
-      <div class="title"><h1>${say('staff.rules')}</h1>
-        ${select(say('staff.place'), 'place', places, state.place,
-          (event) => { state.place = value(event); refresh(); })}
-        <label class="field">${say('staff.group')}
-          <input name="group" list="groups" maxlength="50" autocomplete="off" placeholder=${say('staff.everybody')}
-            .value=${state.group}
-            @change=${(/** @type {Event} */ event) => { state.group = value(event).trim(); refresh(); }}></label>
-        <datalist id="groups">${groupsKnown.map((each) => html`<option value=${each}></option>`)}</datalist></div>
-      <p class="lead">${say('staff.rules-how')}</p>
-      ${state.isKnown ? sentences() : html`<div class="rules"></div>`}`;
-  },
+  view: () => html`
+    <div class="title"><h1>${say('staff.rules')}</h1>${placeChoice()}${groupChoice()}</div>
+    <p class="lead">${say('staff.rules-how')}</p>
+    ${state.isKnown ? html`${scopes()}${editor()}` : html`<div class="rules"></div>`}`,
 };
 
-/** @returns {Partial<Schemas['BookingRules']>} */
-const own = () => {
-  const { branch, area, group } = scope();
-  return state.all.find((each) => (each.branch ?? '') === branch && (each.area ?? '') === area
-    && (each.group ?? '') === group) ?? {};
-};
+// Places, groups and periods -----------------------------------------------------------------------------------------
 
-/** @param {Record<string, string>} values @returns {Schemas['BookingRules']} */
-const typed = (values) => ({
-  ...scope(), reason: values.reason,
-  ...Object.fromEntries(Object.values(groups).flat().filter((name) => values[name])
-    .map((name) => [name, ofDay.includes(name) ? values[name] : Number(values[name])])),
-});
-
-/** @param {Event} event */
-function changed(event) {
-  const form = /** @type {HTMLFormElement} */ (/** @type {HTMLElement} */ (event.target).closest('form'));
-  clearTimeout(state.next);
-  state.next = setTimeout(() => look(async () => {
-    const values = /** @type {Record<string, string>} */ (Object.fromEntries(new FormData(form)));
-    const body = { booking_rules: typed(values), day_count: weeksTried * 7 };
-    state.trial = await ask('/v1/bookingRules:try', { verb: 'POST', body });
-  }), restMillis);
+function placeChoice() {
+  const { branch } = desk;
+  const places = [
+    ...(desk.user?.role === 'STAFF' ? [{ id: 'all', text: say('staff.all-libraries'), branch: '', area: '' }] : []),
+    { id: 'branch', text: say('staff.whole-library'), branch, area: '' },
+    ...areaChoices().map((each) => ({ id: `#${each.id}`, text: each.text, branch, area: each.id })),
+  ];
+  const chosen = (/** @type {Event} */ event) =>
+    turnTo({ ...places.find((each) => each.id === value(event)), group: draft.scope.group });
+  return html`
+    <label class="field">${say('staff.place')}
+      <select name="place" @change=${chosen}>${places.map((each) => html`
+        <option value=${each.id} .selected=${each.branch === draft.scope.branch && each.area === draft.scope.area}
+          >${each.text}</option>`)}</select></label>`;
 }
 
-/** @param {SubmitEvent} event */
-function save(event) {
-  const body = typed(fields(event));
-  return attempt(async () => {
-    await ask('/v1/bookingRules:set', { verb: 'POST', body });
-    await refresh();
-  }, say('staff.said-rules'));
+function groupChoice() {
+  const known = [...new Set(draft.all.map((each) => each.group ?? '').filter(Boolean))];
+  const chosen = (/** @type {Event} */ event) => turnTo({ ...draft.scope, ...noDays, group: value(event).trim() });
+  return html`
+    <label class="field">${say('staff.group')}
+      <input name="group" list="groups" maxlength="50" autocomplete="off" placeholder=${say('staff.everybody')}
+        .value=${draft.scope.group ?? ''} @change=${chosen}></label>
+    <datalist id="groups">${known.map((each) => html`<option value=${each}></option>`)}</datalist>`;
 }
 
-const sentences = () => html`
+/** Lists what has rules of its own. The list is left out while only the branch itself has any. */
+function scopes() {
+  const whole = { branch: desk.branch };
+  const others = ofBranch().filter((each) => !isSameScope(each, whole)).sort((one, other) =>
+    byName(Object.values(scopeOf(one)).join(' '), Object.values(scopeOf(other)).join(' ')));
+  const link = (/** @type {Scope} */ each) => html`
+    <button aria-pressed=${isSameScope(each, draft.scope)} ?disabled=${!each.branch && desk.user?.role !== 'STAFF'}
+      @click=${() => turnTo(each)}>${scopeName(each)}</button>`;
+  return others.length || draft.scope.first_day ? html`
+    <div class="scopes" role="group" aria-labelledby="scopes">
+      <span id="scopes" class="small">${say('staff.own-rules')}</span>${[whole, ...others].map(link)}</div>` : nothing;
+}
+
+function addPeriod() {
+  const today = date(libraryNow());
+  open(() => form(say('staff.add-period'), html`
+    <p>${say('staff.period-how', { scope: scopeName({ ...draft.scope, ...noDays }) })}</p>
+    <div class="pair">
+      ${field(say('staff.first-day'), 'first_day', today, { type: 'date', isNeeded: true })}
+      ${field(say('staff.last-day'), 'last_day', '', { type: 'date', isNeeded: true })}</div>`, {
+    text: say('staff.add'),
+    send: async (days) => {
+      checkDays(days);
+      close();
+      await turnTo({ ...draft.scope, ...days });
+    },
+  }));
+}
+
+/** @param {Scope} days */
+function checkDays({ first_day: first = '', last_day: last = '' }) {
+  if (last < first) {
+    throw new Problem(400, { detail: say('staff.period-backwards') });
+  }
+}
+
+const removePeriod = () => open(() => form(say('staff.remove-period'), html`
+  <p>${say('staff.remove-period-what', { scope: scopeName(draft.scope) })}</p>`, {
+  text: say('staff.remove'),
+  said: say('staff.said-period-removed'),
+  send: async () => {
+    await set(draft.scope);
+    close();
+    await Promise.all([turnTo({ ...draft.scope, ...noDays }), refreshAttention()]);
+  },
+}));
+
+/** @param {Text} label @param {'first_day' | 'last_day' | 'explanation'} name */
+const textField = (label, name) => html`
+  <label class="field">${say(label)}
+    <input name=${name} type=${name === 'explanation' ? 'text' : 'date'} ?required=${name !== 'explanation'}
+      maxlength="200" autocomplete="off" .value=${edited()[name] ?? ''}
+      @input=${(/** @type {Event} */ event) => { draft.edits[name] = value(event); show(); }}></label>`;
+
+const period = () => html`
+  <section class="card period"><h2>${say('staff.period')}</h2>
+    ${textField('staff.first-day', 'first_day')}${textField('staff.last-day', 'last_day')}
+    ${saved() ? html`
+      <button type="button" class="danger" @click=${removePeriod}>${say('staff.remove-period')}</button>` : nothing}
+  </section>`;
+
+// Trying and saving --------------------------------------------------------------------------------------------------
+
+const editor = () => html`
   <form class="rules" @input=${changed} @submit=${save}>
-    <div>${Object.entries(groups).map(([title, names]) => html`
-      <section class="card"><h2>${say(/** @type {Text} */ (`staff.rules-${title}`))}</h2>
-        <ul>${names.map(sentence)}</ul></section>`)}</div>
+    <div>
+      <div class="row adding">
+        ${hasHiddenRules() ? html`<button type="button" @click=${addRule}>${say('staff.add-rule')}</button>` : nothing}
+        <button type="button" @click=${addPeriod}>${say('staff.add-period')}</button></div>
+      ${draft.scope.first_day ? period() : nothing}
+      ${sentences()}
+      <section class="card">${textField('staff.explanation', 'explanation')}</section></div>
     <section class="card effect"><h2>${say('staff.effect')}</h2>
       <div aria-live="polite">${effect()}</div>
       ${field(say('staff.reason'), 'reason', '', { hint: say('staff.for-the-log') })}
       <button class="main">${say('staff.save')}</button></section>
   </form>`;
 
-/** @param {keyof Schemas['BookingRules']} name */
-function sentence(name) {
-  const text = say(/** @type {Text} */ (`staff.rule-${name}`), { value: '\n' });
-  const [before, after] = text.split('\n');
-  const set = /** @type {string | number | undefined} */ (own()[name]);
-  const counting = state.counts[name];
-  const isTime = ofDay.includes(name);
-  return html`
-    <li class=${set === undefined ? '' : 'set'}><label>${before}<input name=${name} type=${isTime ? 'text' : 'number'}
-      min="0" pattern=${isTime ? '[0-2][0-9]:[0-5][0-9]' : nothing} .value=${String(set ?? '')} autocomplete="off"
-      placeholder=${String(counting ?? '–')} aria-label=${say(/** @type {Text} */ (`staff.rule-${name}`),
-        { value: '…' })}>${after}</label></li>`;
+function changed() {
+  clearTimeout(state.next);
+  state.next = setTimeout(() => look(tryOut), restMillis);
+}
+
+/** Rules with days are tried on top of those without, as if they had applied on all days. */
+async function tryOut() {
+  const { scope } = draft;
+  const always = scope.first_day ? saved({ ...scope, ...noDays }) : {};
+  const typed = Object.fromEntries(Object.entries(edited()).filter(([, each]) => each !== undefined));
+  const body = { booking_rules: { ...always, ...typed, ...noDays }, day_count: weeksTried * 7 };
+  const result = await ask('/v1/bookingRules:try', { verb: 'POST', body }).then((trial) => ({ trial }), (error) => {
+    if (error instanceof Problem && error.status === 400) {
+      return { trial: undefined, flaw: explained(error).message }; // the value may be half typed
+    }
+    throw error;
+  });
+  if (scope === draft.scope) {
+    Object.assign(state, result);
+  }
+}
+
+/** Names a list that the API has refused by its sentence. @param {Problem} refused */
+function explained(refused) {
+  const example = lists[refused.field];
+  return example
+    ? new Problem(400, { detail: say('staff.list-wrong', { rule: ruleText(refused.field), example }) }) : refused;
+}
+
+/** @param {object} body */
+const set = (body) => ask('/v1/bookingRules:set', { verb: 'POST', body }).catch((error) => {
+  throw error instanceof Problem ? explained(error) : error;
+});
+
+/** @param {SubmitEvent} event */
+function save(event) {
+  const { reason } = fields(event);
+  const { scope } = draft;
+  clearTimeout(state.next);
+  return attempt(async () => {
+    // The API replaces all rules of a scope, so the edits are applied to what colleagues have saved meanwhile.
+    draft.all = (await ask('/v1/bookingRules')).booking_rules;
+    if (scope !== draft.scope) {
+      throw new Problem(400, { detail: say('staff.rules-not-saved') });
+    }
+    const body = { ...edited(), reason };
+    const isEmpty = ruleNames.every((name) => edited()[name] === undefined);
+    const isMoved = !isSameScope(body, scope);
+    checkDays(body);
+    if (isMoved && saved(body)) {
+      throw new Problem(400, { detail: say('staff.period-taken') });
+    } else if (isEmpty && (scope.first_day && !saved() || draft.edits.explanation)) {
+      throw new Problem(400, { detail: say('staff.rules-empty') });
+    }
+    const isLeftBehind = isMoved && saved();
+    const stored = await set(body);
+    if (isLeftBehind) {
+      await set({ ...scope, reason });
+    }
+    if (scope === draft.scope) {
+      draft.all = [...draft.all.filter((each) => !isSameScope(each, scope)), stored];
+      await Promise.all([turnTo(stored), refreshAttention()]);
+    }
+  }, say('staff.said-rules'));
 }
 
 /** The API's reasons in words. */
@@ -153,12 +245,17 @@ const reasons = /** @type {Record<string, Text>} */ ({
   NOT_OPEN_YET: 'staff.because-early', DAY_NOT_OPEN_YET: 'staff.because-early', DAY_TOO_LONG: 'staff.because-day',
   DAY_HAS_ENOUGH: 'staff.because-day', WEEK_TOO_LONG: 'staff.because-week', WEEK_HAS_ENOUGH: 'staff.because-week',
   TOO_MANY_OPEN: 'staff.because-many', HAS_SEAT_THEN: 'staff.because-two', PAUSED: 'staff.because-paused',
+  NOT_A_SLOT: 'staff.because-slot', LENGTH_BETWEEN_STEPS: 'staff.because-length',
+  TOO_LATE_TO_RESERVE: 'staff.because-late', ONLY_FOR_NOW: 'staff.because-early',
+  RESERVATION_NEEDED: 'staff.because-sat', MONTH_TOO_LONG: 'staff.because-month',
+  MONTH_HAS_ENOUGH: 'staff.because-month', TERM_TOO_LONG: 'staff.because-term', TERM_HAS_ENOUGH: 'staff.because-term',
+  ONLY_FOR_GROUPS: 'staff.because-group', NOT_FOR_GROUP: 'staff.because-group',
 });
 
 function effect() {
   const { trial } = state;
   if (!trial) {
-    return html`<p class="small">${say('staff.effect-how')}</p>`;
+    return html`<p class="small">${state.flaw || say('staff.effect-how')}</p>`;
   }
   const all = trial.reservation_count ?? 0;
   if (!all) {
@@ -166,10 +263,10 @@ function effect() {
   }
   const hours = Math.round(Number(trial.freed_minutes ?? 0) / 60);
   return html`
+    ${draft.scope.first_day ? html`<p class="small">${say('staff.effect-all-days')}</p>` : nothing}
     <p>${trial.refused_count ? count('staff.effect-one', 'staff.effect-many', trial.refused_count, { all })
       : say('staff.effect-none', { all })}</p>
     ${trial.refused_count ? html`<p>${count('staff.freed-one', 'staff.freed-many', hours)}</p>
       <ul>${trial.reasons?.map((each) => html`<li>
         ${say(reasons[each.reason ?? ''] ?? 'staff.because-other')} <b>${each.count}</b></li>`)}</ul>` : nothing}`;
 }
-

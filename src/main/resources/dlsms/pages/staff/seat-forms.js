@@ -15,7 +15,9 @@ import { span } from './reservation.js';
 /** @typedef {import('./desk.js').Seat} Seat */
 /** @typedef {import('./desk.js').Reservation} Reservation */
 
-export const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing']);
+export const features = /** @type {const} */ ([
+  'power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room',
+]);
 const seatsAtOnceMax = 500;
 const hour = 3_600_000;
 

@@ -18,7 +18,9 @@ import { watchTold, whoWasTold } from './told.js';
 const chosen = new Set();
 
 /** @type {Record<string, string>} */
-const marks = { power: '⚡', monitor: '▭', window: '☼', quiet: '♪̸', accessible: '♿︎', standing: '↥' };
+const marks = {
+  power: '⚡', monitor: '▭', window: '☼', quiet: '♪̸', accessible: '♿︎', standing: '↥', group_room: '⌂',
+};
 
 const drawnArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
 

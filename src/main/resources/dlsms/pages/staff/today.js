@@ -4,11 +4,12 @@ import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { clock, date, libraryNow, moment, shortDay, time } from '../times.js';
 import { count, say } from '../words.js';
+import { attention } from './attention.js';
 import { bookFor } from './booking.js';
 import { dayGrid } from './day.js';
-import { all, desk, look, path, seatNameOf, seats } from './desk.js';
+import { all, areaName, desk, look, path, seatNameOf, seats } from './desk.js';
 import { finder } from './find.js';
-import { checkIn, openReservation } from './reservation.js';
+import { checkIn, dayAndTime, isAway, openReservation } from './reservation.js';
 
 /** @typedef {import('./desk.js').Reservation} Reservation */
 /** @typedef {import('./desk.js').Schemas} Schemas */
@@ -94,6 +95,8 @@ export const today = {
   seatsChanged: refreshSoon,
   view: () => html`
     <h1 class="unseen">${say('staff.today')}</h1>
+    ${attention().screensOff.map((each) => html`<p class="alert screens-off" role="status">
+      ${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p>`)}
     <div class="top">
       ${finder()}
       <p class="small grow">${summary()}</p>
@@ -174,7 +177,7 @@ function due() {
 }
 
 function away() {
-  const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
+  const those = state.current.filter((each) => each.status === 'CHECKED_IN' && isAway(each)).sort(byDeadline);
   return list('staff.away', 'staff.back-by', 'staff.none-away', those.map((each) => person(each, 'staff.is-back')));
 }
 
