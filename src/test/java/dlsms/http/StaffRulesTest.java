@@ -5,6 +5,7 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
+import dlsms.seat.BookingRule;
 import dlsms.seat.PresenceCommand;
 import dlsms.seat.Scope;
 import dlsms.service.Call;
@@ -19,8 +20,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Staff set rules, make the key of a screen and decide on reservations. Each test has an area or a group of its own. */
+/** Staff set rules, make a screen's key and decide on reservations. Each test has an area or a group of its own. */
 @EnabledIf("dlsms.http.Browser#isThere")
 class StaffRulesTest {
 
@@ -61,6 +64,7 @@ class StaffRulesTest {
         save();
         assertThat(rules("group=exams&day=2031-02-06").toString()).contains("\"minutes_max\":120", "Exam <b>weeks");
         assertThat(rules("group=exams&day=2031-02-07").has("minutes_max")).isFalse();
+        browser.run("scrollTo(0, 0)");
         looksWell("rules-days");
 
         browser.set(".period [name=first_day]", "2031-01-25");
@@ -119,19 +123,64 @@ class StaffRulesTest {
         String key = makeScreenKey();
 
         var suspend = new PresenceCommand.SuspendPresence(new Scope("Main Library", SILENT));
-        node.one.gateway.propose(Call.bySystem("", Duration.ofSeconds(20)), suspend, answer -> true).join();
+        node.one
+                .gateway
+                .propose(Call.bySystem("", Duration.ofSeconds(20)), suspend, answer -> true)
+                .join();
         open("today");
         browser.await(".screens-off", SILENT + ": the screens have been off since");
         looksWell("today-screens-off");
         JsonObject code = call(node.request("/v1/presence:code"), "{'key':'%s'}".formatted(key));
         assertThat(code.get("area").getAsString()).isEqualTo(SILENT);
         browser.awaitNo(".screens-off");
+        checkInAtTheDesk();
+        withdraw(key);
+    }
 
+    private static void checkInAtTheDesk() {
         int id = reserve(3, 2, node.one.clock.now(), "");
         browser.press(".todo button.name");
         browser.pressText("Check in");
         browser.await(".said", "is at seat");
         assertThat(get("/v1/reservations/" + id).get("proof").getAsString()).isEqualTo("desk");
+        open("reports");
+        browser.await(".proven tbody tr", SILENT + " 1 0 0 1 0");
+        looksWell("reports-proven");
+    }
+
+    private static void withdraw(String key) {
+        open("people");
+        browser.fill(".search", "api:Door 1");
+        browser.pressText("Door 1");
+        browser.pressText("Edit");
+        browser.pressText("Sign out everywhere");
+        browser.await(".said", "is signed out");
+        var request = post(node.request("/v1/presence:code"), "{\"key\":\"%s\"}".formatted(key));
+        assertThat(StaffPagesTest.ask(node, request).body()).contains("DEVICE_KEY_INVALID");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"de", "zh"})
+    void everyRuleOfTheApiHasASentenceThatFitsOnAPhone(String language) {
+        browser.ask("localStorage.setItem('dlsms.language', arguments[0])", language);
+        browser.resize(390, 844);
+        try {
+            openRulesOf("phone");
+            for (BookingRule rule : BookingRule.values()) {
+                if (browser.texts(".rules [name=" + rule.field() + "]").isEmpty()) {
+                    browser.ask("document.querySelector('.adding button').click();"
+                            + "document.querySelector('dialog [data-rule=" + rule.field() + "]').click()");
+                }
+            }
+            assertThat(browser.texts(".rules li > label:first-child"))
+                    .hasSize(BookingRule.values().length)
+                    .noneMatch(sentence -> sentence.contains("staff."));
+            browser.press("[name=networks]");
+            looksWell("rules-" + language);
+        } finally {
+            browser.ask("localStorage.removeItem('dlsms.language')");
+            browser.resize(1280, 900);
+        }
     }
 
     private static String makeScreenKey() {
@@ -150,7 +199,9 @@ class StaffRulesTest {
     void oneReservationIsApprovedAndAnotherRefused() {
         open("today");
         assertThat(browser.texts("nav a[href='#approvals']")).isEmpty();
-        call(node.byStaff("/v1/bookingRules:set"), "{'branch':'Main Library','area':'Group Study Zone','approval_hours':24}");
+        call(
+                node.byStaff("/v1/bookingRules:set"),
+                "{'branch':'Main Library','area':'Group Study Zone','approval_hours':24}");
         call(node.byStaff("/v1/users"), "{'student_id':'G1','password':'password123','name':'Gus Guest'}");
         open("seats");
         makeGroupRoom(20);

@@ -22,9 +22,6 @@ export const checkIn = (each) => attempt(async () => {
 /** @param {Reservation} each */
 export const isOpen = (each) => each.status === 'CONFIRMED' || each.status === 'CHECKED_IN';
 
-/** Whether the person is on a break, or somebody has reported that the seat is empty. @param {Reservation} each */
-export const isAway = (each) => Boolean(each.away || each.reported_empty);
-
 /** @param {string | undefined} text a time from the API */
 export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
 
@@ -104,7 +101,7 @@ async function change(each, to, why = '') {
  * @param {{seat: number, until: Date}} [wanted] the change that is proposed
  */
 export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until: time(each.end_time) }) {
-  const isHere = each.status === 'CHECKED_IN' && !isAway(each);
+  const isHere = each.status === 'CHECKED_IN' && !each.away;
   const done = async (/** @type {Promise<unknown>} */ work) => {
     await work;
     close();
@@ -116,13 +113,14 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
   const first = !isOpen(each) ? nothing : awaitsApproval(each) ? html`
     <button type="button" @click=${() => press(() => decide(each, true, why()), 'staff.said-approved')}>
       ${say('staff.approve')}</button>
-    <button type="button" @click=${() => press(() => decide(each, false, why()), 'staff.said-refused')}>
+    <button type="button" class="danger"
+      @click=${() => press(() => decide(each, false, why()), 'staff.said-refused')}>
       ${say('staff.refuse')}</button>` : isHere ? html`
     <button type="button" autofocus
       @click=${() => press(() => act(each, 'end', { reason: why() }), 'staff.said-ended')}>
       ${say('staff.end')}</button>` : html`
     <button type="button" autofocus @click=${() => press(() => act(each, 'checkIn'), 'staff.said-here')}>
-      ${say(isAway(each) ? 'staff.is-back' : 'staff.check-in')}</button>`;
+      ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
   open(() => form(each.user_name ?? '', html`
     <p>${say('staff.seat-in', { seat: seatNameOf(each.seat_id), area: areaName(each.area) })}<br>
       ${span(each)}<br><span class="small">${standing(each)} · ${each.student_id}</span></p>
@@ -137,7 +135,7 @@ export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until:
     send: (values) => done(
       change(each, { seat: Number(values.seat), until: endOf(each, values.until) }, values.reason)),
   } : undefined,
-  isOpen(each) ? html`${first}
+  awaitsApproval(each) ? first : isOpen(each) ? html`${first}
     <button type="button" class="danger" @click=${() =>
       press(() => act(each, 'cancel', { reason: why() }), 'staff.said-cancelled')}>${say('staff.cancel')}</button>`
     : nothing));

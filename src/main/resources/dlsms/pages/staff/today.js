@@ -9,7 +9,7 @@ import { bookFor } from './booking.js';
 import { dayGrid } from './day.js';
 import { all, areaName, desk, look, path, seatNameOf, seats } from './desk.js';
 import { finder } from './find.js';
-import { checkIn, dayAndTime, isAway, openReservation } from './reservation.js';
+import { checkIn, dayAndTime, openReservation } from './reservation.js';
 
 /** @typedef {import('./desk.js').Reservation} Reservation */
 /** @typedef {import('./desk.js').Schemas} Schemas */
@@ -177,7 +177,7 @@ function due() {
 }
 
 function away() {
-  const those = state.current.filter((each) => each.status === 'CHECKED_IN' && isAway(each)).sort(byDeadline);
+  const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
   return list('staff.away', 'staff.back-by', 'staff.none-away', those.map((each) => person(each, 'staff.is-back')));
 }
 

@@ -94,7 +94,7 @@ export const texts = {
     + 'bei jedem Durchgang.',
   'staff.key-once': 'Der Schlüssel wird nur jetzt angezeigt. Er gilt bis {day}.',
   'staff.key-withdraw': 'Um alle Schlüssel dieses Geräts zurückzuziehen, öffnen Sie unter „Personen“ das Konto '
-    + '{account} und wählen Sie „Überall abmelden“.',
+    + '{account} und wählen Sie „Bearbeiten“, dann „Überall abmelden“.',
   'staff.approvals': 'Genehmigungen',
   'staff.approvals-how': 'Diese Plätze bleiben belegt, bis Sie entscheiden. Was niemand rechtzeitig genehmigt, wird '
     + 'storniert.',

@@ -92,7 +92,7 @@ export const texts = {
   'staff.gate-key-how': 'Give this key to whoever sets up the gate. The gate sends it with each passage.',
   'staff.key-once': 'The key is shown only now. It is valid until {day}.',
   'staff.key-withdraw': 'To withdraw all keys of this device, open the account {account} under “People” and choose '
-    + '“Sign out everywhere”.',
+    + '“Edit”, then “Sign out everywhere”.',
   'staff.approvals': 'Approvals',
   'staff.approvals-how': 'These seats are held until you decide. A reservation that nobody approves in time is '
     + 'cancelled.',

@@ -88,7 +88,7 @@ export const texts = {
   'staff.screen-key-how': '请在屏幕上打开此地址并注意保密：持有此地址的人在任何地方都能看到验证码。',
   'staff.gate-key-how': '请将此密钥交给配置闸机的人员。闸机每次上报通行记录时都要发送它。',
   'staff.key-once': '密钥只显示这一次，有效期至 {day}。',
-  'staff.key-withdraw': '如需撤销此设备的全部密钥，请在“人员”中打开账户 {account}，并选择“在所有设备上退出”。',
+  'staff.key-withdraw': '如需撤销此设备的全部密钥，请在“人员”中打开账户 {account}，依次选择“编辑”和“在所有设备上退出”。',
   'staff.approvals': '审批',
   'staff.approvals-how': '在您作出决定之前，这些座位会被保留。逾期未批准的预约将被取消。',
   'staff.no-approvals': '没有待审批的预约。',
