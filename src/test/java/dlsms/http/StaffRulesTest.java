@@ -163,9 +163,9 @@ class StaffRulesTest {
     @ValueSource(strings = {"de", "zh"})
     void everyRuleOfTheApiHasASentenceThatFitsOnAPhone(String language) {
         browser.ask("localStorage.setItem('dlsms.language', arguments[0])", language);
-        browser.resize(390, 844);
         try {
             openRulesOf("phone");
+            browser.resize(390, 844); // opening a page resets the size
             for (BookingRule rule : BookingRule.values()) {
                 if (browser.texts(".rules [name=" + rule.field() + "]").isEmpty()) {
                     browser.ask("document.querySelector('.adding button').click();"
