@@ -23,6 +23,8 @@ const texts = /** @type {const} */ ({
   GIVE_BACK: ['link.yours', 'link.give-back', 'link.given-back'],
   STAY_LONGER: ['link.longer', 'link.stay', 'link.yours'],
   LEAVE_WAITLIST: ['link.waits', 'waiting.stop', 'waiting.said-over'],
+  ACCEPT_INVITATION: ['link.invited', 'invitation.accept', 'invitation.accepted'],
+  DECLINE_INVITATION: ['link.invited', 'invitation.decline', 'invitation.declined'],
 });
 
 /** These refusals mean that an offer has ended before its link was opened. */

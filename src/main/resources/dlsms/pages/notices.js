@@ -42,6 +42,16 @@ export function sentence(notice, seat) {
     case 'BLOCKED': return say('news.blocked') + why;
     case 'UNBLOCKED': return say('news.unblocked') + why;
     case 'PASSWORD_SET': return say('news.password-set') + why;
+    case 'INVITED': return say('news.invited', { name: notice.reason ?? '', seat, when });
+    case 'MEETING_MOVED': return say('news.meeting-moved', { seat, when });
+    case 'MEETING_CANCELLED': return say('news.meeting-cancelled', { seat, when });
+    case 'GUEST_DECLINED': return say('news.guest-declined', { seat, when });
+    case 'GUESTS_CONFIRMED': return say('news.guests-confirmed', { seat, when });
+    case 'NOT_CONFIRMED': return say('news.not-confirmed', { seat, when });
+    case 'APPROVED': return say('news.approved', { seat, when }) + why;
+    case 'APPROVAL_REFUSED': return say('news.approval-refused', { seat, when }) + why;
+    case 'NOT_APPROVED': return say('news.not-approved', { seat, when });
+    case 'REPORTED_EMPTY': return say('news.reported-empty', { seat });
     default: return say('news.other');
   }
 }

@@ -18,6 +18,12 @@ import { locale, say } from './words.js';
 
 const minutesOfAnHour = 60;
 
+/** The limits that have a sentence of their own, with the name of its case. @type {Record<string, string>} */
+const cases = {
+  directoryFailuresMax: 'directory', emailCodesMax: 'code', wrongEmailCodesMax: 'code', wrongScreenCodesMax: 'screen',
+  unknownGuestsMax: 'guests', guestsMax: 'guests',
+};
+
 /** @param {Refused} refused @returns {string} */
 export function sentence(refused) {
   const { reason = '', detail, details = {} } = refused;
@@ -43,9 +49,7 @@ export function sentence(refused) {
 /** @param {string} reason @param {Record<string, string>} details @returns {Text | undefined} */
 function textOf(reason, details) {
   const isPassword = details.field?.endsWith('password') || details.limit?.startsWith('loginFailures');
-  const isDirectory = details.limit === 'directoryFailuresMax';
-  const isCode = details.limit === 'emailCodesMax' || details.limit === 'wrongEmailCodesMax';
-  const part = details.account ?? (isPassword ? 'password' : isDirectory ? 'directory' : isCode ? 'code' : '');
+  const part = details.account ?? (isPassword ? 'password' : cases[details.limit]);
   const known = Object.keys(texts);
   const found = [`${reason}-${part}`, reason].find((each) => known.includes(each));
   return /** @type {Text | undefined} */ (found);

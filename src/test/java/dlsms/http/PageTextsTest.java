@@ -20,6 +20,7 @@ class PageTextsTest {
     @Test
     void studentsHaveAllTextsThatTheirPagesSay() throws IOException {
         String texts = Files.readString(PAGES.resolve("texts/en-student.js"))
+                + Files.readString(PAGES.resolve("texts/en-booking.js"))
                 + Files.readString(PAGES.resolve("texts/en-refusals.js"));
         List<String> said = said();
         assertThat(said)

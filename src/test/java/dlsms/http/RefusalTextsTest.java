@@ -69,6 +69,21 @@ class RefusalTextsTest {
             Map.entry("day_reservations_max", "2"),
             Map.entry("week_minutes_max", "1200"),
             Map.entry("week_reservations_max", "5"),
+            Map.entry("slots", "08:00-13:00, 13:00-18:00"),
+            Map.entry("length_step_minutes", "30"),
+            Map.entry("reserve_before_minutes", "120"),
+            Map.entry("cancel_before_minutes", "120"),
+            Map.entry("extend_within_minutes", "30"),
+            Map.entry("month_minutes_max", "2400"),
+            Map.entry("month_reservations_max", "10"),
+            Map.entry("term_minutes_max", "6000"),
+            Map.entry("term_reservations_max", "30"),
+            Map.entry("groups_only", "doctoral, staff"),
+            Map.entry("groups_excluded", "guest"),
+            Map.entry("people_min", "3"),
+            Map.entry("people", "8"),
+            Map.entry("confirmations_min", "2"),
+            Map.entry("guest", "S2021009"),
             Map.entry("open_reservations_max", "5"));
 
     /** Where the usual example makes no sense. */
@@ -109,29 +124,35 @@ class RefusalTextsTest {
     private static List<JsonObject> refused() throws IOException {
         Stream<JsonObject> ofMethods = ROW.matcher(Files.readString(Path.of("docs/api.md")))
                 .results()
-                .map(row -> problem(row.group(1), examples(row.group(2))));
+                .map(row -> problem(row.group(1), examples(row.group(1), row.group(2))));
         Stream<JsonObject> others = WITHOUT_METHOD.stream().map(reason -> problem(reason, Map.of()));
-        Stream<JsonObject> ofPasswords = Stream.of(
+        Stream<JsonObject> ofCases = Stream.of(
                 problem("BAD_TEXT", Map.of("field", "password")),
                 problem("BUSY", Map.of("limit", "loginFailuresMax")),
                 problem("BUSY", Map.of("limit", "emailCodesMax")),
+                problem("BUSY", Map.of("limit", "wrongScreenCodesMax")),
+                problem("BUSY", Map.of("limit", "unknownGuestsMax")),
+                problem("LIMIT_REACHED", Map.of("limit", "guestsMax", "max", "20")),
                 problem("BUSY", Map.of("limit", "directoryFailuresMax")));
         Stream<JsonObject> ofUniversity = Arrays.stream(AccountFault.values())
                 .map(fault -> problem("CREDENTIALS_WRONG", Map.of("account", fault.name())));
-        return Stream.of(ofMethods, others, ofPasswords, ofUniversity)
+        return Stream.of(ofMethods, others, ofCases, ofUniversity)
                 .flatMap(each -> each)
                 .toList();
     }
 
     /** Of the details that the row names. */
-    private static Map<String, String> examples(String names) {
-        return Pattern.compile("\\w+")
+    private static Map<String, String> examples(String reason, String names) {
+        Map<String, String> usual = Pattern.compile("\\w+")
                 .matcher(names)
                 .results()
                 .map(name -> name.group())
                 .filter(EXAMPLES::containsKey)
                 .distinct()
                 .collect(Collectors.toMap(name -> name, EXAMPLES::get));
+        var all = new TreeMap<>(usual);
+        all.putAll(OWN_EXAMPLES.getOrDefault(reason, Map.of()));
+        return all;
     }
 
     private static JsonObject problem(String reason, Map<String, String> details) {
@@ -139,9 +160,7 @@ class RefusalTextsTest {
         problem.addProperty("reason", reason);
         problem.addProperty("detail", DETAIL);
         problem.addProperty("retry_after_ms", 30_000);
-        var all = new TreeMap<>(details);
-        all.putAll(OWN_EXAMPLES.getOrDefault(reason, Map.of()));
-        problem.add("details", new Gson().toJsonTree(all));
+        problem.add("details", new Gson().toJsonTree(details));
         return problem;
     }
 

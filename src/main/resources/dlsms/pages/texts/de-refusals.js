@@ -81,6 +81,54 @@ export const texts = {
   TOO_LATE_TO_CHECK_IN: 'Diese Reservierung ist vorbei. Wer einen Platz braucht, wählt einen freien.',
   CANNOT_EXTEND: 'Verlängern geht nicht: Diese Reservierung {status}. Wer einen Platz braucht, wählt einen freien.',
   CANNOT_MOVE: 'Umziehen geht nicht: Diese Reservierung {status}. Wer einen Platz braucht, wählt einen freien.',
+  NOT_A_SLOT: 'Hier sind nur diese Zeiten zu haben: {slots}. Bitte eine davon wählen.',
+  LENGTH_BETWEEN_STEPS: 'Die Dauer geht hier in Schritten von {length_step_minutes}. Bitte ein anderes Ende wählen.',
+  TOO_LATE_TO_RESERVE: 'Plätze sind hier mindestens {reserve_before_minutes} vorher zu reservieren. '
+    + 'Der früheste Beginn ist {possible_from_time}.',
+  TOO_LATE_TO_CANCEL: 'Das geht nur bis {cancel_before_minutes} vor dem Beginn. '
+    + 'Wenn Sie nicht kommen können, sagen Sie es bitte der Bibliothek.',
+  ONLY_FOR_NOW: 'Diese Plätze sind nicht im Voraus zu haben. Bitte reservieren Sie erst, wenn Sie einen brauchen.',
+  RESERVATION_NEEDED: 'Dieser Platz muss zuerst reserviert werden. Das geht unter „Plätze“.',
+  TOO_EARLY_TO_EXTEND: 'Verlängern geht frühestens {extend_within_minutes} vor dem Ende.',
+  OTHERS_WAIT:
+    'Andere warten, darum dauert eine Reservierung höchstens {minutes_max}. Bitte geben Sie den Platz dann frei.',
+  MONTH_TOO_LONG: 'Eine Person kann einen Platz {month_minutes_max} im Monat haben. '
+    + 'Bitte kürzer oder in einem anderen Monat reservieren.',
+  MONTH_HAS_ENOUGH: 'Mehr Reservierungen im Monat darf eine Person nicht haben ({month_reservations_max}). '
+    + 'Bitte einen anderen Monat wählen.',
+  TERM_TOO_LONG: 'Eine Person kann einen Platz {term_minutes_max} im Semester haben. '
+    + 'Bitte kürzer oder in einem anderen Bereich reservieren.',
+  TERM_HAS_ENOUGH: 'Mehr Reservierungen im Semester darf eine Person nicht haben ({term_reservations_max}). '
+    + 'Bitte einen anderen Bereich versuchen.',
+  ONLY_FOR_GROUPS: 'Dieser Platz ist nur für diese Gruppen: {groups_only}. Bitte einen anderen Bereich wählen.',
+  NOT_FOR_GROUP: 'Dieser Platz ist nicht für diese Gruppen: {groups_excluded}. Bitte einen anderen Bereich wählen.',
+  TOO_FEW_PEOPLE: 'Dieser Raum ist für mindestens {people_min} Personen. '
+    + 'Bitte mit mehr Personen kommen oder einen anderen Bereich wählen.',
+  TOO_MANY_PEOPLE: 'Hier ist nur Platz für {people}. Bitte einen größeren Raum wählen.',
+  TOO_FEW_GUESTS: 'Bitte mehr Gäste einladen. Nötige Zusagen: {confirmations_min}.',
+  GUEST_UNKNOWN:
+    'Niemand sonst hat die Kennung oder E-Mail-Adresse „{guest}“. Bitte prüfen. Sich selbst müssen Sie nicht nennen.',
+  CANNOT_CHANGE_PARTY: 'Die Gäste lassen sich nicht ändern: Diese Reservierung {status}. Bitte die Seite neu laden.',
+  NOT_INVITED: 'Diese Einladung gilt nicht mehr. Bitte fragen Sie die Person, die Sie eingeladen hat.',
+  GUEST_BUSY: 'Von {start_time} bis {end_time} sind Sie in einem anderen Raum. Bitte sagen Sie dort zuerst ab.',
+  NOT_CONFIRMED_YET:
+    'Einchecken geht erst, wenn genug Gäste zugesagt haben ({confirmations_min}). Bitte erinnern Sie sie daran.',
+  NOT_APPROVED_YET:
+    'Einchecken geht erst, wenn die Bibliothek die Reservierung genehmigt hat. Bitte warten oder dort fragen.',
+  APPROVAL_NEEDED: 'Mehr Zeit muss die Bibliothek genehmigen. Bitte dort fragen.',
+  NOT_AWAITING_APPROVAL: 'Diese Reservierung wartet auf keine Genehmigung. Bitte die Seite neu laden.',
+  NETWORK_NEEDED: 'Das geht nur in der Bibliothek. Bitte mit ihrem WLAN verbinden oder an der Theke fragen.',
+  CODE_NEEDED: 'Bitte den Code vom Bildschirm in diesem Bereich scannen oder eintippen, oder an der Theke fragen.',
+  DESK_NEEDED:
+    'Die Bibliothek muss bestätigen, dass Sie da sind. Bitte zeigen Sie Ihren Ausweis an der Theke oder am Eingang.',
+  CODE_WRONG: 'Das ist nicht der Code für diesen Platz. Bitte den vom Bildschirm im Bereich des Platzes nehmen.',
+  CODE_TOO_OLD: 'Dieser Code ist zu alt. Bitte den nehmen, den der Bildschirm jetzt zeigt.',
+  NOTHING_DUE: 'Hier ist jetzt keine Reservierung einzuchecken. Wer einen Platz braucht, wählt einen freien.',
+  CANNOT_REPORT:
+    'Dieser Platz lässt sich jetzt nicht als leer melden. Bitte einen freien wählen oder an der Theke fragen.',
+  REPORTED_RECENTLY: 'Dieser Platz wurde in der letzten Stunde schon gemeldet.',
+  DEVICE_KEY_INVALID:
+    'Der Schlüssel dieses Geräts gilt nicht. Bitte das Gerät von der Bibliothek neu einrichten lassen.',
   NO_BREAKS: 'Dieser Platz bleibt während einer Pause nicht reserviert. Bitte ihn beim Gehen zurückgeben.',
   CANNOT_LEAVE: 'Eine Pause geht nicht: Diese Reservierung {status}. Bitte zuerst einchecken oder einen Platz wählen.',
   CANNOT_END: 'Beenden geht jetzt nicht: Diese Reservierung {status}. Bitte die Seite neu laden.',
@@ -97,6 +145,10 @@ export const texts = {
   'BUSY-directory': 'Es gab zu viele falsche Passwörter. Bitte {wait} noch einmal versuchen: '
     + 'Weitere könnten das Uni-Konto sperren.',
   'BUSY-code': 'Das waren zu viele Codes. Bitte {wait} noch einmal versuchen.',
+  'BUSY-screen': 'Es gab zu viele falsche Codes. Bitte {wait} noch einmal versuchen oder an der Theke fragen.',
+  'BUSY-guests':
+    'Sie haben zu viele Gäste ohne Konto genannt. Bitte die Kennungen prüfen und {wait} noch einmal versuchen.',
+  'LIMIT_REACHED-guests': 'Sie können bis zu {max} Gäste einladen. Bitte weniger nennen.',
   NO_LEADER: 'Nichts wurde geändert, denn die Server ordnen sich gerade. Bitte in einer Minute noch einmal versuchen.',
   NO_MAJORITY: 'Nichts wurde geändert, denn zu wenige Server arbeiten. Bitte in einigen Minuten noch einmal versuchen.',
   OUTCOME_UNKNOWN: 'Ob das getan wurde, steht noch nicht fest. '
@@ -138,6 +190,8 @@ export const texts = {
   'field-contact': 'Kontakt',
   'field-reason': 'Grund',
   'field-message': 'Nachricht',
+  'field-people': 'Personen',
+  'field-guests': 'Gäste',
   'field-start_time': 'Beginn',
   'field-end_time': 'Ende',
 };
