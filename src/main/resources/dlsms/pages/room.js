@@ -1,7 +1,7 @@
 /** Draws the seats of an area: at their positions if staff have set all of them, else in rows. */
 
 import { html, nothing, svg } from './lib/lit-html.js';
-import { nameOf } from './standing.js';
+import { isRoom, nameOf } from './standing.js';
 import { clock, zoneNow } from './times.js';
 import { say } from './words.js';
 
@@ -49,7 +49,8 @@ function label({ seat, now }) {
   if (known?.kind === now.kind && known.until === until && known.zone === zoneNow()) {
     return known.text;
   }
-  const text = say('seats.label', { seat: nameOf(seat), state: words(now) });
+  const text = say(isRoom(seat) ? 'room.label' : 'seats.label',
+    { seat: nameOf(seat), people: seat.people ?? 1, state: words(now) });
   labels.set(seat, { kind: now.kind, until, zone: zoneNow(), text });
   return text;
 }

@@ -114,5 +114,8 @@ export function overlaps(slot, from, until) {
   return time(slot.start_time) < until && time(slot.end_time) > from;
 }
 
+/** Whether the seat is a room for a group. @param {Seat | undefined} seat */
+export const isRoom = (seat) => Boolean(seat?.features?.includes('group_room'));
+
 /** The name that is written on the desk. @param {{id: number, label?: string}} seat */
 export const nameOf = (seat) => seat.label || String(seat.id);

@@ -20,7 +20,7 @@ const post = (path, body = {}) => ask(path, { verb: 'POST', body });
  *
  * @param {() => Promise<string>} work returns what was done, in words
  */
-const act = (work) => attempt(async () => {
+export const act = (work) => attempt(async () => {
   try {
     page.said = await work();
     page.chosen = undefined;
@@ -38,14 +38,15 @@ function isYours(id, until) {
   return say('seats.said-yours', { seat: seatName(id), time: clock(until) });
 }
 
-/** @param {{id?: number}} seat @param {Date} from @param {Date} until */
-export const reserve = (seat, from, until) => act(async () => {
-  await post('/v1/reservations', { seat_id: seat.id, start_time: from, end_time: until });
+/** @param {{id?: number}} seat @param {Date} from @param {Date} until @param {import('./party.js').People} [people] */
+export const reserve = (seat, from, until, people) => act(async () => {
+  const { party } = await post('/v1/reservations', { seat_id: seat.id, start_time: from, end_time: until, ...people });
   if (from > libraryNow()) { // the plan for now does not show it
     page.start = undefined;
     go('mine');
   }
-  return isYours(seat.id, until);
+  const isHeld = party?.confirm_deadline || party?.approval_deadline;
+  return isHeld ? say('party.said-held', { seat: seatName(seat.id) }) : isYours(seat.id, until);
 });
 
 /** @param {Seat} seat @param {Date} until */

@@ -5,11 +5,14 @@
 
 import { ask, Problem } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
+import { isRoom } from '../standing.js';
 import { clock, libraryNow, time } from '../times.js';
 import { say } from '../words.js';
 import { change, changeEnd } from './act.js';
 import { rulesAt } from './data.js';
 import { page, seatName, show } from './page.js';
+import { isPending, partyOf } from './party.js';
+import { minutesMore } from './slots.js';
 import { left, span, when } from './span.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -80,14 +83,15 @@ function choices(reservation) {
     text: say('mine.away', { span: span(away ?? 0) }), why: why('STEP_AWAY'),
     act: () => change(reservation, 'stepAway'),
   };
+  const more = minutesMore(rules, end, longer);
   const extend = {
-    text: say('mine.extend', { span: span(longer) }), why: why('EXTEND'),
-    act: () => changeEnd(reservation, new Date(end.getTime() + longer * minute)),
+    text: say('mine.extend', { span: span(more) }), why: why('EXTEND'),
+    act: () => changeEnd(reservation, new Date(end.getTime() + more * minute)),
   };
   const finish = { text: say('mine.end'), isLast: true, act: () => change(reservation, 'end') };
   const cancel = { text: say('mine.cancel'), isLast: true, act: () => change(reservation, 'cancel') };
   if (reservation.status !== 'CHECKED_IN') {
-    return canCheckIn ? [checkIn, extend, cancel] : [cancel, extend];
+    return canCheckIn && !isPending(reservation) ? [checkIn, extend, cancel] : [cancel, extend];
   }
   if (reservation.away) {
     return [back, finish];
@@ -114,6 +118,7 @@ function deadline(reservation) {
 export function card(reservation) {
   const { start, end, hasBegun } = timesOf(reservation);
   const seat = seatName(reservation.seat_id);
+  const kind = isRoom(page.live?.seats.get(reservation.seat_id ?? 0)) ? 'room' : 'mine';
   const [next, ...others] = page.asOf ? [] : choices(reservation);
   const isOpen = open.id === reservation.id && others.length > 0;
   const passed = libraryNow().getTime() - start.getTime();
@@ -121,10 +126,11 @@ export function card(reservation) {
   return html`
     <section class="card mine" aria-label=${say('mine.card', { seat })}>
       <div class="grow">
-        <h2>${hasBegun ? say('mine.until', { seat, time: clock(end) })
-    : say('mine.when', { seat, when: `${when(start)} – ${clock(end)}` })}</h2>
+        <h2>${hasBegun ? say(`${kind}.until`, { seat, time: clock(end) })
+    : say(`${kind}.when`, { seat, when: `${when(start)} – ${clock(end)}` })}</h2>
         <small>${deadline(reservation)}</small>
       </div>
+      ${partyOf(reservation)}
       ${next ? html`
         <button class=${next.isLast ? 'next' : 'main next'} @click=${next.act}>${next.text}</button>` : nothing}
       ${others.length ? html`

@@ -1,15 +1,16 @@
 /** The header, in which users choose the place, the time and the features of the seat. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { clock, date, libraryNow, moment, shortDay, timeOfDay } from '../times.js';
+import { clock, date, moment, shortDay, timeOfDay } from '../times.js';
 import { byName, say } from '../words.js';
 import { watch, watchArea } from './data.js';
 import { favourites } from './favourites.js';
 import { page, show } from './page.js';
-import { span, when as at } from './span.js';
-import { starts } from './starts.js';
+import { sizeFilter } from './rooms.js';
+import { when as at } from './span.js';
+import { canStartNow, lengthName, possibleStarts, someLengths } from './wish.js';
 
-const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing']);
+const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room']);
 
 let isAsking = false;
 
@@ -72,6 +73,7 @@ export function header(wish) {
         <button class="chip when" aria-expanded=${isAsking} @click=${ask}>
           ${page.start ? at(wish.from) : say('when.now')} –
           ${clock(wish.until)}</button>
+        ${sizeFilter(seats)}
         ${[...there, ...(hasLiked ? ['favourite'] : [])].map((each) => html`
           <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
             ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`)}
@@ -89,30 +91,27 @@ function startAt(start) {
 
 /** The choice of the start, now or later, and of the duration. @param {import('../standing.js').Wish} wish */
 function when(wish) {
+  const days = possibleStarts();
+  const [next] = [...days.values()].flat();
   return html`
     <div class="asks" role="group" aria-label=${say('when.title')}>
       <div class="lengths">
-        <button class="chip" aria-pressed=${!page.start} @click=${() => startAt(undefined)}>${say('when.now')}</button>
-        <button class="chip later" aria-pressed=${!!page.start}
-          @click=${() => startAt(page.start ?? nextStart(wish.from))}>${say('when.later')}</button>
+        <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
+          @click=${() => startAt(undefined)}>${say('when.now')}</button>
+        <button class="chip later" aria-pressed=${!!page.start} ?disabled=${!next}
+          @click=${() => startAt(page.start ?? next)}>${say('when.later')}</button>
       </div>
-      ${page.start ? later(page.start) : nothing}
+      ${page.start ? later(page.start, days) : nothing}
       <div class="lengths">
-        ${[60, 120, 180, 240].filter((each) => each <= (page.rules.minutes_max ?? 1440)).map((minutes) => html`
-          <button class="chip" aria-pressed=${page.minutes === minutes}
-            @click=${() => { page.minutes = minutes; show(); }}>${span(minutes)}</button>`)}
+        ${someLengths(wish, 4).map((each) => html`
+          <button class="chip" aria-pressed=${each.end.getTime() === wish.until.getTime()}
+            @click=${() => { page.minutes = each.minutes; show(); }}>${lengthName(each)}</button>`)}
       </div>
     </div>`;
 }
 
-const possible = () => starts(page.open ?? [], page.rules, libraryNow());
-
-/** @param {Date} from */
-const nextStart = (from) => [...possible().values()].flat().find((each) => each > from) ?? from;
-
-/** @param {Date} start */
-function later(start) {
-  const days = possible();
+/** @param {Date} start @param {Map<string, Date[]>} days the possible starts */
+function later(start, days) {
   const today = date(start);
   const change = (/** @type {string} */ day, /** @type {string} */ hour) => {
     const wish = moment(day, hour);
@@ -123,12 +122,12 @@ function later(start) {
       <label>${say('when.day')}
         <select name="day" @change=${(/** @type {Event} */ e) => change(value(e), timeOfDay(start))}>
           ${[...days].map(([day, [first]]) => html`
-            <option value=${day} ?selected=${day === today}>${shortDay(first)}</option>`)}
+            <option value=${day} .selected=${day === today}>${shortDay(first)}</option>`)}
         </select></label>
       <label>${say('when.start')}
         <select name="start" @change=${(/** @type {Event} */ e) => startAt(new Date(Number(value(e))))}>
           ${(days.get(today) ?? []).map((each) => html`
-            <option value=${each.getTime()} ?selected=${each.getTime() === start.getTime()}>${clock(each)}</option>`)}
+            <option value=${each.getTime()} .selected=${each.getTime() === start.getTime()}>${clock(each)}</option>`)}
         </select></label>
     </div>`;
 }

@@ -4,10 +4,11 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { words } from '../room.js';
-import { nameOf } from '../standing.js';
+import { isRoom, nameOf } from '../standing.js';
 import { byName, say } from '../words.js';
 import { featureName } from './header.js';
 import { page, show } from './page.js';
+import { featuresOf } from './rooms.js';
 
 /** The list is extended by this number of rows on request, because nobody reads thousands. */
 const rowsMore = 60;
@@ -28,9 +29,13 @@ export function list(seats, chosen) {
         ${say('seats.more-rows')}</button>` : nothing}</div>`;
 }
 
+/** @param {import('./page.js').Seat} seat */
+const about = (seat) =>
+  [...(isRoom(seat) ? [say('room.for', { people: seat.people ?? 1 })] : []), ...featuresOf(seat).map(featureName)];
+
 /** @param {import('../room.js').Shown} shown @param {boolean} isChosen */
 const row = ({ seat, now }, isChosen) => html`
   <li><button aria-pressed=${isChosen} @click=${() => { page.chosen = seat.id; show(); }}>
     <i class=${now.kind}></i><b>${nameOf(seat)}</b>
-    <span class="grow">${words(now)}<small>${(seat.features ?? []).map(featureName).join(' · ')}</small></span>
+    <span class="grow">${words(now)}<small>${about(seat).join(' · ')}</small></span>
   </button></li>`;

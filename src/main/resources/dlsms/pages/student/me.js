@@ -9,7 +9,7 @@ import { count, language, languages, say, speak } from '../words.js';
 import { messages, writeIn } from './messages.js';
 import { attempt, page, signedOut } from './page.js';
 import { leavePhone, phoneCard } from './phone.js';
-import { sentences } from './rules.js';
+import { ruleLists } from './rules.js';
 
 const signOut = () => attempt(async () => {
   await leavePhone().catch(() => {}); // the session ends in any case
@@ -89,7 +89,7 @@ export function meTab() {
       <section class="card">
         <h2>${say('me.rules')}</h2>
         <p class="small">${[branch?.name, area?.name ?? page.area].filter(Boolean).join(' · ')}</p>
-        <ul>${sentences(page.rules).map((each) => html`<li>${each}</li>`)}</ul>
+        ${ruleLists(page.rules, user.group ?? '')}
         ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
       </section>
       ${messages()}

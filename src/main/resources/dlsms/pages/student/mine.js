@@ -6,6 +6,7 @@ import { clock, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { card } from './card.js';
 import { noticesMax, refreshPast } from './data.js';
+import { invitations } from './invitations.js';
 import { go, page, seatAndArea, seatName } from './page.js';
 import { waits } from './waits.js';
 
@@ -30,14 +31,16 @@ function askForPast() {
 
 export function mineTab() {
   askForPast();
+  const invited = invitations();
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
       ${page.asOf ? html`<p class="notice" role="status">
         ${say('mine.as-of', { day: shortDay(page.asOf), time: clock(page.asOf) })}</p>` : nothing}
       ${page.mine.map((each) => html`${card(each)}${page.asOf ? code(each) : nothing}`)}
+      ${invited}
       ${waits()}
-      ${page.mine.length || page.waiting.length ? nothing : html`
+      ${page.mine.length || page.waiting.length || invited.length ? nothing : html`
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
       ${page.told.length ? html`

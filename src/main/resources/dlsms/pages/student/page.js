@@ -42,6 +42,8 @@ export const page = {
   minutes: 120,
   /** @type {Set<string>} */
   features: new Set(),
+  /** The least size of a room; 0: any. */
+  people: 0,
   isList: false,
   /** @type {number | undefined} */
   chosen: undefined,

@@ -14,9 +14,10 @@ import { header } from './header.js';
 import { list } from './list.js';
 import { Moves } from './moves.js';
 import { areaName, page, seatAndArea, show } from './page.js';
+import { sizeWanted } from './rooms.js';
 import { sheet } from './sheet.js';
 import { waits } from './waits.js';
-import { wanted } from './wish.js';
+import { fitStart, wanted } from './wish.js';
 
 /** @typedef {import('../room.js').Shown} Shown */
 /** @typedef {import('../standing.js').Wish} Wish */
@@ -29,13 +30,15 @@ import { wanted } from './wish.js';
 function areaSeats(wish) {
   const features = [...page.features];
   const liked = features.includes('favourite') ? new Set(favourites()) : undefined;
-  return [...(page.live?.seats.values() ?? [])]
-    .filter((seat) => seat.area === page.area)
+  const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
+  const size = sizeWanted(seats);
+  return seats
     .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
     .map((seat) => ({
       seat,
       now: standing(seat, wish, page.mine),
-      fits: features.every((each) => (each === 'favourite' ? liked?.has(seat.id ?? 0) : seat.features?.includes(each))),
+      fits: (seat.people ?? 1) >= size
+        && features.every((each) => (each === 'favourite' ? liked?.has(seat.id ?? 0) : seat.features?.includes(each))),
     }));
 }
 
@@ -81,6 +84,7 @@ export function seatsTab() {
     return html`<main class="reads"><h1>${say('seats.title')}</h1>
       ${page.live?.isOld() || page.asOf ? html`<p role="status">${say('seats.unknown')}</p>` : nothing}</main>`;
   }
+  fitStart();
   const wish = wanted();
   const seats = areaSeats(wish);
   const isOld = page.live.isOld();

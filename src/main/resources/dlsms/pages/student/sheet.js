@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { words } from '../room.js';
-import { nameOf, overlaps } from '../standing.js';
+import { overlaps } from '../standing.js';
 import { clock } from '../times.js';
 import { say } from '../words.js';
 import { moveTo, reserve, wait } from './act.js';
@@ -10,8 +10,10 @@ import { dayBar } from './day.js';
 import { isFavourite, toggleFavourite } from './favourites.js';
 import { featureName } from './header.js';
 import { page, show } from './page.js';
-import { span, when } from './span.js';
-import { endAt, isWorthIt, lengths } from './wish.js';
+import { approvalHint, asksForPeople, peopleForm } from './party.js';
+import { featuresOf, titleOf } from './rooms.js';
+import { when } from './span.js';
+import { endAt, isWorthIt, lengthName, lengths, rulesThen } from './wish.js';
 
 /** @typedef {import('../room.js').Shown} Shown */
 /** @typedef {import('../standing.js').Wish} Wish */
@@ -29,13 +31,13 @@ export const canHave = ({ now }, wish) => (now.kind === 'free' || now.kind === '
  */
 export function sheet(shown, wish, isOpen) {
   const { seat, now } = shown;
-  const name = nameOf(seat);
-  const about = [...(seat.features ?? []).map(featureName), words(now)].join(' · ');
+  const title = titleOf(seat);
+  const about = [...featuresOf(seat).map(featureName), words(now)].join(' · ');
   const isFree = canHave(shown, wish);
   return html`
-    <section class="sheet" aria-label=${say('seats.seat', { seat: name })}>
+    <section class="sheet" aria-label=${title}>
       <div class="row">
-        <div class="grow"><h2>${say('seats.seat', { seat: name })}</h2><small>${about}</small>
+        <div class="grow"><h2>${title}</h2><small>${about}</small>
           ${isOpen && seat.note ? html`<p class="small">${seat.note}</p>` : nothing}</div>
         ${isOpen ? html`${star(seat.id ?? 0)}
           <button class="quiet close" aria-label=${say('seats.close')}
@@ -44,7 +46,7 @@ export function sheet(shown, wish, isOpen) {
       </div>
       ${isOpen ? dayBar(seat, wish.from, isFree ? endAt(wish, now) : undefined) : nothing}
       ${isOpen && isFree ? lengthChips(wish, now) : nothing}
-      ${isFree ? reserveButton(shown, wish) : isOpen && now.kind === 'taken' ? html`
+      ${isFree ? reserveButton(shown, wish, isOpen) : isOpen && now.kind === 'taken' ? html`
         <button class="wide wait" @click=${() => wait(wish.from, wish.until, seat.id)}>
           ${say('seats.wait-this')}</button>` : nothing}
     </section>`;
@@ -65,25 +67,33 @@ export function lengthChips(wish, now) {
       ${lengths(wish, now).map((each) => html`
         <button class="chip" aria-pressed=${each.end.getTime() === end.getTime()}
           @click=${() => { page.minutes = each.minutes; show(); }}>
-          ${each.minutes ? span(each.minutes) : say('when.to', { time: clock(each.end) })}</button>`)}
+          ${lengthName(each)}</button>`)}
     </div>`;
 }
 
 /**
  * The button that reserves the seat. If the user has another seat then, it changes to this one.
  *
- * @param {Shown} shown @param {Wish} wish
+ * @param {Shown} shown @param {Wish} wish @param {boolean} isOpen whether there is room for the form for guests
  */
-function reserveButton({ seat, now }, wish) {
+function reserveButton({ seat, now }, wish, isOpen) {
   const { from } = wish;
   const until = endAt(wish, now);
-  const other = page.mine.find((each) => overlaps(each, from, until));
+  const rules = rulesThen();
+  const isShared = asksForPeople(seat, rules);
+  const other = page.mine.find((each) => overlaps(each, from, until) && (!isShared || each.party));
   if (other && !page.start) {
     return html`<button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>`;
   }
-  const by = new Date(from.getTime() + (page.rules.check_in_late_minutes || graceMinutes) * 60_000);
+  if (isShared && !isOpen) {
+    return html`<button class="main wide" @click=${() => { page.chosen = seat.id; show(); }}>
+      ${say('party.begin')}</button>`;
+  }
+  const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
+  const text = say('seats.reserve', { when: `${when(from)} – ${clock(until)}` });
   return html`
-    <button class="main wide" @click=${() => reserve(seat, from, until)}>
-      ${say('seats.reserve', { when: `${when(from)} – ${clock(until)}` })}</button>
+    ${isShared ? peopleForm({ seat, rules }, text, (people) => reserve(seat, from, until, people))
+    : html`<button class="main wide" @click=${() => reserve(seat, from, until)}>${text}</button>`}
+    ${approvalHint(rules)}
     <p class="small">${say('seats.check-in-by', { time: clock(by) })}</p>`;
 }

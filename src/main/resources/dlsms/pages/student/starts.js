@@ -1,15 +1,23 @@
 /** The possible starts of a reservation. The rules set their interval, which is counted from midnight in the branch. */
 
 import { date, moment, time, timeOfDay } from '../times.js';
+import { daysAfter, slotsOn } from './slots.js';
+
+/** @typedef {import('./page.js').BookingRules} BookingRules */
 
 const minute = 60_000;
 const dayMinutes = 1440;
 
 /** The shortest interval: more choices would only make the list longer. */
 const leastMinutes = 15;
-const daysMax = 13;
 
-/** @param {import('./page.js').BookingRules} rules */
+/** Starts are offered up to this many days ahead. */
+export const daysMax = 13;
+
+/** A start is offered if the library stays open for more than one interval, or for more than this. */
+const enoughMinutes = 60;
+
+/** @param {BookingRules} rules */
 function stepOf({ start_step_minutes: step = leastMinutes }) {
   return Math.ceil(leastMinutes / step) * step;
 }
@@ -30,24 +38,36 @@ function ofDay(day, step) {
 }
 
 /**
+ * Returns the starts that the rules of a day allow on it.
+ *
+ * @param {string} day @param {BookingRules} rules @param {Date} now
+ */
+function allowed(day, rules, now) {
+  if (rules.only_for_now || day > daysAfter(date(now), Math.min(rules.ahead_days_max ?? daysMax, daysMax))) {
+    return [];
+  }
+  const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
+  const all = rules.slots ? slotsOn(rules, day).map((each) => each.start) : ofDay(day, stepOf(rules));
+  return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
+}
+
+/**
  * Returns the possible starts after now, by day in the branch.
  *
  * @param {{start_time?: string, end_time?: string}[]} open
- * @param {import('./page.js').BookingRules} rules
+ * @param {BookingRules | ((day: string) => BookingRules)} rules of all days, or of each
  * @param {Date} now
  * @returns {Map<string, Date[]>}
  */
 export function starts(open, rules, now) {
-  const step = stepOf(rules);
-  const noon = moment(date(now), '12:00').getTime();
-  const last = date(new Date(noon + Math.min(rules.ahead_days_max ?? daysMax, daysMax) * dayMinutes * minute));
   /** @type {Map<string, Date[]>} */
   const days = new Map();
   for (const period of open) {
     const [opens, closes] = [time(period.start_time), time(period.end_time)];
     for (const day of new Set([date(opens), date(new Date(closes.getTime() - 1))])) {
-      const fits = day > last ? [] : ofDay(day, step)
-        .filter((start) => start > now && start >= opens && start.getTime() < closes.getTime() - step * minute);
+      const then = typeof rules === 'function' ? rules(day) : rules;
+      const last = closes.getTime() - Math.min(stepOf(then), enoughMinutes) * minute;
+      const fits = allowed(day, then, now).filter((start) => start >= opens && start.getTime() < last);
       if (fits.length) {
         days.set(day, [...(days.get(day) ?? []), ...fits]);
       }

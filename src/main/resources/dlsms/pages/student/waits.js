@@ -4,7 +4,9 @@ import { html, nothing } from '../lib/lit-html.js';
 import { clock, libraryNow, time } from '../times.js';
 import { say } from '../words.js';
 import { reserve, waitNoLonger } from './act.js';
+import { rulesAt } from './data.js';
 import { areaName, page, seatName, show } from './page.js';
+import { asksForPeople, peopleForm } from './party.js';
 import { left, when } from './span.js';
 import { fromNow, wanted } from './wish.js';
 
@@ -41,6 +43,8 @@ function offer(entry) {
   const id = entry.offered_seat_id ?? 0;
   const { from, until } = offeredTime(entry);
   const seat = seatName(id);
+  const room = page.live?.seats.get(id);
+  const rules = rulesAt(room ?? entry);
   const answerBy = time(entry.offer_end_time);
   return html`
     <section class="card offer" aria-label=${say('waiting.offer-title')}>
@@ -49,7 +53,9 @@ function offer(entry) {
     : say('waiting.offer', { seat, time: clock(until) })}</h2>
         ${placeOf(entry)}
         <small>${say('waiting.answer-by', { time: clock(answerBy), left: left(answerBy) })}</small></div>
-      <button class="main" @click=${() => reserve({ id }, from, until)}>${say('waiting.take')}</button>
+      ${asksForPeople(room, rules)
+    ? peopleForm({ seat: room, rules }, say('waiting.take'), (people) => reserve({ id }, from, until, people))
+    : html`<button class="main" @click=${() => reserve({ id }, from, until)}>${say('waiting.take')}</button>`}
       <button @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
     </section>`;
 }

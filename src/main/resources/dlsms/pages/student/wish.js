@@ -1,8 +1,13 @@
 /** When the user wants a seat, and for how long they can have it. */
 
 import { closes } from '../standing.js';
-import { date, libraryNow, moment, time } from '../times.js';
+import { clock, date, libraryNow, moment, time } from '../times.js';
+import { say } from '../words.js';
+import { keepDays, rulesOn } from './days.js';
 import { page } from './page.js';
+import { possibleEnds } from './slots.js';
+import { span } from './span.js';
+import { starts } from './starts.js';
 
 /** @typedef {import('../standing.js').Wish} Wish */
 /** @typedef {import('../standing.js').Standing} Standing */
@@ -16,8 +21,53 @@ const leastMinutes = 15;
 /** Nobody wants to sit for longer. If a seat is free for this long, its end is not offered as a choice. */
 const longDay = 16 * 60 * minute;
 
-const least = () => Math.max(page.rules.minutes_min ?? 0, leastMinutes) * minute;
-const most = () => (page.rules.minutes_max ?? dayMinutes) * minute;
+/** The rules of the day for which a seat is wanted. */
+export const rulesThen = () => (page.start ? rulesOn(date(page.start)) : page.rules);
+
+const least = (rules = rulesThen()) => Math.max(rules.minutes_min ?? 0, leastMinutes) * minute;
+const most = (rules = rulesThen()) => (rules.minutes_max ?? dayMinutes) * minute;
+
+/** The ends that the rules allow, in order; undefined: every end. @param {Date} from */
+function ends(from, rules = rulesThen()) {
+  const [first, last] = [from.getTime() + least(rules), from.getTime() + most(rules)];
+  return possibleEnds(rules, from)?.filter((end) => end >= first && end <= last);
+}
+
+/**
+ * Returns the possible end that is nearest to the desired one. If there is none, the library will say why.
+ *
+ * @param {Date} from @param {number} desired @param {Date} limit
+ */
+function nearestEnd(from, desired, limit) {
+  const all = ends(from) ?? [];
+  const [first = desired] = all;
+  return new Date(all.filter((end) => end <= limit.getTime())
+    .reduce((one, other) => (Math.abs(other - desired) < Math.abs(one - desired) ? other : one), first));
+}
+
+/** The possible starts after now, by day. */
+export function possibleStarts() {
+  keepDays();
+  return starts(page.open ?? [], rulesOn, libraryNow());
+}
+
+/** Whether the rules allow a reservation from now on. */
+export const canStartNow = () =>
+  !page.rules.reserve_before_minutes && (!page.rules.slots || Boolean(ends(fromNow(undefined), page.rules)?.length));
+
+/** @type {Date | undefined} the start that the page has chosen, because none is possible now */
+let proposed;
+
+/** Moves the desired start to the next one that the rules allow, and back to now when they allow that again. */
+export function fitStart() {
+  const chosen = page.start !== proposed && page.start && page.start > libraryNow() ? page.start : undefined;
+  page.start = chosen;
+  if (page.open && (chosen || !canStartNow())) {
+    const next = [...possibleStarts().values()].flat();
+    page.start = next.find((each) => !chosen || each >= chosen) ?? (canStartNow() ? undefined : next[0]);
+    proposed = chosen ? undefined : page.start;
+  }
+}
 
 /**
  * The clocks of device and library may still differ by this much. A start in the library's future would be a
@@ -39,7 +89,7 @@ export function fromNow(start) {
  * @param {Date} from
  */
 function opened(from) {
-  const ahead = page.rules.ahead_days_max;
+  const ahead = rulesThen().ahead_days_max;
   const noon = moment(date(libraryNow()), '12:00').getTime();
   const next = (ahead ?? 0) + 1;
   const midnight = moment(date(new Date(noon + next * dayMinutes * minute)), '00:00').getTime();
@@ -57,7 +107,8 @@ export function wanted() {
   const closing = new Date(Math.min(closes(page.open, from).getTime(), opened(from)));
   const length = Math.min(page.minutes ? page.minutes * minute : least(), most());
   const rest = closing.getTime() - from.getTime();
-  return { from, closing, until: new Date(from.getTime() + (rest >= least() ? Math.min(length, rest) : length)) };
+  const desired = from.getTime() + (rest >= least() ? Math.min(length, rest) : length);
+  return { from, closing, until: nearestEnd(from, desired, closing) };
 }
 
 /**
@@ -68,7 +119,9 @@ export function wanted() {
  */
 export function latest({ from, closing }, now) {
   const free = now.until ?? closing;
-  return new Date(Math.min(free.getTime(), closing.getTime(), from.getTime() + most()));
+  const limit = Math.min(free.getTime(), closing.getTime(), from.getTime() + most());
+  const all = ends(from);
+  return new Date(all?.length ? all.filter((end) => end <= limit).pop() ?? from : limit);
 }
 
 /**
@@ -85,6 +138,25 @@ export function endAt(wish, now) {
 /** @typedef {{minutes: number, end: Date}} Length 0 minutes: as long as possible */
 
 /**
+ * Returns some durations to choose from: the first slots, or those that are nearest to whole hours.
+ *
+ * @param {Wish} wish
+ * @param {number} count
+ * @returns {Length[]}
+ */
+export function someLengths({ from, closing }, count) {
+  const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
+  const all = rulesThen().slots ? (ends(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
+    : hours.map((end) => nearestEnd(from, end, closing).getTime());
+  return [...new Set(all)].filter((end) => end - from.getTime() <= most())
+    .map((end) => ({ minutes: (end - from.getTime()) / minute, end: new Date(end) }));
+}
+
+/** Names a duration, or the end if that says more. @param {Length} length */
+export const lengthName = ({ minutes, end }) =>
+  (minutes && !rulesThen().slots ? span(minutes) : say('when.to', { time: clock(end) }));
+
+/**
  * Returns the possible durations.
  *
  * @param {Wish} wish
@@ -94,11 +166,9 @@ export function endAt(wish, now) {
 export function lengths(wish, now) {
   const end = latest(wish, now);
   const isEndless = end.getTime() - wish.from.getTime() > longDay;
-  const whole = (isEndless ? [60, 120, 180, 240] : [60, 120, 180])
-    .map((minutes) => ({ minutes, end: new Date(wish.from.getTime() + minutes * minute) }))
-    .filter((each) => each.end < end);
+  const whole = someLengths(wish, isEndless ? 4 : 3).filter((each) => each.end < end);
   const minutes = (end.getTime() - wish.from.getTime()) / minute;
-  return isEndless ? whole : [...whole, { minutes: minutes % 60 ? 0 : minutes, end }];
+  return isEndless && whole.length ? whole : [...whole, { minutes: minutes % 60 ? 0 : minutes, end }];
 }
 
 /** Whether a seat that is free for a shorter time is worth having. @param {Wish} wish @param {Standing} now */
