@@ -34,8 +34,9 @@ export function sheet(shown, wish, isOpen) {
   const title = titleOf(seat);
   const about = [...featuresOf(seat).map(featureName), words(now)].join(' · ');
   const isFree = canHave(shown, wish);
+  const isTall = isOpen && asksForPeople(seat, rulesThen());
   return html`
-    <section class="sheet" aria-label=${title}>
+    <section class=${isTall ? 'sheet tall' : 'sheet'} aria-label=${title}>
       <div class="row">
         <div class="grow"><h2>${title}</h2><small>${about}</small>
           ${isOpen && seat.note ? html`<p class="small">${seat.note}</p>` : nothing}</div>
@@ -92,8 +93,8 @@ function reserveButton({ seat, now }, wish, isOpen) {
   const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
   const text = say('seats.reserve', { when: `${when(from)} – ${clock(until)}` });
   return html`
+    ${approvalHint(rules)}
     ${isShared ? peopleForm({ seat, rules }, text, (people) => reserve(seat, from, until, people))
     : html`<button class="main wide" @click=${() => reserve(seat, from, until)}>${text}</button>`}
-    ${approvalHint(rules)}
     <p class="small">${say('seats.check-in-by', { time: clock(by) })}</p>`;
 }

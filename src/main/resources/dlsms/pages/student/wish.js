@@ -168,7 +168,8 @@ export function lengths(wish, now) {
   const isEndless = end.getTime() - wish.from.getTime() > longDay;
   const whole = someLengths(wish, isEndless ? 4 : 3).filter((each) => each.end < end);
   const minutes = (end.getTime() - wish.from.getTime()) / minute;
-  return isEndless && whole.length ? whole : [...whole, { minutes: minutes % 60 ? 0 : minutes, end }];
+  const isRest = minutes % 60 && !rulesThen().slots;
+  return isEndless && whole.length ? whole : [...whole, { minutes: isRest ? 0 : minutes, end }];
 }
 
 /** Whether a seat that is free for a shorter time is worth having. @param {Wish} wish @param {Standing} now */
