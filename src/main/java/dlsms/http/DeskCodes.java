@@ -9,12 +9,13 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.regex.Pattern;
 
 /**
- * Pictures of the QR codes for desks, from which phones read the address of a seat's page. The page that requests the
- * picture provides the address, because only it knows how people reach this site. Only for the event loop.
+ * Pictures of the QR codes for desks and screens, from which phones read the address of a page. The page that requests
+ * the picture provides the address, because only it knows how people reach this site. Only for the event loop.
  */
 final class DeskCodes {
 
-    private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s/]{1,150}/s/[0-9]{1,10}");
+    private static final Pattern ADDRESS =
+            Pattern.compile("https?://[^\\s/]{1,150}/(?:s/[0-9]{1,10}|#here/[\\w.-]{1,1500})");
 
     /** The width of the light margin that a QR code needs. */
     private static final int QUIET = 4;
@@ -29,7 +30,7 @@ final class DeskCodes {
             Responses.cacheable(context, "image/svg+xml", EncodedMessage.of(picture(address)), "max-age=86400");
         } else {
             Responses.problem(
-                    context, 400, "BAD_VALUE", "address is not that of a seat's page, such as https://HOST/s/7");
+                    context, 400, "BAD_VALUE", "address is not that of a seat's page or a screen's code, such as https://HOST/s/7");
         }
     }
 

@@ -23,6 +23,11 @@ export class Problem extends Error {
   get isPassing() {
     return this.status === 0 || this.status === 503;
   }
+
+  /** Whether the same request may succeed with other digits of a screen, or with the same ones later. */
+  get allowsAnotherCode() {
+    return this.reason.startsWith('CODE_') || this.status === 429 || this.isPassing;
+  }
 }
 
 const attempts = 3;

@@ -7,6 +7,7 @@ import { comeBack, mayHaveSession } from './session.js';
 import { enter, refreshMine } from './student/data.js';
 import { keepPages, showKept } from './student/kept.js';
 import { arrive, drawWith, go, page, show } from './student/page.js';
+import { asksDigits, scanNote, takeScan } from './student/proof.js';
 import { seatsTab, settle } from './student/seats.js';
 import { signIn } from './student/sign-in.js';
 import { say } from './words.js';
@@ -34,6 +35,8 @@ const others = {
   scan: async () => (await import('./student/scan.js')).scanTab,
   me: async () => (await import('./student/me.js')).meTab,
   desk: async () => (await import('./student/desk.js')).deskPage,
+  here: async () => (await import('./student/here.js')).herePage,
+  digits: async () => (await import('./student/here.js')).digitsPage,
 };
 
 /** @param {string} name */
@@ -60,7 +63,7 @@ drawWith(() => {
   document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
   root.toggleAttribute('aria-busy', page.isBusy);
   const hadFocus = root.contains(document.activeElement);
-  render(page.user ? shell() : page.isKnown ? signIn(notice()) : page.isSlow ? waits() : nothing, root);
+  render(page.user ? shell() : page.isKnown ? signIn([notice(), scanNote()]) : page.isSlow ? waits() : nothing, root);
   if (hadFocus && !root.contains(document.activeElement)) {
     next()?.focus({ preventScroll: true });
   }
@@ -70,7 +73,7 @@ drawWith(() => {
 const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
 
 // If the button that had the focus is gone, people who use the keyboard continue with the next useful one.
-const next = () => ['.mine .next', '.offer .main', '.main', 'button']
+const next = () => ['.digits input', '.mine .next', '.offer .main', '.main', 'button']
   .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each))).find((each) => each);
 
 const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']);
@@ -79,7 +82,7 @@ const shell = () => html`
   <div class="page">
     ${notice()}
     <p class="unseen" role="status">${page.said}</p>
-    ${draw(page.desk ? 'desk' : page.tab)}
+    ${draw(asksDigits() ? 'digits' : page.desk ? 'desk' : page.tab)}
   </div>
   <nav aria-label=${say('nav.title')}>
     ${tabs.map((tab) => html`
@@ -106,8 +109,9 @@ const lookAfterPhone = () => import('./student/phone.js').then((phone) => phone.
 
 // Begin --------------------------------------------------------------------------------------------------------------
 
-window.addEventListener('popstate', arrive);
+window.addEventListener('popstate', () => { takeScan(); arrive(); });
 page.notice = comeBack();
+takeScan();
 arrive();
 
 // The remaining time is written on the page, so the page is drawn again regularly.
@@ -141,7 +145,7 @@ document.addEventListener('keydown', (event) => {
 
 /** Shows the data of the last visit, or says that nothing is known yet. */
 function wait() {
-  if (!page.user && showKept()) {
+  if (!page.user && showKept() && page.tab !== 'here') {
     page.tab = 'mine';
     page.desk = undefined;
   }

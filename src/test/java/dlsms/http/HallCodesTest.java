@@ -101,7 +101,7 @@ class HallCodesTest {
         }
     }
 
-    private static String read(BufferedImage image) throws ReaderException {
+    static String read(BufferedImage image) throws ReaderException {
         int width = image.getWidth();
         int height = image.getHeight();
         int[] pixels = image.getRGB(0, 0, width, height, null, 0, width);

@@ -208,6 +208,9 @@ export class Kiosk {
         this.isBusy = false;
         this.touchedAt = Date.now(); // waiting for an answer does not count as idle
         this.show();
+        if (this.visit?.asked) {
+          this.focus();
+        }
       }
     }
   }

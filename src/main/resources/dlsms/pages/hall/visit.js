@@ -1,6 +1,7 @@
 /** Shows what somebody who is signed in at the kiosk can do now. Their name is never shown. */
 
-import { ask } from '../api.js';
+import { ask, Problem } from '../api.js';
+import { digitsForm } from '../digits.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../refusals.js';
 import { nameOf } from '../standing.js';
@@ -38,6 +39,8 @@ export class Visit {
     /** @type {{start: number, end: number}[]} */
     this.open = [];
     this.done = '';
+    /** @type {((code?: string) => Promise<Visit>) | undefined} the action that waits for the digits of a screen */
+    this.asked = undefined;
   }
 
   /** @param {string} path @param {object} [body] @returns {Promise<any>} */
@@ -77,6 +80,11 @@ export class Visit {
 
   /** @param {boolean} isBusy @param {Attempt} attempt */
   view(isBusy, attempt) {
+    const { asked } = this;
+    if (asked) {
+      const send = (/** @type {string} */ digits) => isBusy || attempt(() => this.proven(asked, digits));
+      return digitsForm(send, () => attempt(async () => { this.asked = undefined; return this; }));
+    }
     return html`
       ${this.done ? html`<p class="done-now" role="status">✓ ${this.done}</p>` : nothing}
       ${this.mine.map((each) => this.card(each, isBusy, attempt))}
@@ -88,7 +96,7 @@ export class Visit {
     const offered = (actions.actions ?? []).flatMap((each) =>
       (each.kind === 'CHECK_IN' || each.kind === 'END' ? [{ ...each, kind: each.kind }] : []));
     const areAboutThis = actions.reservation_id === reservation.id;
-    const possible = offered.filter((each) => areAboutThis && each.allowed);
+    const possible = offered.filter((each) => areAboutThis && (each.allowed || each.reason === 'CODE_NEEDED'));
     const refused = offered.find((each) => areAboutThis && !possible.length && each.kind === 'CHECK_IN');
     const times = { from: clock(time(reservation.start_time)), until: clock(time(reservation.end_time)) };
     return html`
@@ -96,14 +104,17 @@ export class Visit {
         <h2>${say('kiosk-seat', { label })}</h2><p>${say('kiosk-times', times)}</p>
         ${possible.map(({ kind }) => html`
           <button class="wide ${kind === 'CHECK_IN' ? 'main' : ''}" data-action=${kind} ?disabled=${isBusy}
-            @click=${() => attempt(() => this.act(reservation, kind, label))}>${say(`kiosk-${kind}`)}</button>`)}
+            @click=${() => attempt(() => this.proven((code) => this.act(reservation, kind, label, code)))}>
+            ${say(`kiosk-${kind}`)}</button>`)}
         ${refused ? html`<p class="small">${sentence({ ...refused, detail: refused.text })}</p>` : nothing}
       </section>`;
   }
 
-  /** @param {Reservation} reservation @param {keyof typeof methods} kind @param {string} label */
-  async act(reservation, kind, label) {
-    const after = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, {});
+  /**
+   * @param {Reservation} reservation @param {keyof typeof methods} kind @param {string} label @param {string} [code]
+   */
+  async act(reservation, kind, label, code) {
+    const after = await this.change(`/v1/reservations/${reservation.id}:${methods[kind]}`, { code });
     return this.look(say(`kiosk-${kind}-done`, { label, until: clock(time(after.end_time)) }));
   }
 
@@ -126,12 +137,32 @@ export class Visit {
             ${say('kiosk-hours', { hours })}</button>`)}</p>
         <ul class="free-seats">${this.free.filter((seat) => seat.area === this.area).map((seat) => html`
           <li><button data-seat=${seat.id} ?disabled=${isBusy}
-            @click=${() => attempt(() => this.sitDown(seat))}>${seat.label || seat.id}</button></li>`)}</ul>
+            @click=${() => attempt(() => this.proven((code) => this.sitDown(seat, code)))}>
+            ${seat.label || seat.id}</button></li>`)}</ul>
       </section>`;
   }
 
-  /** @param {Seat} seat */
-  async sitDown(seat) {
+  /**
+   * Runs an action, and asks for the digits of a screen if the library wants them.
+   *
+   * @param {(code?: string) => Promise<Visit>} work @param {string} [digits]
+   */
+  async proven(work, digits) {
+    try {
+      await work(digits);
+      this.asked = undefined;
+    } catch (error) {
+      const isNeeded = error instanceof Problem && error.reason === 'CODE_NEEDED';
+      this.asked = isNeeded || (digits && error instanceof Problem && error.allowsAnotherCode) ? work : undefined;
+      if (!isNeeded) {
+        throw error;
+      }
+    }
+    return this;
+  }
+
+  /** @param {Seat} seat @param {string} [code] */
+  async sitDown(seat, code) {
     const now = libraryNow().getTime();
     const query = new URLSearchParams({ area: seat.area ?? '' });
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
@@ -141,7 +172,7 @@ export class Visit {
       seat.available_until ? time(seat.available_until).getTime() : Infinity,
       this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity,
     );
-    const taken = await this.change(`/v1/seats/${seat.id}:sitDown`, { end_time: new Date(end).toISOString() });
+    const taken = await this.change(`/v1/seats/${seat.id}:sitDown`, { end_time: new Date(end).toISOString(), code });
     const label = nameOf(seat);
     return this.look(say('kiosk-CHECK_IN-done', { label, until: clock(time(taken.end_time)) }));
   }

@@ -6,6 +6,7 @@ import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
 import { rememberSeat } from './favourites.js';
 import { attempt, go, page, seatName } from './page.js';
+import { withProof } from './proof.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -49,23 +50,30 @@ export const reserve = (seat, from, until, people) => act(async () => {
   return isHeld ? say('party.said-held', { seat: seatName(seat.id) }) : isYours(seat.id, until);
 });
 
+/**
+ * Runs an action for which the library may ask for the code of a screen.
+ *
+ * @param {(code?: string) => Promise<string>} work @param {string} [digits] @returns {Promise<void>}
+ */
+export const proven = (work, digits) => act(() => withProof(work, digits, (typed) => proven(work, typed)));
+
 /** @param {Seat} seat @param {Date} until */
-export const sitDown = (seat, until) => act(async () => {
-  await post(`/v1/seats/${seat.id}:sitDown`, { end_time: until });
+export const sitDown = (seat, until) => proven(async (code) => {
+  await post(`/v1/seats/${seat.id}:sitDown`, { end_time: until, code });
   return isYours(seat.id, until);
 });
 
 /** @param {Reservation} reservation @param {Seat} seat */
-export const moveTo = (reservation, seat) => act(async () => {
-  const moved = await post(`/v1/reservations/${reservation.id}:move`, { seat_id: seat.id });
+export const moveTo = (reservation, seat) => proven(async (code) => {
+  const moved = await post(`/v1/reservations/${reservation.id}:move`, { seat_id: seat.id, code });
   return isYours(seat.id, new Date(moved.end_time));
 });
 
 /** @typedef {'checkIn' | 'stepAway' | 'end' | 'cancel'} Change */
 
 /** @param {Reservation} reservation @param {Change} what */
-export const change = (reservation, what) => act(async () => {
-  await post(`/v1/reservations/${reservation.id}:${what}`);
+export const change = (reservation, what) => proven(async (code) => {
+  await post(`/v1/reservations/${reservation.id}:${what}`, { code });
   rememberSeat(reservation.seat_id);
   const texts = /** @type {const} */ ({
     checkIn: 'mine.said-there', stepAway: 'mine.said-away', end: 'mine.said-over', cancel: 'mine.said-over',

@@ -78,7 +78,7 @@ function choices(reservation) {
   const why = (/** @type {string} */ kind) => whyNot(open.actions.find((each) => each.kind === kind));
   const away = rules.away_minutes ?? rules.meal_away_minutes;
   const checkIn = { text: say('mine.check-in'), act: () => change(reservation, 'checkIn') };
-  const back = { text: say('mine.back'), act: () => change(reservation, 'checkIn') };
+  const back = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
   const leave = {
     text: say('mine.away', { span: span(away ?? 0) }), why: why('STEP_AWAY'),
     act: () => change(reservation, 'stepAway'),
@@ -105,7 +105,7 @@ function deadline(reservation) {
   const { start, end, hasBegun, canCheckIn } = timesOf(reservation);
   const by = time(reservation.check_in_deadline);
   if (reservation.away) {
-    return say('mine.back-by', { time: clock(by), left: left(by) });
+    return say(reservation.reported_empty ? 'empty.answer-by' : 'mine.back-by', { time: clock(by), left: left(by) });
   }
   if (reservation.status === 'CHECKED_IN') {
     return say('mine.there', { time: clock(time(reservation.check_in_time)), left: left(end) });
@@ -128,6 +128,7 @@ export function card(reservation) {
       <div class="grow">
         <h2>${hasBegun ? say(`${kind}.until`, { seat, time: clock(end) })
     : say(`${kind}.when`, { seat, when: `${when(start)} – ${clock(end)}` })}</h2>
+        ${reservation.reported_empty ? html`<p class="asks" role="alert">${say('empty.asks')}</p>` : nothing}
         <small>${deadline(reservation)}</small>
       </div>
       ${partyOf(reservation)}

@@ -9,7 +9,9 @@ import { say } from '../words.js';
 import { moveTo, reserve, sitDown, wait } from './act.js';
 import { card, whyNot } from './card.js';
 import { watch } from './data.js';
+import { reportButton } from './empty.js';
 import { attempt, go, page, seatName } from './page.js';
+import { ticket } from './proof.js';
 import { nearestTo } from './seats.js';
 import { canHave, lengthChips } from './sheet.js';
 import { endAt, wanted } from './wish.js';
@@ -78,7 +80,8 @@ function offer(seat, wish) {
   const other = page.mine.find((each) => overlaps(each, wish.from, end));
   // The API says whether an hour is possible. That the seat is taken then is no obstacle, because a shorter time may be
   // free.
-  const why = whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')));
+  const why = whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')
+    && !(each.reason === 'CODE_NEEDED' && ticket())));
   return html`
     <p class="state free">${words(now)}</p>
     ${other ? html`
@@ -112,5 +115,6 @@ function taken(seat, now, wish) {
     : html`<p>${say('desk.none')}</p>`}
     ${now.kind === 'taken' ? html`
       <button class="wide" @click=${() => wait(wish.from, wish.until, seat.id)}>${say('seats.wait-this')}</button>`
-    : nothing}`;
+    : nothing}
+    ${reportButton(seat.id)}`;
 }

@@ -10,7 +10,7 @@ import { nameOf } from '../standing.js';
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 /** @typedef {Partial<import('dlsms/api').components['schemas']['BookingRules']>} BookingRules */
 /** @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../room.js').Plan}} Area */
-/** @typedef {'seats' | 'mine' | 'scan' | 'me'} Tab */
+/** @typedef {'seats' | 'mine' | 'scan' | 'me' | 'here'} Tab */
 
 export const page = {
   isKnown: false,
@@ -169,6 +169,6 @@ export function arrive() {
   const desk = location.pathname.match(/^\/s\/(\d+)$/);
   const tab = location.hash.slice(1);
   page.desk = desk ? Number(desk[1]) : undefined;
-  page.tab = tab === 'mine' || tab === 'scan' || tab === 'me' ? tab : 'seats';
+  page.tab = tab === 'mine' || tab === 'scan' || tab === 'me' || tab === 'here' ? tab : 'seats';
   show();
 }

@@ -1,10 +1,11 @@
-/** Reads the code on a desk with the camera, if the browser can. Users can also type the name of the seat. */
+/** Reads the code on a desk or a screen with the camera, if the browser can. Users can also type a seat's name. */
 
 import { ask } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { nameOf } from '../standing.js';
 import { plain, say } from '../words.js';
 import { arrive, attempt, page, show } from './page.js';
+import { takeScan } from './proof.js';
 
 /** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */
 
@@ -17,10 +18,11 @@ const lookMillis = 200;
 let camera;
 let isRefused = false;
 
-/** @param {number} seat */
-function found(seat) {
+/** @param {string} path of a desk or a screen */
+function found(path) {
   stop();
-  history.pushState(null, '', `/s/${seat}`);
+  history.pushState(null, '', path);
+  takeScan();
   arrive();
 }
 
@@ -52,9 +54,9 @@ async function start() {
     }
     video.srcObject ??= camera;
     const codes = await detector.detect(video).catch(() => []);
-    const seat = codes.map((each) => each.rawValue.match(/\/s\/(\d{1,10})$/)).find((each) => each);
-    if (seat) {
-      found(Number(seat[1]));
+    const path = codes.map((each) => each.rawValue.match(/\/(s\/\d{1,10}|#here\/[\w.-]+)$/)).find((each) => each);
+    if (path) {
+      found(path[0]);
     } else {
       setTimeout(look, lookMillis);
     }
@@ -71,7 +73,7 @@ function typed(event) {
     const seat = [...(page.live?.seats.values() ?? [])].find(isIt)
       ?? (await ask('/v1/branches/-/seats')).seats.find(isIt);
     if (seat) {
-      found(seat.id);
+      found(`/s/${seat.id}`);
     } else {
       page.notice = say('scan.unknown', { seat: name });
     }

@@ -1,5 +1,21 @@
 /** @type {Record<keyof typeof import('./en-hall.js').texts, string>} */
 export const texts = {
+  'screen-title': 'Hier einchecken',
+  'screen-welcome': 'Dieser Bildschirm zeigt den Code zum Einchecken. '
+    + 'Er braucht einen Schlüssel, den das Personal erstellt.',
+  'screen-key': 'Schlüssel dieses Bildschirms',
+  'screen-start': 'Code zeigen',
+  'screen-invalid': 'Der Schlüssel dieses Bildschirms ist falsch, abgelaufen oder zurückgezogen. '
+    + 'Bitte sagen Sie an der Theke Bescheid.',
+  'screen-expires': 'Für das Personal: Der Schlüssel dieses Bildschirms läuft am {day} ab.',
+  'screen-scan': 'Zum Einchecken scannen',
+  'screen-type': 'Oder checken Sie auf {host} mit diesen Ziffern ein:',
+  'screen-picture': 'QR-Code zum Einchecken',
+  'screen-free': '{free} von {all} Plätzen frei',
+  'screen-lost': 'Dieser Bildschirm hat keine Verbindung',
+  'screen-lost-hint': 'Der Code kommt von selbst zurück. '
+    + 'Wenn hier zwei Minuten lang kein Bildschirm funktioniert, brauchen Sie keinen Code.',
+
   'hall-title': 'Freie Plätze',
   'hall-now': 'Jetzt freie Plätze',
   'hall-welcome': 'Dieser Bildschirm kann wochenlang die freien Plätze der Bibliothek zeigen. Dafür bekommt er ein '

@@ -1,5 +1,28 @@
 /** @type {Record<keyof typeof import('./en-student.js').texts, string>} */
 export const texts = {
+  // People prove that they are there.
+  'nav.here': 'Einchecken',
+  'here.title': 'Sind Sie in der Bibliothek?',
+  'here.how': 'Tippen Sie die Ziffern vom Bildschirm in diesem Bereich ein, oder scannen Sie seinen Code.',
+  'here.digits': 'Sechs Ziffern auf dem Bildschirm',
+  'here.send': 'Bestätigen',
+  'here.cancel': 'Zurück',
+  'here.staff': 'Auch das Personal an der Theke kann Sie einchecken.',
+  'here.sign-in': 'Der Code ist gescannt. Melden Sie sich innerhalb von zehn Minuten an: Die Zeit des Scans zählt.',
+  'here.wait': 'Einen Moment, bitte.',
+  'here.again': 'Noch einmal versuchen',
+  'here.arrived': 'Sie sind eingecheckt',
+  'here.nothing': 'Sie haben hier gerade keine Reservierung',
+  'here.lost': 'Ihr Platz wurde weitergegeben',
+  'here.no-strike': 'Sie haben rechtzeitig gescannt, daher zählt das nicht als versäumte Reservierung.',
+  'here.sit-down': 'Wählen Sie einen freien Platz, oder scannen Sie den Code auf dem Tisch. '
+    + 'Zehn Minuten lang brauchen Sie keinen neuen Code.',
+  'empty.report': 'Hier sitzt niemand',
+  'empty.said': 'Danke. Platz {seat} wird um {time} freigegeben, wenn die Person nicht zurückkommt.',
+  'empty.asks': 'Sind Sie noch da?',
+  'empty.answer-by': 'Jemand meldet Ihren Platz als leer. Antworten Sie bis {time}, um ihn zu behalten: noch {left}.',
+  'empty.still-here': 'Ich bin noch da',
+
   // What every page has.
   'seats.title': 'Platz finden',
   'seats.unknown': 'Die Bibliothek antwortet nicht. Deshalb kann niemand sagen, welche Plätze frei sind. '

@@ -1,4 +1,17 @@
 export const texts = {
+  'screen-title': 'Check in here',
+  'screen-welcome': 'This screen shows the code with which people check in. It needs a key, which staff create.',
+  'screen-key': 'Key of this screen',
+  'screen-start': 'Show the code',
+  'screen-invalid': 'The key of this screen is wrong, expired or withdrawn. Please tell staff at the desk.',
+  'screen-expires': 'For staff: the key of this screen expires on {day}.',
+  'screen-scan': 'Scan to check in',
+  'screen-type': 'Or check in at {host} with these digits:',
+  'screen-picture': 'QR code for checking in',
+  'screen-free': '{free} of {all} seats free',
+  'screen-lost': 'This screen has no connection',
+  'screen-lost-hint': 'The code comes back by itself. If no screen here works for two minutes, you need none.',
+
   'hall-title': 'Free seats',
   'hall-now': 'Free seats now',
   'hall-welcome': 'This screen can show the free seats of the library for weeks. For this it gets an account of its '

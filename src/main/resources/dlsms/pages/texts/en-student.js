@@ -1,4 +1,26 @@
 export const texts = {
+  // People prove that they are there.
+  'nav.here': 'Check in',
+  'here.title': 'Are you in the library?',
+  'here.how': 'Type the digits that the screen in this area shows, or scan its code.',
+  'here.digits': 'Six digits on the screen',
+  'here.send': 'Confirm',
+  'here.cancel': 'Go back',
+  'here.staff': 'Staff at the desk can also check you in.',
+  'here.sign-in': 'The code is scanned. Sign in within ten minutes: the time of your scan counts.',
+  'here.wait': 'One moment, please.',
+  'here.again': 'Try again',
+  'here.arrived': 'You are checked in',
+  'here.nothing': 'You have no reservation here now',
+  'here.lost': 'Your seat was given to somebody else',
+  'here.no-strike': 'You scanned in time, so this does not count as a missed reservation.',
+  'here.sit-down': 'Choose a free seat, or scan the code on its desk. For ten minutes you need no new code.',
+  'empty.report': 'Nobody sits here',
+  'empty.said': 'Thank you. Seat {seat} is released at {time} unless its user comes back.',
+  'empty.asks': 'Are you still there?',
+  'empty.answer-by': 'Somebody says that your seat is empty. Answer by {time} to keep it: {left} left.',
+  'empty.still-here': 'I am still here',
+
   // What every page has.
   'seats.title': 'Find a seat',
   'seats.unknown': 'The library does not answer, so nobody can say which seats are free. '

@@ -1,5 +1,18 @@
 /** @type {Record<keyof typeof import('./en-hall.js').texts, string>} */
 export const texts = {
+  'screen-title': '在此签到',
+  'screen-welcome': '此屏幕显示签到码，需要由工作人员创建的密钥。',
+  'screen-key': '此屏幕的密钥',
+  'screen-start': '显示签到码',
+  'screen-invalid': '此屏幕的密钥有误、已过期或已撤销。请告知服务台。',
+  'screen-expires': '工作人员请注意：此屏幕的密钥将于{day}到期。',
+  'screen-scan': '扫码签到',
+  'screen-type': '或在 {host} 输入以下数字签到：',
+  'screen-picture': '签到二维码',
+  'screen-free': '{all} 个座位中有 {free} 个空闲',
+  'screen-lost': '此屏幕没有网络连接',
+  'screen-lost-hint': '签到码会自动恢复。如果此处的屏幕两分钟内均无法使用，签到将无需签到码。',
+
   'hall-title': '空闲座位',
   'hall-now': '当前空闲座位',
   'hall-welcome': '此屏幕可以长期显示图书馆的空闲座位。它会获得自己的账户，无需任何人在此登录。',

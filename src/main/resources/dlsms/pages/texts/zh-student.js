@@ -1,5 +1,27 @@
 /** @type {Record<keyof typeof import('./en-student.js').texts, string>} */
 export const texts = {
+  // People prove that they are there.
+  'nav.here': '签到',
+  'here.title': '您在图书馆吗？',
+  'here.how': '请输入本区域屏幕上的数字，或扫描屏幕上的二维码。',
+  'here.digits': '屏幕上的六位数字',
+  'here.send': '确认',
+  'here.cancel': '返回',
+  'here.staff': '服务台的工作人员也可以为您签到。',
+  'here.sign-in': '扫码成功。请在十分钟内登录，签到以扫码时间为准。',
+  'here.wait': '请稍候。',
+  'here.again': '重试',
+  'here.arrived': '您已签到',
+  'here.nothing': '您目前在此处没有预约',
+  'here.lost': '您的座位已让给他人',
+  'here.no-strike': '您已按时扫码，因此不计为爽约。',
+  'here.sit-down': '请选择一个空闲座位，或扫描桌上的二维码。十分钟内无需再次扫描屏幕。',
+  'empty.report': '此座位无人',
+  'empty.said': '谢谢。如使用者未返回，座位 {seat} 将于 {time} 释放。',
+  'empty.asks': '您还在吗？',
+  'empty.answer-by': '有人报告您的座位无人。请在 {time} 前确认以保留座位，剩余 {left}。',
+  'empty.still-here': '我还在',
+
   // What every page has.
   'seats.title': '找座位',
   'seats.unknown': '图书馆没有响应，无法知道哪些座位空着。恢复后会自动显示。',

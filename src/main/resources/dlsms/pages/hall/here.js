@@ -1,0 +1,203 @@
+/**
+ * The screen that shows the changing code with which people prove that they are there. It measures time only with
+ * `performance.now`, because the clock of such a device is often wrong.
+ */
+
+import { ask, Problem } from '../api.js';
+import { html, nothing, render } from '../lib/lit-html.js';
+import { day, libraryNow, time } from '../times.js';
+import { say } from '../words.js';
+import { renew } from './version.js';
+
+/** @typedef {import('dlsms/api').components['schemas']['ScreenCode']} ScreenCode */
+/** @typedef {import('dlsms/api').components['schemas']['FreePlace']} FreePlace */
+
+const keptKey = 'dlsms.screen-key';
+const stepMillis = 30_000;
+
+/** The screen asks at least this often, so that the free seats are fresh. */
+const askMillisMax = 10_000;
+const againMillis = 3_000;
+const pictureMillisMax = 3_000;
+
+/** A code stays this long after its change while the next one is on its way. */
+const graceMillis = 5_000;
+
+/** The screen warns for two weeks before its key expires. */
+const warnMillis = 14 * 24 * 3_600_000;
+
+const root = /** @type {HTMLElement} */ (document.getElementById('here'));
+
+const state = {
+  key: localStorage.getItem(keptKey) ?? '',
+  isInvalid: false,
+  isLost: false,
+  /** @type {ScreenCode | undefined} */
+  code: undefined,
+  /** The QR code as a data URL. If it is empty, the digits must do. */
+  picture: '',
+  /** The value of `performance.now` at which the code changes. */
+  changeAt: 0,
+  /** @type {FreePlace[]} */
+  branches: [],
+  areCountsFresh: false,
+  /** Only the latest round of requests counts. */
+  round: 0,
+};
+
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let next;
+
+/** @param {string} text a key, or an address with one */
+function useKey(text) {
+  state.key = text.replace(/^.*#key=/, '').trim();
+  Object.assign(state, { isInvalid: false, isLost: false, code: undefined });
+  localStorage.setItem(keptKey, state.key);
+}
+
+/** Takes the key out of the address, where everybody who passes could read it. */
+function begin() {
+  const given = new URLSearchParams(location.hash.slice(1)).get('key');
+  if (given) {
+    useKey(given);
+    history.replaceState(null, '', location.pathname + location.search);
+  }
+  refresh();
+}
+
+async function refresh() {
+  clearTimeout(next);
+  const round = ++state.round;
+  show();
+  if (!state.key) {
+    return;
+  }
+  const found = await fetchCode();
+  if (round !== state.round) {
+    return;
+  }
+  if (state.isLost && !found.isLost) {
+    renew();
+  }
+  Object.assign(state, found);
+  const left = Math.max(state.changeAt - performance.now(), 0);
+  const wait = state.isInvalid ? stepMillis : state.isLost ? againMillis : Math.min(left + 100, askMillisMax);
+  next = setTimeout(refresh, wait);
+  show();
+  fetchFree();
+}
+
+/** @returns {Promise<Partial<typeof state>>} */
+async function fetchCode() {
+  try {
+    const code = await ask('/v1/presence:code', { verb: 'POST', body: { key: state.key }, token: '' });
+    const changeAt = performance.now() + (code.change_millis ?? 0);
+    const isSame = code.scan_code === state.code?.scan_code;
+    const picture = isSame && state.picture ? state.picture : await fetchPicture(code.scan_code);
+    return { code, changeAt, picture, isLost: false, isInvalid: false };
+  } catch (error) {
+    if (!(error instanceof Problem)) {
+      throw error;
+    }
+    const isInvalid = error.reason === 'DEVICE_KEY_INVALID' || error.field === 'key';
+    return isInvalid ? { isInvalid, isLost: false, code: undefined } : { isLost: true };
+  }
+}
+
+/** The picture is loaded before it is shown, so that it changes together with the digits. @param {string} code */
+async function fetchPicture(code) {
+  const stop = new AbortController();
+  setTimeout(() => stop.abort(), pictureMillisMax);
+  try {
+    const query = new URLSearchParams({ address: `${location.origin}/#here/${code}` });
+    const answer = await fetch(`/code.svg?${query}`, { signal: stop.signal, cache: 'no-store' });
+    return answer.ok ? `data:image/svg+xml,${encodeURIComponent(await answer.text())}` : '';
+  } catch {
+    return '';
+  }
+}
+
+async function fetchFree() {
+  const answer = await ask('/v1/free', { token: '' }).catch(() => undefined);
+  state.areCountsFresh = answer !== undefined;
+  state.branches = answer?.branches ?? state.branches;
+  show();
+}
+
+function show() {
+  document.title = say('screen-title');
+  root.className = new URLSearchParams(location.search).has('light') ? 'wall here light' : 'wall here';
+  render(state.key && !state.isInvalid ? html`${header()}${middle()}${footer()}` : keyForm(), root);
+}
+
+function header() {
+  const { code } = state;
+  const branch = state.branches.find((each) => each.id === code?.branch);
+  const place = code?.area ? branch?.areas?.find((each) => each.id === code.area) : branch;
+  const name = [branch?.name ?? code?.branch, code?.area && (place?.name ?? code.area)].filter(Boolean).join(' · ');
+  return html`
+    <header>
+      <h1>${name || say('screen-title')}</h1>
+      ${place && state.areCountsFresh && !state.isLost ? html`<p class=${place.free ? 'free-now' : 'free-now none'}>${
+    place.open ? say('screen-free', { free: place.free ?? 0, all: place.seats ?? 0 }) : say('hall-closed')}</p>`
+    : nothing}
+    </header>`;
+}
+
+function middle() {
+  const left = state.changeAt - performance.now();
+  if (!state.code || left < -graceMillis) {
+    return html`<main class="shown"><div role="status">${state.code || state.isLost ? html`
+      <h2>${say('screen-lost')}</h2><p>${say('screen-lost-hint')}</p>` : say('here.wait')}</div></main>`;
+  }
+  const digits = state.code.digits ?? '';
+  return html`
+    <main class="shown">
+      ${state.picture ? html`<img src=${state.picture} alt=${say('screen-picture')}>` : nothing}
+      <div>
+        <h2>${say('screen-scan')}</h2>
+        <p>${say('screen-type', { host: location.host })}</p>
+        <p class="six" translate="no">${digits.slice(0, 3)} ${digits.slice(3)}</p>
+        <progress value=${Math.max(left, 0) / stepMillis} aria-hidden="true"></progress>
+      </div>
+    </main>`;
+}
+
+function footer() {
+  const end = time(state.code?.key_expire_time);
+  const endsSoon = state.code && end.getTime() - libraryNow().getTime() < warnMillis;
+  return html`
+    <footer>
+      <p>${say('here.staff')}</p>
+      ${endsSoon ? html`<p class="expires">${say('screen-expires', { day: day(end) })}</p>` : nothing}
+    </footer>`;
+}
+
+/** @param {SubmitEvent} event */
+function pasted(event) {
+  event.preventDefault();
+  useKey(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('key')));
+  refresh();
+}
+
+const keyForm = () => html`
+  <main class="welcome">
+    <h1>${say('screen-title')}</h1>
+    ${state.isInvalid ? html`<p class="alert" role="alert">${say('screen-invalid')}</p>` : nothing}
+    <p>${say('screen-welcome')}</p>
+    <form @submit=${pasted}>
+      <label>${say('screen-key')}
+        <input name="key" required autocomplete="off" autocapitalize="off" spellcheck="false"></label>
+      <button class="main wide">${say('screen-start')}</button>
+    </form>
+  </main>`;
+
+addEventListener('hashchange', begin);
+addEventListener('online', refresh);
+document.addEventListener('visibilitychange', () => {
+  // The measured time stands still while a device sleeps, so the code may be older than it seems.
+  state.code = undefined;
+  refresh();
+});
+setInterval(show, 1000);
+begin();
