@@ -73,7 +73,7 @@ drawWith(() => {
 const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
 
 // If the button that had the focus is gone, people who use the keyboard continue with the next useful one.
-const next = () => ['.digits input', '.mine .next', '.offer .main', '.main', 'button']
+const next = () => ['.mine .next', '.offer .main', '.main', 'button']
   .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each))).find((each) => each);
 
 const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']);

@@ -48,7 +48,9 @@ class PresenceDayTest {
         alice = new StudentAtPage(folder, 390);
         node = alice.node;
         browser = alice.browser;
-        area = json(node.send(node.byStaff("/v1/seats/" + FIRST_SEAT))).get("area").getAsString();
+        area = json(node.send(node.byStaff("/v1/seats/" + FIRST_SEAT)))
+                .get("area")
+                .getAsString();
         alice.staff("/v1/bookingRules:set", "{\"presence\":\"code\",\"away_minutes\":20}");
         key = newKey(365);
     }
@@ -61,8 +63,8 @@ class PresenceDayTest {
     @Test
     void aPhoneScansTheScreenAndSignsInMinutesLater() throws Exception {
         int id = reserve(ALICE, FIRST_SEAT);
-        browser.resize(1280, 720);
         alice.open("/hall/here.html#key=" + key);
+        browser.resize(1280, 720);
         browser.await("h1", area);
         browser.await(".free-now", "seats free");
         assertThat(browser.ask("return location.hash")).isEqualTo("");
@@ -116,8 +118,8 @@ class PresenceDayTest {
         assertThat(reservation(id).get("status").getAsString()).isEqualTo("CONFIRMED");
 
         browser.tell("Network.clearBrowserCookies", Map.of());
-        browser.resize(1280, 820);
         StaffPagesTest.signIn(node, browser);
+        browser.resize(1280, 820);
         browser.set(".menu select.branch", BRANCH);
         browser.press(".todo button[aria-label='Check in: Alice Johnson']");
         browser.await(".said", "Alice Johnson is at seat 38.");
@@ -136,6 +138,22 @@ class PresenceDayTest {
         browser.await(".desk", "You are checked in at once");
         browser.press(".desk .main");
         browser.await(".mine", "Checked in");
+    }
+
+    @Test
+    void movingFromAnAreaWithoutProofsNeedsTheDigits() {
+        alice.staff("/v1/bookingRules:set", "{\"branch\":\"Main Library\",\"presence\":\"none\"}");
+        reserve(ALICE, 1);
+        alice.signIn("/#mine");
+        browser.press(".mine .next");
+        browser.await(".mine", "Checked in");
+        alice.open("/s/" + FIRST_SEAT);
+        browser.await(".desk", "You have seat");
+        browser.press(".desk .main");
+        browser.pressText("Go back");
+        browser.press(".desk .main");
+        type(shown("digits"));
+        browser.await(".mine", "Seat 38");
     }
 
     @Test
@@ -197,7 +215,9 @@ class PresenceDayTest {
         alice.check("presence-screen-narrow");
         browser.tell("Network.enable", Map.of());
         setOffline(true);
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> browser.text().contains("no connection"));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> browser.text().contains("no connection"));
         assertThat(browser.texts(".six, img")).isEmpty();
         alice.check("presence-screen-lost");
         setOffline(false);
@@ -248,7 +268,8 @@ class PresenceDayTest {
     }
 
     private JsonObject byStaff(String path, Map<String, ?> body) {
-        return JsonParser.parseString(alice.staff(path, new Gson().toJson(body))).getAsJsonObject();
+        return JsonParser.parseString(alice.staff(path, new Gson().toJson(body)))
+                .getAsJsonObject();
     }
 
     private JsonObject reservation(int id) {
@@ -258,7 +279,9 @@ class PresenceDayTest {
     /** Returns a field of what the screen shows now. */
     private String shown(String field) {
         String body = new Gson().toJson(Map.of("key", key));
-        return json(node.send(post(node.request("/v1/presence:code"), body))).get(field).getAsString();
+        return json(node.send(post(node.request("/v1/presence:code"), body)))
+                .get(field)
+                .getAsString();
     }
 
     private void type(String digits) {
@@ -268,7 +291,8 @@ class PresenceDayTest {
 
     /** Waits for the sentence that the pages have for a reason. */
     private void awaitRefusal(String reason, String detail) {
-        String script = "return (await import('/refusals.js')).sentence({ reason: arguments[0], detail: arguments[1] })";
+        String script =
+                "return (await import('/refusals.js')).sentence({ reason: arguments[0], detail: arguments[1] })";
         browser.await("[role=alert]", (String) browser.run(script, reason, detail));
     }
 

@@ -86,6 +86,9 @@ function result(scan) {
 const toMine = () => html`<button class="wide" @click=${() => go('mine')}>${say('mine.title')}</button>`;
 
 export function digitsPage() {
+  if (!document.querySelector('.digits')) { // the field exists once this drawing is over
+    queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.digits input'))?.focus());
+  }
   const cancel = () => {
     proof.asked = undefined;
     page.notice = '';
