@@ -30,7 +30,7 @@ final class DeskCodes {
             Responses.cacheable(context, "image/svg+xml", EncodedMessage.of(picture(address)), "max-age=86400");
         } else {
             Responses.problem(
-                    context, 400, "BAD_VALUE", "address is not that of a seat's page or a screen's code, such as https://HOST/s/7");
+                    context, 400, "BAD_VALUE", "address is not that of a desk or a screen, such as https://HOST/s/7");
         }
     }
 
