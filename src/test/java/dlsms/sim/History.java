@@ -40,6 +40,7 @@ final class History {
 
     private final Watch watch;
     private final LibraryInvariants library;
+    private final RegularsLog regulars;
     private final SortedMap<Long, Integer> answers = new TreeMap<>();
     private final SortedMap<Long, Long> states = new TreeMap<>();
     private final NavigableMap<Long, Instant> times = new TreeMap<>();
@@ -54,6 +55,7 @@ final class History {
     History(Watch watch) {
         this.watch = watch;
         this.library = new LibraryInvariants(watch);
+        this.regulars = new RegularsLog(watch);
     }
 
     /** Whatever begins now must see all up to here. */
@@ -67,6 +69,10 @@ final class History {
 
     long reads() {
         return reads;
+    }
+
+    SortedMap<String, Long> acceptedOfRegulars() {
+        return regulars.accepted();
     }
 
     /** A node has applied entries. */
@@ -86,6 +92,9 @@ final class History {
                     EQUAL_STATES,
                     known == null || known == Arrays.hashCode(answer),
                     () -> node + " answers otherwise to " + entry);
+            if (known == null) {
+                regulars.applied(entry, results.get(i).answer());
+            }
             if (known == null && entry.kind() == LogEntry.Kind.COMMAND) {
                 appliedFirst(entry, answer);
             }
@@ -121,6 +130,7 @@ final class History {
         if (known == null) {
             heldOnce(state);
             library.look(state, machine.now());
+            regulars.look(index, state);
         }
     }
 

@@ -63,6 +63,16 @@ enum Invariant {
     QUOTA_KEPT,
     /** No student has a seat for a time at which the library is closed. */
     CLOSED_MEANS_EMPTY,
+    /** Where a code is needed, nobody checks in or answers a report of an empty seat without a code or a gate. */
+    CHECK_IN_IS_PROVEN,
+    /** A card's stored passage is the newest one that was reported, and a repeated or older one is outdated. */
+    PASSAGE_NEVER_BACK,
+    /** Users can't check in while their room waits for guests or for approval. */
+    PENDING_IS_NOT_USED,
+    /** A reservation that waits for guests or for approval never counts as a no-show. */
+    PENDING_IS_NO_NO_SHOW,
+    /** No guest is confirmed in the rooms of two hosts for the same time. */
+    GUEST_IN_ONE_ROOM,
     /** Every acknowledged reservation is there, on every node, when the dust has settled. */
     ACKNOWLEDGED_KEPT,
     /** A healed majority soon has one leader, commits, and holds one log. */

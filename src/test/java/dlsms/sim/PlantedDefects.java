@@ -15,18 +15,14 @@ import dlsms.raft.Message;
 import dlsms.raft.NodeId;
 import dlsms.raft.RaftStatus;
 import dlsms.raft.RecoveredState;
-import dlsms.seat.Actor;
 import dlsms.seat.Outcome;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationDetails;
 import dlsms.seat.ReservationId;
-import dlsms.seat.Role;
-import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import dlsms.seat.UserId;
 import dlsms.statemachine.SeatAnswer;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -66,9 +62,14 @@ final class PlantedDefects {
             case REFUSED_MEANS_NEVER -> unknownIsCalledRefused();
             case EQUAL_STATES -> oneStateDropsCommands();
             case STAMP_IS_AGREED, RELEASED_IN_TIME, REFUSED_IN_TIME -> leadersGoByTheirOwnClock();
-            case SEAT_HELD_ONCE -> slotsAreMixedUp();
-            case HELD_FOR_ONE, QUOTA_KEPT, CLOSED_MEANS_EMPTY -> studentsAreTakenForStaff();
-            case NOBODY_WAITS_IN_VAIN -> nothingIsHeld();
+            case SEAT_HELD_ONCE -> PlantedRuleDefects.slotsAreMixedUp();
+            case HELD_FOR_ONE, QUOTA_KEPT, CLOSED_MEANS_EMPTY -> PlantedRuleDefects.studentsAreTakenForStaff();
+            case NOBODY_WAITS_IN_VAIN -> PlantedRuleDefects.nothingIsHeld();
+            case CHECK_IN_IS_PROVEN -> PlantedRuleDefects.anyProofIsTakenForCode();
+            case PASSAGE_NEVER_BACK -> PlantedRuleDefects.passagesAreOrderedByArrival();
+            case PENDING_IS_NOT_USED -> PlantedRuleDefects.usersCheckInAsStaff();
+            case PENDING_IS_NO_NO_SHOW -> PlantedRuleDefects.roomsWaitForNothing();
+            case GUEST_IN_ONE_ROOM -> PlantedRuleDefects.invitedGuestsHaveConfirmed();
             case ACKNOWLEDGED_KEPT -> unknownIsCalledReserved();
             case CONVERGENCE -> nobodyIsElected();
         };
@@ -223,40 +224,11 @@ final class PlantedDefects {
                 (index, request) -> new Request(request.requestId() + "@" + index, request.actor(), request.command()));
     }
 
-    /** Each reserves another slot than it was asked for, so that the rules see no conflict. */
-    private static Defect slotsAreMixedUp() {
-        return requests((index, request) -> request.command() instanceof SeatCommand.Reserve reserve
-                ? new Request(request.requestId(), request.actor(), moved(reserve, index))
-                : request);
-    }
-
-    private static SeatCommand moved(SeatCommand.Reserve reserve, long index) {
-        Duration by = Duration.ofMinutes(2 * index);
-        Instant start = Instant.parse("2026-06-01T00:00:00Z").plus(by);
-        return new SeatCommand.Reserve(reserve.user(), reserve.seat(), new Slot(start, start.plusSeconds(60)));
-    }
-
-    private static Defect studentsAreTakenForStaff() {
-        return requests((index, request) -> new Request(
-                request.requestId(),
-                new Actor(request.actor().user(), Role.STAFF, request.actor().name()),
-                request.command()));
-    }
-
-    private static Defect nothingIsHeld() {
-        return requests((index, request) -> request.command() instanceof SeatCommand.SetBookingRules set
-                ? new Request(
-                        request.requestId(),
-                        request.actor(),
-                        new SeatCommand.SetBookingRules(set.scope(), new TreeMap<>()))
-                : request);
-    }
-
-    private interface RequestMutation {
+    interface RequestMutation {
         Request of(long index, Request request);
     }
 
-    private static Defect requests(RequestMutation mutation) {
+    static Defect requests(RequestMutation mutation) {
         return committed((node, entries) -> entries.stream()
                 .map(entry -> entry.kind() == LogEntry.Kind.NOOP ? entry : mutated(entry, mutation))
                 .toList());

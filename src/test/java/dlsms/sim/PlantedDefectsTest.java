@@ -78,8 +78,15 @@ class PlantedDefectsTest {
                 new Scenario(seed, nodes, 3_000, EnumSet.of(Fault.LOSS, Fault.DELAY, Fault.CRASH, Fault.CRASH_IN_TURN));
             case STAMP_IS_AGREED, RELEASED_IN_TIME, REFUSED_IN_TIME ->
                 new Scenario(seed, nodes, 12_000, EnumSet.of(Fault.CLOCK_JUMP, Fault.TRANSFER));
-            case HELD_FOR_ONE, NOBODY_WAITS_IN_VAIN, QUOTA_KEPT, CLOSED_MEANS_EMPTY ->
-                new Scenario(seed, nodes, 12_000, EnumSet.of(Fault.DELAY));
+            case HELD_FOR_ONE,
+                    NOBODY_WAITS_IN_VAIN,
+                    QUOTA_KEPT,
+                    CLOSED_MEANS_EMPTY,
+                    CHECK_IN_IS_PROVEN,
+                    PASSAGE_NEVER_BACK,
+                    PENDING_IS_NOT_USED,
+                    PENDING_IS_NO_NO_SHOW,
+                    GUEST_IN_ONE_ROOM -> new Scenario(seed, nodes, 12_000, EnumSet.of(Fault.DELAY));
             default -> new Scenario(seed, nodes, 3_000, Scenario.of(seed).faults());
         };
     }

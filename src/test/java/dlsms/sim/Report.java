@@ -8,6 +8,7 @@ import java.util.SortedMap;
  * @param events that happened, the settling included
  * @param faults how often each struck
  * @param checks how often invariants were put to the test
+ * @param accepted the number of accepted commands of {@link Regulars}, by kind
  * @param logHash over every line of the event log
  */
 record Report(
@@ -20,6 +21,7 @@ record Report(
         long terms,
         long reservations,
         long reads,
+        SortedMap<String, Long> accepted,
         long logHash) {
 
     @Override

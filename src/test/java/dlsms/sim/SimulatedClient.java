@@ -104,7 +104,7 @@ final class SimulatedClient {
         if (stopped) {
             return;
         }
-        if (dice.nextDouble() < readShare) {
+        if (!wishes.isFounding() && dice.nextDouble() < readShare) {
             read();
         } else {
             Wishes.Wish wish = wishes.next(own);

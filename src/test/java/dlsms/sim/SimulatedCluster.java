@@ -49,6 +49,7 @@ final class SimulatedCluster {
     private final World world;
     private final Tuning tuning;
     private final Visitors visitors;
+    private final Regulars regulars;
     private final Chaos chaos;
     private final DiskFaults diskFaults;
     private boolean isSlow = true;
@@ -79,6 +80,7 @@ final class SimulatedCluster {
         this.visitors = new Visitors(world, dice.split());
         this.chaos = new Chaos(world, scenario, dice.split());
         this.diskFaults = new DiskFaults(world, dice.split());
+        this.regulars = new Regulars(world, dice.split());
     }
 
     /** Each has a disk that knows all of them. */
@@ -188,6 +190,7 @@ final class SimulatedCluster {
                 newestTerm(),
                 history.writesAcknowledged(),
                 history.reads(),
+                history.acceptedOfRegulars(),
                 log.hash());
     }
 
@@ -211,6 +214,7 @@ final class SimulatedCluster {
         begin();
         clients.forEach(SimulatedClient::start);
         visitors.start();
+        regulars.start();
         chaos.start();
         for (int event = 0; event < scenario.events() && timeline.next(); event++) {}
         settle();
@@ -221,6 +225,7 @@ final class SimulatedCluster {
         luck.stop();
         clients.forEach(SimulatedClient::stop);
         visitors.stop();
+        regulars.stop();
         world.network().perfect();
         isSlow = false;
         List<SimulatedNode> healed = heal();

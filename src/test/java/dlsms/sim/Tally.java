@@ -2,10 +2,13 @@ package dlsms.sim;
 
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** What came of many runs together. Any thread. */
 final class Tally {
     private final EnumMap<Fault, Long> faults = new EnumMap<>(Fault.class);
+    private final SortedMap<String, Long> accepted = new TreeMap<>();
     private long seeds;
     private long seedsWithAllFaults;
     private long events;
@@ -25,6 +28,7 @@ final class Tally {
         committed += report.committed();
         reservations += report.reservations();
         reads += report.reads();
+        report.accepted().forEach((kind, times) -> accepted.merge(kind, times, Long::sum));
         fewestEvents = Math.min(fewestEvents, report.events());
         report.faults().forEach((fault, times) -> faults.merge(fault, times, Long::sum));
     }
@@ -49,7 +53,8 @@ final class Tally {
                 .append(" entries committed, ")
                 .append(reservations)
                 .append(" reservations, ");
-        text.append(reads).append(" reads\n").append("faults:\n");
+        text.append(reads).append(" reads\n");
+        text.append("accepted for presence and rooms: ").append(accepted).append("\nfaults:\n");
         for (Fault fault : Fault.values()) {
             text.append("  ").append(fault).append(' ');
             text.append(faults.getOrDefault(fault, 0L)).append('\n');

@@ -1,9 +1,5 @@
 package dlsms.sim;
 
-import dlsms.codec.CommandCodec;
-import dlsms.codec.Request;
-import dlsms.node.AppliedProposal;
-import dlsms.node.ProposalOutcome;
 import dlsms.seat.Actor;
 import dlsms.seat.Outcome;
 import dlsms.seat.Reservation;
@@ -13,10 +9,8 @@ import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import dlsms.seat.UserId;
-import dlsms.statemachine.SeatAnswer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -25,29 +19,25 @@ import java.util.random.RandomGenerator;
  * ask for what is over. Whose question is lost gives up.
  */
 final class Visitors {
-    private static final long DEADLINE_MICROS = 1_000_000;
+    private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "visitor");
     private static final long BETWEEN_MICROS_MAX = 3_000_000;
     private static final Duration STAY = Duration.ofHours(2);
 
     private final World world;
-    private final History history;
+    private final Questions questions;
     private final Punctuality right;
     private final RandomGenerator dice;
-    private long asked;
-    private boolean stopped;
-
-    private record Question(String id, byte[] command, long floorBefore, Instant since, Consumer<Outcome> then) {}
 
     Visitors(World world, RandomGenerator dice) {
         this.world = world;
-        this.history = world.invariants().history();
+        this.questions = new Questions("visitor", world, dice);
         this.right = world.invariants().punctuality();
         this.dice = dice;
     }
 
     void start() {
         world.timeline().in(dice.nextLong(BETWEEN_MICROS_MAX), () -> {
-            if (!stopped) {
+            if (!questions.isStopped()) {
                 ask(new SeatCommand.AddSeat("Annex", "Hall", false, false, false), this::comes);
                 start();
             }
@@ -55,7 +45,7 @@ final class Visitors {
     }
 
     void stop() {
-        stopped = true;
+        questions.stop();
     }
 
     private void comes(Outcome outcome) {
@@ -115,48 +105,6 @@ final class Visitors {
     }
 
     private void ask(SeatCommand command, Consumer<Outcome> then) {
-        asked += 1;
-        String id = "visitor/" + asked;
-        byte[] encoded = CommandCodec.encode(new Request(id, new Actor(new UserId(0), Role.STAFF, "visitor"), command));
-        attempt(new Question(id, encoded, history.floor(), right.now(), then));
-    }
-
-    private void attempt(Question question) {
-        SimulatedNode node = List.copyOf(world.nodes().values())
-                .get(dice.nextInt(world.nodes().size()));
-        if (stopped) {
-            return;
-        }
-        if (!node.isUp()) {
-            again(question);
-            return;
-        }
-        history.attempted(question.id());
-        node.propose(question.command(), DEADLINE_MICROS).thenAccept(result -> hears(question, result));
-    }
-
-    private void again(Question question) {
-        world.timeline().in(dice.nextLong(100_000), () -> attempt(question));
-    }
-
-    // What follows from an answer happens after the turn that gave it.
-    private void hears(Question question, ProposalOutcome result) {
-        world.log().line("visitor hears of " + question.id() + ": " + result);
-        switch (result) {
-            case AppliedProposal applied -> {
-                history.written(question.id(), question.floorBefore());
-                Outcome outcome = SeatAnswer.of(applied.answer()).outcome();
-                world.timeline().in(dice.nextLong(10_000), () -> question.then().accept(outcome));
-            }
-            case ProposalOutcome.Refused refused -> {
-                history.refused(question.id());
-                again(question);
-            }
-            case ProposalOutcome.Busy busy -> {
-                history.refused(question.id());
-                again(question);
-            }
-            case ProposalOutcome.Unknown unknown -> again(question);
-        }
+        questions.ask(STAFF, command, then);
     }
 }

@@ -88,6 +88,11 @@ final class Wishes {
         return first.isEmpty() ? drawn(own) : new Wish(STAFF, first.poll());
     }
 
+    /** Whether others still wait for this client's rules, users and seats. */
+    boolean isFounding() {
+        return !first.isEmpty();
+    }
+
     /** Whether nothing else makes sense before this is done. */
     boolean insistsOn(SeatCommand command) {
         return command instanceof SeatCommand.Register

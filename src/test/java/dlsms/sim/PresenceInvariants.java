@@ -1,0 +1,103 @@
+package dlsms.sim;
+
+import static dlsms.sim.Invariant.CHECK_IN_IS_PROVEN;
+import static dlsms.sim.Invariant.PASSAGE_NEVER_BACK;
+
+import dlsms.seat.Outcome;
+import dlsms.seat.Passage;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.Proof;
+import dlsms.seat.Reservation;
+import dlsms.seat.ReservationId;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatState;
+import dlsms.seat.User;
+import dlsms.seat.UserId;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** Works out from the commands alone who has proven their presence, and compares that with outcomes and states. */
+final class PresenceInvariants {
+
+    // The order is written a second time here, because the rule under test can't vouch for itself.
+    private static final Comparator<Passage> ORDER =
+            Comparator.comparing(Passage::time).thenComparing(Passage::number);
+
+    private final Watch watch;
+
+    /** Each user's newest passage, by the index from which it is the newest. */
+    private final SortedMap<UserId, NavigableMap<Long, Passage>> passages = new TreeMap<>();
+
+    private final SortedSet<ReservationId> checkedIn = new TreeSet<>();
+    private final SortedSet<ReservationId> reported = new TreeSet<>();
+    private boolean areScreensOff;
+
+    PresenceInvariants(Watch watch) {
+        this.watch = watch;
+    }
+
+    /** @param needsNoProof whether a reservation is outside the area that needs a code */
+    void follow(RegularsLog.Accepted done, Predicate<Reservation> needsNoProof) {
+        switch (done.command()) {
+            case PresenceCommand.SuspendPresence suspend -> areScreensOff = true;
+            case PresenceCommand.SeeScreen see -> areScreensOff = false;
+            case PresenceCommand.PassGate pass -> passed(done, pass);
+            case PresenceCommand.ReportEmpty report -> done.reservations().forEach(each -> reported.add(each.id()));
+            default -> {}
+        }
+        for (Reservation each : done.reservations()) {
+            boolean isThere = each.status() == Reservation.Status.CHECKED_IN && !each.isAway();
+            if (isThere && (checkedIn.add(each.id()) || reported.remove(each.id())) && !needsNoProof.test(each)) {
+                watch.holds(CHECK_IN_IS_PROVEN, areScreensOff || isProven(done, each), () -> "no proof in " + done);
+            }
+        }
+    }
+
+    private void passed(RegularsLog.Accepted done, PresenceCommand.PassGate pass) {
+        Optional<Passage> before = newest(pass.user(), done.index());
+        boolean isNewer = before.stream().allMatch(known -> ORDER.compare(pass.passage(), known) > 0);
+        boolean isOutdated = done.outcome() instanceof Outcome.Done;
+        watch.holds(PASSAGE_NEVER_BACK, isNewer != isOutdated, () -> "after " + before + " comes " + done);
+        if (isNewer) {
+            passages.computeIfAbsent(pass.user(), any -> new TreeMap<>()).put(done.index(), pass.passage());
+        }
+    }
+
+    private Optional<Passage> newest(UserId user, long index) {
+        return Optional.ofNullable(passages.get(user))
+                .map(all -> all.floorEntry(index))
+                .map(Map.Entry::getValue);
+    }
+
+    private boolean isProven(RegularsLog.Accepted done, Reservation there) {
+        boolean hasCode = switch (done.command()) {
+            case SeatCommand.CheckIn in -> in.proof().equals(Optional.of(Proof.CODE));
+            case SeatCommand.SitDown down -> down.proof().equals(Optional.of(Proof.CODE));
+            case PresenceCommand.Arrive arrive -> true;
+            default -> false;
+        };
+        return hasCode
+                || newest(there.user(), done.index()).filter(Passage::entered).isPresent();
+    }
+
+    void look(long index, SeatState state) {
+        for (User user : RegularWishes.users(state)) {
+            Optional<Passage> stored = user.standing().history().passage();
+            Optional<Passage> newest = newest(user.id(), index);
+            watch.holds(PASSAGE_NEVER_BACK, stored.equals(newest), () -> stored + " is stored instead of " + newest);
+        }
+        for (Reservation each : RegularWishes.open(state)) {
+            watch.holds(
+                    CHECK_IN_IS_PROVEN,
+                    each.status() != Reservation.Status.CHECKED_IN || checkedIn.contains(each.id()),
+                    () -> "no command has checked in " + each);
+        }
+    }
+}

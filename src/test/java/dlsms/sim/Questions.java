@@ -1,0 +1,93 @@
+package dlsms.sim;
+
+import dlsms.codec.CommandCodec;
+import dlsms.codec.Request;
+import dlsms.node.AppliedProposal;
+import dlsms.node.ProposalOutcome;
+import dlsms.seat.Actor;
+import dlsms.seat.Outcome;
+import dlsms.seat.SeatCommand;
+import dlsms.statemachine.SeatAnswer;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Proposes commands at random nodes, and repeats each until it is applied or its answer is lost. */
+final class Questions {
+    private static final long DEADLINE_MICROS = 1_000_000;
+
+    private final String name;
+    private final World world;
+    private final History history;
+    private final RandomGenerator dice;
+    private long asked;
+    private boolean stopped;
+
+    private record Question(String id, byte[] command, long floorBefore, Consumer<Outcome> then) {}
+
+    /** @param name the beginning of all request ids */
+    Questions(String name, World world, RandomGenerator dice) {
+        this.name = name;
+        this.world = world;
+        this.history = world.invariants().history();
+        this.dice = dice;
+    }
+
+    void ask(Actor actor, SeatCommand command, Consumer<Outcome> then) {
+        asked += 1;
+        String id = name + "/" + asked;
+        world.log().line(name + " asks " + id + ": " + command);
+        attempt(new Question(id, CommandCodec.encode(new Request(id, actor, command)), history.floor(), then));
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    boolean isStopped() {
+        return stopped;
+    }
+
+    SimulatedNode anyNode() {
+        return List.copyOf(world.nodes().values())
+                .get(dice.nextInt(world.nodes().size()));
+    }
+
+    private void attempt(Question question) {
+        SimulatedNode node = anyNode();
+        if (stopped) {
+            return;
+        }
+        if (!node.isUp()) {
+            again(question);
+            return;
+        }
+        history.attempted(question.id());
+        node.propose(question.command(), DEADLINE_MICROS).thenAccept(result -> hears(question, result));
+    }
+
+    private void again(Question question) {
+        world.timeline().in(dice.nextLong(100_000), () -> attempt(question));
+    }
+
+    // What follows from an answer happens after the turn that gave it.
+    private void hears(Question question, ProposalOutcome result) {
+        world.log().line(name + " hears of " + question.id() + ": " + result);
+        switch (result) {
+            case AppliedProposal applied -> {
+                history.written(question.id(), question.floorBefore());
+                Outcome outcome = SeatAnswer.of(applied.answer()).outcome();
+                world.timeline().in(dice.nextLong(10_000), () -> question.then().accept(outcome));
+            }
+            case ProposalOutcome.Refused refused -> {
+                history.refused(question.id());
+                again(question);
+            }
+            case ProposalOutcome.Busy busy -> {
+                history.refused(question.id());
+                again(question);
+            }
+            case ProposalOutcome.Unknown unknown -> again(question);
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package dlsms.sim;
+
+import dlsms.codec.CommandCodec;
+import dlsms.codec.Request;
+import dlsms.node.Answer;
+import dlsms.raft.LogEntry;
+import dlsms.seat.Outcome;
+import dlsms.seat.PartyCommand;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.Reservation;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatState;
+import dlsms.statemachine.SeatAnswer;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Gives the commands of the {@link Regulars} and their outcomes to the invariants, once and in the log's order. */
+final class RegularsLog {
+
+    /** A command that was not refused. */
+    record Accepted(long index, SeatCommand command, Outcome outcome) {
+
+        /** The reservations that the outcome shows. */
+        List<Reservation> reservations() {
+            return switch (outcome) {
+                case Outcome.Reserved(Reservation one) -> List.of(one);
+                case Outcome.CheckedIn(Reservation one) -> List.of(one);
+                case Outcome.Changed(Reservation one) -> List.of(one);
+                case Outcome.ReservedSeveral(List<Reservation> several) -> several;
+                default -> List.of();
+            };
+        }
+    }
+
+    private record Applied(LogEntry entry, Answer answer) {}
+
+    private final PresenceInvariants presence;
+    private final RoomInvariants rooms;
+
+    // A node may die after it has stored an entry's effect and before anybody has seen the outcome. Later entries then
+    // wait here until another node applies that one.
+    private final SortedMap<Long, Applied> waiting = new TreeMap<>();
+    private final SortedSet<String> requests = new TreeSet<>();
+    private final SortedMap<String, Long> accepted = new TreeMap<>();
+    private long lastIndex;
+
+    RegularsLog(Watch watch) {
+        this.rooms = new RoomInvariants(watch);
+        this.presence = new PresenceInvariants(watch);
+    }
+
+    /** The number of accepted commands of each kind. */
+    SortedMap<String, Long> accepted() {
+        return new TreeMap<>(accepted);
+    }
+
+    void applied(LogEntry entry, Answer answer) {
+        waiting.put(entry.index(), new Applied(entry, answer));
+        while (waiting.containsKey(lastIndex + 1)) {
+            lastIndex += 1;
+            Applied next = waiting.remove(lastIndex);
+            if (next.entry().kind() == LogEntry.Kind.COMMAND) {
+                follow(CommandCodec.decode(next.entry().command()), next.answer());
+            }
+        }
+    }
+
+    private void follow(Request request, Answer answer) {
+        if (!request.requestId().startsWith(Regulars.NAME) || !requests.add(request.requestId())) {
+            return;
+        }
+        var done =
+                new Accepted(lastIndex, request.command(), SeatAnswer.of(answer).outcome());
+        if (!(done.outcome() instanceof Outcome.Rejected)) {
+            accepted.merge(kind(done), 1L, Long::sum);
+            rooms.follow(done);
+            presence.follow(done, rooms::isRoom);
+        }
+    }
+
+    private static String kind(Accepted done) {
+        String name = done.command().getClass().getSimpleName();
+        return switch (done.command()) {
+            case SeatCommand.CheckIn in ->
+                name + " "
+                        + done.reservations().stream()
+                                .flatMap(each -> each.details().proof().stream())
+                                .map(proof -> proof.field())
+                                .findFirst()
+                                .orElse("unproven");
+            case PresenceCommand.PassGate pass when done.outcome() instanceof Outcome.Done -> name + " outdated";
+            case PartyCommand.AnswerInvitation answer -> name + (answer.accepted() ? " yes" : " no");
+            case PartyCommand.DecideApproval decide -> name + (decide.approved() ? " yes" : " no");
+            default ->
+                done.reservations().stream()
+                                        .anyMatch(
+                                                each -> each.details().origin().isPresent())
+                                && done.command() instanceof PresenceCommand
+                        ? name + " after release"
+                        : name;
+        };
+    }
+
+    /** Checks a state, unless the outcomes of some of its entries are still unknown. */
+    void look(long index, SeatState state) {
+        if (index <= lastIndex) {
+            presence.look(index, state);
+            rooms.look(state);
+        }
+    }
+}

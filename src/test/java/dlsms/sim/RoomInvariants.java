@@ -1,0 +1,112 @@
+package dlsms.sim;
+
+import static dlsms.sim.Invariant.GUEST_IN_ONE_ROOM;
+import static dlsms.sim.Invariant.PENDING_IS_NOT_USED;
+import static dlsms.sim.Invariant.PENDING_IS_NO_NO_SHOW;
+
+import dlsms.seat.Guest;
+import dlsms.seat.PartyCommand;
+import dlsms.seat.Reservation;
+import dlsms.seat.ReservationDetails;
+import dlsms.seat.ReservationId;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatState;
+import dlsms.seat.User;
+import dlsms.seat.UserId;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Works out from the commands alone what each room waits for, and compares that with outcomes and states. */
+final class RoomInvariants {
+
+    private final Watch watch;
+    private final SortedMap<ReservationId, Meeting> meetings = new TreeMap<>();
+    private final SortedSet<ReservationId> approved = new TreeSet<>();
+    private final SortedSet<ReservationId> checkedIn = new TreeSet<>();
+
+    private record Meeting(Reservation made, SortedSet<UserId> confirmed) {}
+
+    RoomInvariants(Watch watch) {
+        this.watch = watch;
+    }
+
+    boolean isRoom(Reservation reservation) {
+        return meetings.containsKey(ReservationDetails.Origin.of(reservation).id());
+    }
+
+    void follow(RegularsLog.Accepted done) {
+        switch (done.command()) {
+            case SeatCommand.Reserve reserve
+            when !reserve.party().isAlone() ->
+                done.reservations().forEach(made -> meetings.put(made.id(), new Meeting(made, new TreeSet<>())));
+            case PartyCommand command
+            when meetings.containsKey(command.reservation()) ->
+                change(command, meetings.get(command.reservation()).confirmed());
+            default -> {}
+        }
+        for (Reservation each : done.reservations()) {
+            if (isRoom(each) && each.status() == Reservation.Status.CHECKED_IN && checkedIn.add(each.id())) {
+                // A room that is given again after a no-show has a new number.
+                ReservationId first = ReservationDetails.Origin.of(each).id();
+                watch.holds(PENDING_IS_NOT_USED, isSettled(first), () -> "the room still waits in " + done);
+            }
+        }
+    }
+
+    private void change(PartyCommand command, SortedSet<UserId> confirmed) {
+        switch (command) {
+            case PartyCommand.AnswerInvitation answer when answer.accepted() -> confirmed.add(answer.guest());
+            case PartyCommand.AnswerInvitation answer -> confirmed.remove(answer.guest());
+            case PartyCommand.ChangeParty change ->
+                confirmed.retainAll(
+                        change.party().guests().stream().map(Guest::user).toList());
+            case PartyCommand.DecideApproval decide when decide.approved() -> approved.add(decide.reservation());
+            case PartyCommand.DecideApproval refused -> {}
+        }
+    }
+
+    private boolean isSettled(ReservationId id) {
+        return approved.contains(id) && !meetings.get(id).confirmed().isEmpty();
+    }
+
+    void look(SeatState state) {
+        RegularWishes.users(state).forEach(this::noShowsWereSettled);
+        // A room that is given again keeps its guests, even one who has confirmed elsewhere since its release.
+        List<Reservation> open = RegularWishes.open(state).stream()
+                .filter(each -> each.details().origin().isEmpty())
+                .toList();
+        for (Reservation one : open) {
+            open.stream()
+                    .filter(other ->
+                            !other.user().equals(one.user()) && other.slot().overlaps(one.slot()))
+                    .forEach(other -> watch.holds(
+                            GUEST_IN_ONE_ROOM,
+                            Collections.disjoint(confirmed(one), confirmed(other)),
+                            () -> "a guest is in " + one + " and in " + other));
+        }
+    }
+
+    /** An account stores each no-show as the start of the reservation. Only those of rooms count. */
+    private void noShowsWereSettled(User user) {
+        List<Instant> noShows = user.standing().noShows();
+        boolean wereSettled = noShows.stream()
+                .allMatch(start -> meetings.values().stream()
+                        .map(Meeting::made)
+                        .anyMatch(made -> made.user().equals(user.id())
+                                && made.slot().start().equals(start)
+                                && isSettled(made.id())));
+        watch.holds(PENDING_IS_NO_NO_SHOW, wereSettled, () -> user.id() + " has the no-shows " + noShows);
+    }
+
+    private static List<UserId> confirmed(Reservation reservation) {
+        return reservation.party().guests().stream()
+                .filter(Guest::hasConfirmed)
+                .map(Guest::user)
+                .toList();
+    }
+}
