@@ -37,10 +37,11 @@ final class ChaosRun {
     Report run() {
         try (var site = new Site("chaos");
                 var cluster = RealCluster.prepare(site.folder(), site.places(), List.of("--sample-data"))
-                        .started()) {
+                        .started();
+                var calls = new PatientCalls(cluster)) {
             boolean well = false;
             try {
-                var report = run(site, cluster);
+                var report = run(site, cluster, calls);
                 well = report.broken().isEmpty();
                 return report;
             } finally {
@@ -51,11 +52,14 @@ final class ChaosRun {
         }
     }
 
-    private Report run(Site site, RealCluster cluster) {
+    private Report run(Site site, RealCluster cluster, PatientCalls calls) {
         var order = new ArrayList<>(settings.faults());
         Collections.shuffle(order, new Random(settings.seed()));
         var trouble = new Trouble(cluster, site, new Random(settings.seed()), order);
-        var clients = startClients(cluster);
+        var annex = Annex.open(calls, cluster.operatorToken());
+        var receipts = new Receipts();
+        var clients = new ArrayList<>(startClients(cluster));
+        clients.addAll(new AnnexClients(annex, calls, receipts).start(settings.lasts(), () -> over));
         trouble.stirFor(settings.lasts());
         trouble.healAll();
         var broken = new ArrayList<>(trouble.broken());
@@ -70,7 +74,8 @@ final class ChaosRun {
         broken.addAll(board.strange());
         var verdict = Checker.check(board.history(), board.horizon(), ends);
         broken.addAll(verdict.broken());
-        return new Report(lines(trouble, verdict, views), broken);
+        broken.addAll(receipts.check(annex.heldByEachNode(calls)));
+        return new Report(lines(trouble, verdict, views, receipts), broken);
     }
 
     private List<Thread> startClients(RealCluster cluster) {
@@ -127,11 +132,13 @@ final class ChaosRun {
                 .until(() -> Asking.ask(node, question), answer -> true);
     }
 
-    private List<String> lines(Trouble trouble, Checker.Verdict verdict, List<GetStatusResponse> views) {
+    private List<String> lines(
+            Trouble trouble, Checker.Verdict verdict, List<GetStatusResponse> views, Receipts receipts) {
         var lines = new ArrayList<String>();
         lines.add("seed: " + settings.seed());
         lines.add("calls: " + board.calls() + ", of them writes answered: " + board.writes() + ", outcomes unknown: "
                 + board.unknown());
+        lines.addAll(receipts.lines());
         lines.add("faults: " + trouble.counts());
         lines.add("entries: " + views.getFirst().getLastIndex() + ", state hash on all nodes: "
                 + views.getFirst().getStateHash());

@@ -52,6 +52,11 @@ final class Wire {
         };
     }
 
+    /** The reason that the node gave. Empty if the error comes from the connection. */
+    static String reason(StatusRuntimeException error) {
+        return info(error).getReason();
+    }
+
     private static Refusal answer(Told told) {
         return new Refusal.Answer(told);
     }

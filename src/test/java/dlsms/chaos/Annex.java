@@ -1,0 +1,137 @@
+package dlsms.chaos;
+
+import dlsms.process.RealNode;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.BookingRules;
+import dlsms.wire.v1.BookingRulesServiceGrpc;
+import dlsms.wire.v1.CreateDeviceKeyRequest;
+import dlsms.wire.v1.CreateSeatRequest;
+import dlsms.wire.v1.CreateSessionRequest;
+import dlsms.wire.v1.CreateUserRequest;
+import dlsms.wire.v1.ListReservationsRequest;
+import dlsms.wire.v1.PresenceServiceGrpc;
+import dlsms.wire.v1.Reservation;
+import dlsms.wire.v1.ReservationServiceGrpc;
+import dlsms.wire.v1.SeatServiceGrpc;
+import dlsms.wire.v1.UpdateUserRequest;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A branch that only the {@link AnnexClients} use. Each check-in there needs a code or a gate, and its room needs a
+ * guest who confirms and approval by staff.
+ *
+ * @param staff a token
+ */
+record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regular host, List<Account> guests) {
+
+    private static final String BRANCH = "Chaos Annex";
+    private static final String DESKS = "Desks";
+    private static final String ROOMS = "Rooms";
+    private static final String PASSWORD = "a password for the annex";
+
+    record Keys(String screen, String gate) {}
+
+    /** The number of the card is the student ID. */
+    record Account(String studentId, String token) {}
+
+    /** A user with a seat that nobody else wants. */
+    record Regular(Account account, int seat) {}
+
+    /** Creates the seats, rules, accounts and keys. */
+    static Annex open(PatientCalls calls, String staff) {
+        var typist = new Regular(account(calls, staff, "typist"), seat(calls, staff, DESKS));
+        var cardHolder = new Regular(account(calls, staff, "card"), seat(calls, staff, DESKS));
+        var host = new Regular(account(calls, staff, "host"), seat(calls, staff, ROOMS));
+        var everywhere =
+                BookingRules.newBuilder().setBranch(BRANCH).setPresence("code").setAwayMinutes(30);
+        var rooms = BookingRules.newBuilder()
+                .setBranch(BRANCH)
+                .setArea(ROOMS)
+                .setConfirmationsMin(1)
+                .setApprovalHours(1);
+        for (BookingRules rules : List.of(everywhere.build(), rooms.build())) {
+            calls.ask(staff, BookingRulesServiceGrpc::newBlockingStub, stub -> stub.setBookingRules(rules));
+        }
+        var keys = new Keys(
+                key(calls, staff, CreateDeviceKeyRequest.Kind.SCREEN),
+                key(calls, staff, CreateDeviceKeyRequest.Kind.GATE));
+        var guests = List.of(account(calls, staff, "guest1"), account(calls, staff, "guest2"));
+        return new Annex(staff, keys, typist, cardHolder, host, guests);
+    }
+
+    private static Account account(PatientCalls calls, String staff, String name) {
+        String id = "annex-" + name;
+        var user = CreateUserRequest.newBuilder()
+                .setStudentId(id)
+                .setName(name)
+                .setPassword(PASSWORD)
+                .build();
+        var card = UpdateUserRequest.newBuilder()
+                .setUser("student:" + id)
+                .setCard(id)
+                .build();
+        var session = CreateSessionRequest.newBuilder()
+                .setStudentId(id)
+                .setPassword(PASSWORD)
+                .build();
+        calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.createUser(user));
+        calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.updateUser(card));
+        return new Account(
+                id,
+                calls.ask("", AccountServiceGrpc::newBlockingStub, stub -> stub.createSession(session))
+                        .getToken());
+    }
+
+    private static int seat(PatientCalls calls, String staff, String area) {
+        var request = CreateSeatRequest.newBuilder()
+                .setBranch(BRANCH)
+                .setArea(area)
+                .setPeople(area.equals(ROOMS) ? 4 : 1)
+                .build();
+        return calls.ask(staff, SeatServiceGrpc::newBlockingStub, stub -> stub.createSeat(request))
+                .getId();
+    }
+
+    private static String key(PatientCalls calls, String staff, CreateDeviceKeyRequest.Kind kind) {
+        var request = CreateDeviceKeyRequest.newBuilder()
+                .setName("annex-" + kind)
+                .setKind(kind)
+                .setBranch(BRANCH)
+                .build();
+        return calls.ask(staff, PresenceServiceGrpc::newBlockingStub, stub -> stub.createDeviceKey(request))
+                .getKey();
+    }
+
+    /** All reservations of the branch, past ones included, by the id of the node that was asked. */
+    SortedMap<String, List<Reservation>> heldByEachNode(PatientCalls calls) {
+        var held = new TreeMap<String, List<Reservation>>();
+        for (RealNode node : calls.nodes()) {
+            held.put(
+                    node.id(),
+                    List.of(typist, cardHolder, host).stream()
+                            .flatMap(user -> reservations(calls, node, user.account()).stream())
+                            .toList());
+        }
+        return held;
+    }
+
+    private List<Reservation> reservations(PatientCalls calls, RealNode node, Account account) {
+        var all = new ArrayList<Reservation>();
+        var request = ListReservationsRequest.newBuilder()
+                .setUser("student:" + account.studentId())
+                .setPageSize(1_000);
+        do {
+            var page = calls.ask(
+                    () -> node,
+                    staff,
+                    ReservationServiceGrpc::newBlockingStub,
+                    stub -> stub.listReservations(request.build()));
+            all.addAll(page.getReservationsList());
+            request.setPageToken(page.getNextPageToken());
+        } while (!request.getPageToken().isEmpty());
+        return all;
+    }
+}

@@ -1,0 +1,210 @@
+package dlsms.chaos;
+
+import com.google.protobuf.Timestamp;
+import dlsms.chaos.Receipts.Fact;
+import dlsms.wire.v1.AnswerInvitationRequest;
+import dlsms.wire.v1.CancelReservationRequest;
+import dlsms.wire.v1.CheckInRequest;
+import dlsms.wire.v1.CreateReservationRequest;
+import dlsms.wire.v1.DecideApprovalRequest;
+import dlsms.wire.v1.GetScreenCodeRequest;
+import dlsms.wire.v1.ListSeatReservationsRequest;
+import dlsms.wire.v1.PresenceServiceGrpc;
+import dlsms.wire.v1.ReportPassageRequest;
+import dlsms.wire.v1.ReportPassageRequest.Direction;
+import dlsms.wire.v1.ReportPassageResponse.Effect;
+import dlsms.wire.v1.Reservation;
+import dlsms.wire.v1.ReservationServiceGrpc;
+import dlsms.wire.v1.RoomServiceGrpc;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * Three clients of the {@link Annex}: one types codes, one passes a gate, and one meets guests in the room. Each visit
+ * has a new reservation, and no later step undoes what goes into the {@link Receipts}.
+ */
+final class AnnexClients {
+    private static final Duration PAUSE_MIN = Duration.ofMillis(200);
+    private static final Duration STAY = Duration.ofHours(1);
+
+    // A node lists only a limited number of a user's past reservations.
+    private static final int VISITS_MAX = 2_000;
+
+    private final Annex annex;
+    private final PatientCalls calls;
+    private final Receipts receipts;
+
+    // Confined to the gate's thread.
+    private long passages;
+
+    AnnexClients(Annex annex, PatientCalls calls, Receipts receipts) {
+        this.annex = annex;
+        this.calls = calls;
+        this.receipts = receipts;
+    }
+
+    List<Thread> start(Duration lasts, BooleanSupplier isOver) {
+        long pauseNanos = Math.max(PAUSE_MIN.toNanos(), lasts.toNanos() / VISITS_MAX);
+        return Stream.<Runnable>of(this::typeCode, this::passGate, this::meet)
+                .map(visit -> Thread.ofPlatform().name("annex").daemon().start(() -> repeat(visit, pauseNanos, isOver)))
+                .toList();
+    }
+
+    private void repeat(Runnable visit, long pauseNanos, BooleanSupplier isOver) {
+        try {
+            while (!isOver.getAsBoolean()) {
+                attempt(visit);
+                LockSupport.parkNanos(pauseNanos);
+            }
+            // The last visit finds a healed cluster, so even a short run has a complete one.
+            attempt(visit);
+        } catch (RuntimeException e) {
+            receipts.wrong("a client of the annex has failed: " + e);
+        }
+    }
+
+    /** A refusal ends the visit. For example, a code may get too old while no node answers. */
+    private void attempt(Runnable visit) {
+        try {
+            visit.run();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.INTERNAL) {
+                receipts.wrong("a call in the annex was answered " + e.getStatus());
+            }
+            receipts.brokenOff(e.getStatus().getCode() + " " + Wire.reason(e));
+        }
+    }
+
+    private void typeCode() {
+        int id = reserve(annex.typist(), List.of()).getId();
+        expectRefusal("CODE_NEEDED", annex.typist(), id);
+        checkIn(annex.typist(), id, code());
+        receipts.acknowledged(Fact.CODE, id);
+    }
+
+    /** All passages of a visit have the time of its reservation, so the gate's numbers order them. */
+    private void passGate() {
+        Reservation made = reserve(annex.cardHolder(), List.of());
+        ReportPassageRequest in = passage(Direction.IN, made.getCreateTime());
+        if (isApplied(in, Effect.CHECKED_IN)) {
+            receipts.acknowledged(Fact.GATE, made.getId());
+        }
+        if (made.getId() % 2 == 0) {
+            receipts.repeated(report(in));
+        }
+        ReportPassageRequest out = passage(Direction.OUT, made.getCreateTime());
+        isApplied(out, Effect.BREAK_STARTED);
+        receipts.repeated(report(made.getId() % 3 == 0 ? out : in));
+    }
+
+    /** A passage is outdated if a try without an answer was applied before. */
+    private boolean isApplied(ReportPassageRequest passage, Effect expected) {
+        Effect effect = report(passage);
+        boolean isExpected = Set.of(expected, Effect.OUTDATED).contains(effect);
+        if (!isExpected) {
+            receipts.wrong("passage " + passage.getNumber() + " was answered " + effect + " instead of " + expected);
+        }
+        return isExpected;
+    }
+
+    private void meet() {
+        int id = reserve(
+                        annex.host(),
+                        annex.guests().stream().map(Annex.Account::studentId).toList())
+                .getId();
+        answer(annex.guests().getLast(), id, false);
+        receipts.acknowledged(Fact.DECLINED, id);
+        expectRefusal("NOT_CONFIRMED_YET", annex.host(), id);
+        answer(annex.guests().getFirst(), id, true);
+        receipts.acknowledged(Fact.CONFIRMED, id);
+        expectRefusal("NOT_APPROVED_YET", annex.host(), id);
+        var approval = DecideApprovalRequest.newBuilder()
+                .setReservationId(id)
+                .setApprove(true)
+                .build();
+        calls.ask(annex.staff(), RoomServiceGrpc::newBlockingStub, stub -> stub.decideApproval(approval));
+        receipts.acknowledged(Fact.APPROVED, id);
+        checkIn(annex.host(), id, code());
+        receipts.acknowledged(Fact.CODE, id);
+    }
+
+    /** Staff first cancel what earlier visits have left on the seat. */
+    private Reservation reserve(Annex.Regular user, List<String> guests) {
+        var seat =
+                ListSeatReservationsRequest.newBuilder().setSeatId(user.seat()).build();
+        var left = calls.ask(
+                annex.staff(), ReservationServiceGrpc::newBlockingStub, stub -> stub.listSeatReservations(seat));
+        for (Reservation each : left.getReservationsList()) {
+            var cancel = CancelReservationRequest.newBuilder()
+                    .setReservationId(each.getId())
+                    .build();
+            calls.ask(annex.staff(), ReservationServiceGrpc::newBlockingStub, stub -> stub.cancelReservation(cancel));
+        }
+        Instant start = Instant.now().minusSeconds(60);
+        var request = CreateReservationRequest.newBuilder()
+                .setSeatId(user.seat())
+                .setStartTime(Timestamp.newBuilder().setSeconds(start.getEpochSecond()))
+                .setEndTime(Timestamp.newBuilder().setSeconds(start.plus(STAY).getEpochSecond()))
+                .addAllGuests(guests)
+                .build();
+        return calls.ask(
+                user.account().token(),
+                ReservationServiceGrpc::newBlockingStub,
+                stub -> stub.createReservation(request));
+    }
+
+    private String code() {
+        var request =
+                GetScreenCodeRequest.newBuilder().setKey(annex.keys().screen()).build();
+        return calls.ask("", PresenceServiceGrpc::newBlockingStub, stub -> stub.getScreenCode(request))
+                .getDigits();
+    }
+
+    private void checkIn(Annex.Regular user, int id, String code) {
+        var request =
+                CheckInRequest.newBuilder().setReservationId(id).setCode(code).build();
+        calls.ask(user.account().token(), ReservationServiceGrpc::newBlockingStub, stub -> stub.checkIn(request));
+    }
+
+    private void expectRefusal(String reason, Annex.Regular user, int id) {
+        try {
+            checkIn(user, id, "");
+            receipts.wrong("reservation " + id + " was checked in instead of being refused with " + reason);
+        } catch (StatusRuntimeException e) {
+            if (!Wire.reason(e).equals(reason)) {
+                throw e;
+            }
+        }
+    }
+
+    private ReportPassageRequest passage(Direction direction, Timestamp time) {
+        passages += 1;
+        return ReportPassageRequest.newBuilder()
+                .setKey(annex.keys().gate())
+                .setCard(annex.cardHolder().account().studentId())
+                .setDirection(direction)
+                .setTime(time)
+                .setNumber(passages)
+                .build();
+    }
+
+    private Effect report(ReportPassageRequest passage) {
+        return calls.ask("", PresenceServiceGrpc::newBlockingStub, stub -> stub.reportPassage(passage))
+                .getEffect();
+    }
+
+    private void answer(Annex.Account guest, int id, boolean accepts) {
+        var request = AnswerInvitationRequest.newBuilder()
+                .setReservationId(id)
+                .setAccept(accepts)
+                .build();
+        calls.ask(guest.token(), RoomServiceGrpc::newBlockingStub, stub -> stub.answerInvitation(request));
+    }
+}
