@@ -14,6 +14,7 @@ import dlsms.wire.v1.Reservation;
 import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.SeatServiceGrpc;
 import dlsms.wire.v1.UpdateUserRequest;
+import dlsms.wire.v1.User;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -69,8 +70,10 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
                 .setName(name)
                 .setPassword(PASSWORD)
                 .build();
-        var card = UpdateUserRequest.newBuilder()
+        // A new account is one of the staff, who need no proof.
+        var student = UpdateUserRequest.newBuilder()
                 .setUser("student:" + id)
+                .setRole(User.Role.STUDENT)
                 .setCard(id)
                 .build();
         var session = CreateSessionRequest.newBuilder()
@@ -78,7 +81,7 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
                 .setPassword(PASSWORD)
                 .build();
         calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.createUser(user));
-        calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.updateUser(card));
+        calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.updateUser(student));
         return new Account(
                 id,
                 calls.ask("", AccountServiceGrpc::newBlockingStub, stub -> stub.createSession(session))
