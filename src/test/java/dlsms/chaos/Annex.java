@@ -15,6 +15,7 @@ import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.SeatServiceGrpc;
 import dlsms.wire.v1.UpdateUserRequest;
 import dlsms.wire.v1.User;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -32,6 +33,9 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
     private static final String DESKS = "Desks";
     private static final String ROOMS = "Rooms";
     private static final String PASSWORD = "a password for the annex";
+
+    /** Hashing a password on a busy machine takes longer than the usual try. */
+    private static final Duration HASHING = Duration.ofSeconds(30);
 
     record Keys(String screen, String gate) {}
 
@@ -80,11 +84,17 @@ record Annex(String staff, Keys keys, Regular typist, Regular cardHolder, Regula
                 .setStudentId(id)
                 .setPassword(PASSWORD)
                 .build();
-        calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.createUser(user));
+        calls.ask(
+                staff,
+                AccountServiceGrpc::newBlockingStub,
+                stub -> stub.withDeadlineAfter(HASHING).createUser(user));
         calls.ask(staff, AccountServiceGrpc::newBlockingStub, stub -> stub.updateUser(student));
         return new Account(
                 id,
-                calls.ask("", AccountServiceGrpc::newBlockingStub, stub -> stub.createSession(session))
+                calls.ask(
+                                "",
+                                AccountServiceGrpc::newBlockingStub,
+                                stub -> stub.withDeadlineAfter(HASHING).createSession(session))
                         .getToken());
     }
 

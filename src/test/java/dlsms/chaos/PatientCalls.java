@@ -64,7 +64,7 @@ final class PatientCalls implements AutoCloseable {
         long start = System.nanoTime();
         for (int tries = 1; ; tries++) {
             ManagedChannel connection = connection(node.get());
-            // Hashing a password on a busy machine may take longer than the short tries.
+            // On a busy machine even a healthy node may need longer than a short try.
             Duration deadline = tries <= SHORT_TRIES ? FIRST_TRY : LONG_TRY;
             try {
                 return call.apply(service.apply(ClientInterceptors.intercept(connection, headers))
