@@ -78,8 +78,9 @@ class PlantedDefectsTest {
                 new Scenario(seed, nodes, 3_000, EnumSet.of(Fault.LOSS, Fault.DELAY, Fault.CRASH, Fault.CRASH_IN_TURN));
             case STAMP_IS_AGREED, RELEASED_IN_TIME, REFUSED_IN_TIME ->
                 new Scenario(seed, nodes, 12_000, EnumSet.of(Fault.CLOCK_JUMP, Fault.TRANSFER));
+            // A seat is freed while two people wait only after hundreds of commands. One node commits the most.
+            case NOBODY_WAITS_IN_VAIN -> new Scenario(seed, 1, 14_000, Set.of());
             case HELD_FOR_ONE,
-                    NOBODY_WAITS_IN_VAIN,
                     QUOTA_KEPT,
                     CLOSED_MEANS_EMPTY,
                     CHECK_IN_IS_PROVEN,
