@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Collects what the {@link AnnexClients} were told, and checks the final states of the nodes against it. Thread-safe. */
+/** Collects what the {@link AnnexClients} were told, and checks the final states against it. Thread-safe. */
 final class Receipts {
     private final EnumMap<Fact, List<Integer>> acknowledged = new EnumMap<>(Fact.class);
     private final SortedMap<String, Integer> brokenOff = new TreeMap<>();
