@@ -1,12 +1,12 @@
 package dlsms.rules;
 
 import dlsms.seat.BookingRule;
+import dlsms.seat.BookingRules;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
 import dlsms.seat.Slot;
-import dlsms.seat.UserId;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -34,16 +34,12 @@ final class SeatsAtATime {
                 .filter(each -> each.status().isOpen()
                         && each.slot().end().isAfter(context.now())
                         && each.slot().overlaps(slot))
-                .flatMap(each -> context
-                        .state()
-                        .seat(each.seat())
-                        .map(other -> new Held(each.slot(), max(context, other, request.user())))
-                        .stream())
+                .map(each -> new Held(each.slot(), max(context.rules(each))))
                 .toList();
         if (held.isEmpty()) {
             return Optional.empty();
         }
-        int max = max(context, seat, request.user());
+        int max = max(context.rules(seat, request.user()));
         // As many as ever are theirs when one of them begins.
         return Stream.concat(
                         Stream.of(slot.start()),
@@ -64,7 +60,7 @@ final class SeatsAtATime {
                 : Optional.of(Refusal.HAS_SEAT_THEN.rejected(then.getFirst().slot(), least));
     }
 
-    private static int max(RuleContext context, Seat seat, UserId user) {
-        return context.rules(seat, user).value(BookingRule.SEATS_AT_A_TIME_MAX).orElse(Integer.MAX_VALUE);
+    private static int max(BookingRules rules) {
+        return rules.value(BookingRule.SEATS_AT_A_TIME_MAX).orElse(Integer.MAX_VALUE);
     }
 }
