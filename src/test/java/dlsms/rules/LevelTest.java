@@ -3,16 +3,24 @@ package dlsms.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.seat.Actor;
+import dlsms.seat.BookingRule;
 import dlsms.seat.Level;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
 import dlsms.seat.Refusal;
+import dlsms.seat.RuleTerms;
+import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.UpgradeHold;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class LevelTest {
@@ -64,11 +72,45 @@ class LevelTest {
                 "SettleMessages",
                 "SetWebhook",
                 "RemoveWebhook");
-        assertThat(SeatCommands.ofEachKind(Instant.EPOCH)).allSatisfy(command -> {
+        assertThat(commands(kind -> kind.weight > 0)).allSatisfy(command -> {
             String name = command.getClass().getSimpleName();
             Level since = firstRelease.contains(name) ? Level.ZERO : notReleased.contains(name) ? Level.TWO : Level.ONE;
             assertThat(command.since()).isEqualTo(since);
         });
+    }
+
+    /** An older command needs level 2 as soon as it has a proof, a party or a newer rule. */
+    @Test
+    void presenceRoomsAndTheirRulesNeedLevelTwo() {
+        Set<Step.Kind> older = Set.of(Step.Kind.MAKE_ROOM, Step.Kind.RESERVE_HOURS);
+        assertThat(commands(kind -> kind.weight == 0 && !older.contains(kind)))
+                .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
+    }
+
+    @Test
+    void eachRuleNeedsTheLevelOfTheReleaseThatBroughtIt() {
+        for (BookingRule rule : BookingRule.values()) {
+            var values = new TreeMap<BookingRule, Integer>();
+            var texts = new TreeMap<BookingRule, String>();
+            rule.text().ifPresentOrElse(any -> texts.put(rule, ""), () -> values.put(rule, rule.min()));
+            var set = new SeatCommand.SetBookingRules(Scope.ALL, values, new RuleTerms(texts, Optional.empty(), ""));
+            Level since = rule.compareTo(BookingRule.SLOTS) < 0 ? Level.ONE : Level.TWO;
+            assertThat(set.since()).as("%s", rule).isEqualTo(since);
+        }
+        assertThat(startsEvery(60).since()).isEqualTo(Level.ONE);
+        assertThat(startsEvery(61).since()).isEqualTo(Level.TWO);
+    }
+
+    private static SeatCommand startsEvery(int minutes) {
+        return new SeatCommand.SetBookingRules(
+                Scope.ALL, new TreeMap<>(Map.of(BookingRule.START_STEP_MINUTES, minutes)));
+    }
+
+    private static List<SeatCommand> commands(Predicate<Step.Kind> wanted) {
+        return Stream.of(Step.Kind.values())
+                .filter(wanted)
+                .map(kind -> SeatCommands.of(kind, Instant.EPOCH))
+                .toList();
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dlsms.rules;
 
 import dlsms.seat.Actor;
+import dlsms.seat.PartyCommand;
+import dlsms.seat.PresenceCommand;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Role;
@@ -25,6 +27,11 @@ final class NaiveBranchStaff {
         List<String> own = library.user(actor.user())
                 .map(user -> user.standing().branches())
                 .orElse(List.of());
+        List<String> asked = branches(command);
+        return !asked.isEmpty() && own.containsAll(asked) ? new Actor(actor.user(), Role.STAFF, actor.name()) : actor;
+    }
+
+    private List<String> branches(SeatCommand command) {
         List<String> asked = new ArrayList<>();
         switch (command) {
             case SeatCommand.Reserve each -> seat(each.seat(), asked);
@@ -37,6 +44,8 @@ final class NaiveBranchStaff {
             case SeatCommand.ChangeEnd each -> reservation(each.reservation(), asked);
             case SeatCommand.StepAway each -> reservation(each.reservation(), asked);
             case SeatCommand.End each -> reservation(each.reservation(), asked);
+            case PartyCommand each -> reservation(each.reservation(), asked);
+            case PresenceCommand.ReportEmpty each -> seat(each.seat(), asked);
             case SeatCommand.Move each -> {
                 reservation(each.reservation(), asked);
                 seat(each.seat(), asked);
@@ -58,7 +67,7 @@ final class NaiveBranchStaff {
             case SeatCommand.ChangePlace each -> branch(each.scope().branch(), asked);
             default -> {}
         }
-        return !asked.isEmpty() && own.containsAll(asked) ? new Actor(actor.user(), Role.STAFF, actor.name()) : actor;
+        return asked;
     }
 
     private void seat(SeatId id, List<String> asked) {
@@ -72,6 +81,6 @@ final class NaiveBranchStaff {
     }
 
     private void branch(String typed, List<String> asked) {
-        asked.add(library.rules.branch(typed).filter(name -> !name.isEmpty()).orElse("nowhere"));
+        asked.add(library.book.branch(typed).filter(name -> !name.isEmpty()).orElse("nowhere"));
     }
 }

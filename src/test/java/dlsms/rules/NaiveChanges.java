@@ -3,12 +3,17 @@ package dlsms.rules;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.Outcome;
+import dlsms.seat.Party;
+import dlsms.seat.PartyWish;
+import dlsms.seat.Proof;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
 import dlsms.seat.ReservationDetails;
 import dlsms.seat.ReservationId;
+import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,8 +37,8 @@ final class NaiveChanges {
         }
         List<Reservation> made = new ArrayList<>();
         for (SeatCommand.SeatTime wanted : command.wanted()) {
-            var reserve = new SeatCommand.Reserve(command.user(), wanted.seat(), wanted.slot());
-            Outcome outcome = library.reserveOne(actor, now, reserve);
+            var reserve = new SeatCommand.Reserve(command.user(), wanted.seat(), wanted.slot(), false, command.party());
+            Outcome outcome = library.reserving.reserveOne(actor, now, reserve);
             if (!(outcome instanceof Outcome.Reserved(Reservation next))) {
                 made.forEach(each -> library.reservations.removeLast());
                 return ((Outcome.Rejected) outcome).ofItem(made.size() + 1);
@@ -57,12 +62,10 @@ final class NaiveChanges {
                 if (!now.isBefore(end)) {
                     return Refusal.ALREADY_OVER.rejected();
                 }
-                int shortest = library.rules
-                        .value(BookingRule.MINUTES_MIN, old.seat(), old.user())
-                        .orElse(0);
-                boolean isTooShort = old.until(end).slot().length().toMinutes() < shortest;
-                if (isTooShort && !actor.staff() && old.status() == Status.CONFIRMED) {
-                    return Refusal.TOO_SHORT.rejected(shortest);
+                Optional<Outcome> refused =
+                        shorteningRefused(actor, now, old, old.until(end).slot());
+                if (refused.isPresent()) {
+                    return refused.get();
                 }
                 library.replace(old.until(end));
                 library.waitlist.tellAWaiter(old.in(new Slot(end, old.slot().end())), now);
@@ -71,23 +74,37 @@ final class NaiveChanges {
         });
     }
 
+    private Optional<Outcome> shorteningRefused(Actor actor, Instant now, Reservation old, Slot shorter) {
+        if (actor.staff() || old.status() != Status.CONFIRMED) {
+            return Optional.empty();
+        }
+        return library.times
+                .tooLateToCancel(actor, now, old)
+                .or(() -> library.times.wrongForm(now, new SeatCommand.Reserve(old.user(), old.seat(), shorter)))
+                .or(() -> NaiveBookingRules.tooShort(library.book.of(old), shorter));
+    }
+
     private Outcome extend(Actor actor, Instant now, Reservation old, Instant end) {
         var whole =
                 new SeatCommand.Reserve(old.user(), old.seat(), old.until(end).slot());
         var added = new SeatCommand.Reserve(
                 old.user(), old.seat(), new Slot(old.slot().end(), end));
-        List<Reservation> others = library.reservations.stream()
-                .filter(each -> !each.id().equals(old.id()))
-                .toList();
         if (library.hours.isTooLong(old.seat(), whole.slot(), now)) {
             return Refusal.TOO_LONG.rejected(24);
         }
-        return library.rules
-                .tooLong(actor, old.seat(), old.user(), whole.slot())
-                .or(() -> library.taken(actor, added))
+        NaiveRules rules = library.book.of(old).binding(actor);
+        boolean isUndecided =
+                old.status() == Status.CONFIRMED && old.party().approveBy().isPresent();
+        if (rules.isOn(BookingRule.APPROVAL_HOURS) && !isUndecided) {
+            return Refusal.APPROVAL_NEEDED.rejected();
+        }
+        return NaiveTimes.tooEarlyToExtend(rules, old.slot().end(), now)
+                .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, whole))
+                .or(() -> tooLong(rules, old, added.slot()))
+                .or(() -> library.reserving.taken(actor, added))
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.barred(old.user(), now))
-                .or(() -> actor.staff() ? Optional.empty() : library.rules.hasSeatThen(now, added, others))
-                .or(() -> library.hours.refused(actor, now, whole, others))
+                .or(() -> actor.staff() ? Optional.empty() : library.rules.hasSeatThen(now, rules, added, others(old)))
+                .or(() -> library.hours.refused(actor, now, whole, others(old), NaiveWay.changing(old)))
                 .orElseGet(() -> {
                     Reservation extended = library.replace(old.until(end));
                     library.waitlist.taken(List.of(extended), now);
@@ -95,39 +112,73 @@ final class NaiveChanges {
                 });
     }
 
+    private List<Reservation> others(Reservation old) {
+        return library.reservations.stream()
+                .filter(each -> !each.id().equals(old.id()))
+                .toList();
+    }
+
+    private Optional<Outcome> tooLong(NaiveRules rules, Reservation old, Slot added) {
+        long minutes = old.slot().start().until(added.end()).toMinutes();
+        int max = rules.value(BookingRule.MINUTES_MAX).orElse(1_000_000);
+        int extra = old.status() == Status.CHECKED_IN ? rules.number(BookingRule.EXTRA_MINUTES) : 0;
+        if (minutes > max + extra) {
+            return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(max + extra));
+        }
+        Seat seat = library.seat(old.seat()).orElseThrow();
+        boolean othersWait = library.waitlist.entries.stream()
+                .filter(each -> each.notified().isEmpty() && !each.user().equals(old.user()))
+                .filter(each -> each.seat().equals(Optional.of(seat.id())) || NaiveWaitlist.isForPlace(each, seat))
+                .anyMatch(each -> each.span().isPresent()
+                        ? each.span().get().overlaps(added)
+                        : each.desired().stream().allMatch(added::contains));
+        return minutes > max && othersWait ? Optional.of(Refusal.OTHERS_WAIT.rejected(max)) : Optional.empty();
+    }
+
     Outcome move(Actor actor, Instant now, SeatCommand.Move command) {
         return open(actor, now, command.reservation(), Refusal.CANNOT_MOVE, old -> {
             if (old.seat().equals(command.seat())) {
                 return new Outcome.Changed(old);
             }
-            Optional<Outcome> full = library.full(now);
-            Instant start = old.slot().start().isBefore(now) ? now : old.slot().start();
-            library.replace(old.with(Status.CANCELLED)); // so that it counts nowhere
-            var reserve = new SeatCommand.Reserve(
-                    old.user(), command.seat(), new Slot(start, old.slot().end()));
-            Outcome outcome = library.reserveOne(actor, now, reserve);
-            if (!(outcome instanceof Outcome.Reserved(Reservation made))) {
-                library.replace(old);
-                return outcome;
-            }
-            if (full.isPresent()) {
-                library.reservations.removeLast();
-                library.replace(old);
-                return full.get();
-            }
-            boolean isThere = old.status() == Status.CHECKED_IN;
-            if (isThere) {
-                library.weeks.moveOn(NaiveStays.cut(old, now), command.seat());
-            }
-            Reservation later = old.slot().start().isAfter(now)
-                    ? made
-                    : made.withCheckInDeadline(Optional.of(NaiveLibrary.dueAt(old)));
-            Reservation there =
-                    library.replace((isThere ? made.checkedInAt(now) : later).with(afterMove(library, old)));
-            library.waitlist.taken(List.of(there), now);
-            library.waitlist.tellAWaiter(old, now);
-            return new Outcome.Changed(there);
+            var wish = new PartyWish(old.party().people(), old.party().guests());
+            var wanted = new SeatCommand.Reserve(old.user(), command.seat(), NaiveClosing.rest(old, now), false, wish);
+            return library.reserving
+                    .refused(actor, now, wanted, others(old), NaiveWay.changing(old))
+                    .or(() -> library.book.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, old, command.seat())
+                            ? Optional.empty()
+                            : library.times.tooLateToCancel(actor, now, old))
+                    .orElseGet(() -> move(actor, now, old, wanted, command.proof()));
         });
+    }
+
+    private Outcome move(Actor actor, Instant now, Reservation old, SeatCommand.Reserve wanted, Optional<Proof> shown) {
+        Reservation made = continued(library, old, wanted.seat(), now);
+        Party party = actor.staff()
+                ? old.party()
+                : library.parties.party(actor, now, wanted, old.party().confirmBy());
+        Reservation there = made.with(made.details().with(party));
+        if (old.status() != Status.CHECKED_IN) {
+            return moved(now, old, there);
+        }
+        if (!actor.staff() && !NaiveParties.deadlines(party).isEmpty()) {
+            return Refusal.RESERVATION_NEEDED.rejected();
+        }
+        boolean isSameBranch = library.branchOf(old.seat()).equals(library.branchOf(there.seat()));
+        boolean isSameArea = library.areaOf(old.seat()).equals(library.areaOf(there.seat()));
+        Optional<Proof> proof = old.details()
+                .proof()
+                .filter(had -> isSameBranch && library.proofs.accepts(there, had))
+                .or(() -> library.proofs.proof(actor, now, there, shown));
+        return (old.isAway() ? library.proofs.returnRefused(actor, now, old, shown) : Optional.<Outcome>empty())
+                .or(() -> isSameArea ? Optional.empty() : library.proofs.refused(there, proof))
+                .orElseGet(() -> moved(now, old, there.checkedInAt(now, proof)));
+    }
+
+    private Outcome moved(Instant now, Reservation old, Reservation there) {
+        library.periods.moveOn(NaiveStays.left(old, now), there.seat());
+        library.waitlist.taken(List.of(library.add(there)), now);
+        library.waitlist.tellAWaiter(old, now);
+        return new Outcome.Changed(there);
     }
 
     private Outcome open(
@@ -141,8 +192,28 @@ final class NaiveChanges {
                         : otherwise.rejected(reservation.status()));
     }
 
-    /** Returns what a reservation remembers of the one from which its user has moved. */
-    static ReservationDetails afterMove(NaiveLibrary library, Reservation old) {
-        return library.isReleased() ? old.details() : ReservationDetails.movedFrom(old);
+    /** Returns the rest of a reservation at another seat. Nobody gets more time to come by moving. */
+    static Reservation continued(NaiveLibrary library, Reservation old, SeatId seat, Instant now) {
+        Reservation made = library.made(new SeatCommand.Reserve(old.user(), seat, NaiveClosing.rest(old, now)), now);
+        var details = new ReservationDetails(
+                library.isReleased() ? Optional.empty() : Optional.of(origin(old)),
+                old.details().proof(),
+                NaiveWay.changing(old).isUncounted(library.book.of(made)),
+                Optional.empty(),
+                old.party());
+        if (old.status() == Status.CHECKED_IN) {
+            return made.with(details).checkedInAt(now);
+        }
+        return old.slot().start().isAfter(now)
+                ? made.with(details)
+                : made.with(details).withCheckInDeadline(Optional.of(NaiveLibrary.releasedAt(old)));
+    }
+
+    /** Returns the first of the reservations that this one continues, or itself. */
+    static ReservationDetails.Origin origin(Reservation reservation) {
+        return reservation
+                .details()
+                .origin()
+                .orElse(new ReservationDetails.Origin(reservation.id(), reservation.created()));
     }
 }

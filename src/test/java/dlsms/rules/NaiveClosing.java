@@ -8,8 +8,6 @@ import dlsms.seat.Outcome;
 import dlsms.seat.Profile;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
-import dlsms.seat.Reservation.Status;
-import dlsms.seat.ReservationId;
 import dlsms.seat.Role;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
@@ -153,22 +151,8 @@ final class NaiveClosing {
     }
 
     private void move(Reservation from, Seat to, Instant now) {
-        boolean isThere = from.status() == Status.CHECKED_IN;
-        Slot slot = rest(from, now);
-        boolean begins = from.slot().start().isAfter(now);
-        Optional<Instant> awaited = begins
-                ? library.rules.checkInDeadline(new SeatCommand.Reserve(from.user(), to.id(), slot), now)
-                : Optional.of(NaiveLibrary.dueAt(from));
-        library.weeks.moveOn(NaiveStays.left(from, now), to.id());
-        library.reservations.add(new Reservation(
-                new ReservationId(library.reservations.size() + 1),
-                from.user(),
-                to.id(),
-                slot,
-                from.status(),
-                now,
-                isThere ? Optional.of(now) : Optional.empty(),
-                isThere ? from.checkInDeadline() : awaited,
-                NaiveChanges.afterMove(library, from)));
+        Reservation there = NaiveChanges.continued(library, from, to.id(), now);
+        library.periods.moveOn(NaiveStays.left(from, now), to.id());
+        library.add(from.isAway() ? there.withCheckInDeadline(from.checkInDeadline()) : there);
     }
 }

@@ -2,14 +2,19 @@ package dlsms.rules;
 
 import dlsms.hours.ZoneOffsets;
 import dlsms.seat.Actor;
+import dlsms.seat.BookingRule;
 import dlsms.seat.Level;
+import dlsms.seat.MessagingCommand;
 import dlsms.seat.Outcome;
+import dlsms.seat.PartyCommand;
 import dlsms.seat.Policy;
+import dlsms.seat.PresenceCommand;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
 import dlsms.seat.ReservationDetails;
 import dlsms.seat.ReservationId;
+import dlsms.seat.Scope;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatDetails;
@@ -41,18 +46,28 @@ final class NaiveLibrary {
     final List<Reservation> reservations = new ArrayList<>();
     final NaiveWaitlist waitlist;
     final NaiveSpans spans = new NaiveSpans(this);
-    private final NaiveStays stays = new NaiveStays(this);
+    final NaiveReserving reserving = new NaiveReserving(this);
+    final NaiveStays stays = new NaiveStays(this);
     private final NaiveChanges changes = new NaiveChanges(this);
     private final NaiveClosing closing = new NaiveClosing(this);
     private final NaiveAccounts accounts = new NaiveAccounts(this);
     private final NaiveImports imports = new NaiveImports(this);
     final NaiveBookingRules rules = new NaiveBookingRules(this);
     final NaiveOpeningHours hours = new NaiveOpeningHours(this);
-    final NaiveWeeks weeks = new NaiveWeeks(this);
+    final NaiveRuleBook book = new NaiveRuleBook(this);
+    final NaiveTimes times = new NaiveTimes(this);
+    final NaivePeriods periods = new NaivePeriods(this);
+    final NaiveNoShows noShows = new NaiveNoShows(this);
+    final NaiveParties parties = new NaiveParties(this);
+    final NaiveProofs proofs = new NaiveProofs(this);
+    private final NaiveArrivals arrivals = new NaiveArrivals(this);
     private final NaiveHistory history = new NaiveHistory(this);
-    private final NaivePlaces places = new NaivePlaces(this);
+    final NaivePlaces places = new NaivePlaces(this);
     private final NaiveBranchStaff branchStaff = new NaiveBranchStaff(this);
     Level level = Level.ZERO;
+
+    /** The number of reservations before the current command. */
+    int madeBefore;
 
     NaiveLibrary(Policy policy) {
         this.policy = policy;
@@ -60,6 +75,7 @@ final class NaiveLibrary {
     }
 
     Outcome does(Actor asks, Instant now, SeatCommand command) {
+        madeBefore = reservations.size();
         return spans.after(now, () -> decide(branchStaff.withRights(asks, command), now, command));
     }
 
@@ -68,12 +84,12 @@ final class NaiveLibrary {
             case SeatCommand.InitializeCluster found -> new Outcome.Done();
             case SeatCommand.Register register -> accounts.register(actor, now, register);
             case SeatCommand.AddSeat addSeat -> addSeat(actor, addSeat);
-            case SeatCommand.Reserve reserve -> reserve(actor, now, reserve);
-            case SeatCommand.CheckIn checkIn -> checkIn(actor, now, checkIn.reservation());
+            case SeatCommand.Reserve reserve -> reserving.reserve(actor, now, reserve);
+            case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
             case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
             case SeatCommand.Move move -> changes.move(actor, now, move);
             case SeatCommand.ReserveSeveral several -> changes.reserveSeveral(actor, now, several);
-            case SeatCommand.Cancel(ReservationId id) -> cancel(actor, now, id);
+            case SeatCommand.Cancel(ReservationId id) -> reserving.cancel(actor, now, id);
             case SeatCommand.JoinWaitlist join -> waitlist.join(actor, now, join);
             case SeatCommand.LeaveWaitlist(WaitlistId id) -> waitlist.leave(actor, now, id);
             case SeatCommand.Notify notify -> waitlist.notify(actor, now, notify);
@@ -87,10 +103,9 @@ final class NaiveLibrary {
             case SeatCommand.End(ReservationId id) -> stays.end(actor, now, id);
             case SeatCommand.ChangeSeat change -> closing.changeSeat(actor, now, change);
             case SeatCommand.SetPassword(UserId user, String hash) -> stays.setPassword(actor, now, user, hash);
-            case SeatCommand.SetBookingRules set -> rules.set(actor, set);
+            case SeatCommand.SetBookingRules set -> book.set(actor, now, set);
             case SeatCommand.ChangePlace change -> places.change(actor, change);
             case SeatCommand.EraseUser(UserId user) -> closing.erase(actor, now, user);
-            case SeatCommand.OwnMessages own -> accounts.messages(actor, now, own);
             case SeatCommand.SignOut(UserId user) -> stays.signOut(actor, now, user);
             case SeatCommand.LinkPerson link -> accounts.link(actor, now, link);
             case SeatCommand.SetCode code -> imports.setCode(actor, now, code);
@@ -99,13 +114,18 @@ final class NaiveLibrary {
             case SeatCommand.ChangeUser(UserId user, UserChange change) -> stays.changeUser(actor, now, user, change);
             case SeatCommand.SetOpeningHours set -> hours.set(actor, now, set);
             case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> hours.renew(actor, zone);
-            case SeatCommand.SinceTwo newer -> ofMessages(actor);
+            case SeatCommand.SinceTwo newer -> decideNewer(actor, now, newer);
             case SeatCommand.RaiseLevel raise -> raiseLevel(actor, raise.level());
         };
     }
 
-    private static Outcome ofMessages(Actor actor) {
-        return actor.staff() ? new Outcome.Done() : Refusal.NOT_ALLOWED.rejected();
+    private Outcome decideNewer(Actor actor, Instant now, SeatCommand.SinceTwo command) {
+        return switch (command) {
+            case SeatCommand.OwnMessages own -> accounts.messages(actor, now, own);
+            case MessagingCommand messages -> actor.staff() ? new Outcome.Done() : Refusal.NOT_ALLOWED.rejected();
+            case PresenceCommand presence -> arrivals.decide(actor, now, presence);
+            case PartyCommand party -> parties.decide(actor, now, party);
+        };
     }
 
     private static Outcome execute(Actor actor, String text) {
@@ -171,85 +191,23 @@ final class NaiveLibrary {
                 : first(inUse, name -> areSame(name, typed)).orElse(level == Level.ZERO ? typed : typed.strip());
     }
 
-    private Outcome reserve(Actor actor, Instant now, SeatCommand.Reserve command) {
-        Outcome outcome = reserveOne(actor, now, command);
-        if (outcome instanceof Outcome.Reserved(Reservation made)) {
-            waitlist.taken(List.of(made), now);
-        }
-        return outcome;
+    /** Returns the reservation as it is made when nothing is in the way. */
+    Reservation made(SeatCommand.Reserve command, Instant now) {
+        return new Reservation(
+                new ReservationId(reservations.size() + 1),
+                command.user(),
+                command.seat(),
+                command.slot(),
+                Status.CONFIRMED,
+                now,
+                Optional.empty(),
+                rules.checkInDeadline(command, now),
+                ReservationDetails.USUAL);
     }
 
-    /** Those who wait are looked at later. */
-    Outcome reserveOne(Actor actor, Instant now, SeatCommand.Reserve asked) {
-        var command = new SeatCommand.Reserve(asked.user(), asked.seat(), stays.sinceFree(now, asked), asked.late());
-        return unknown(actor, command)
-                .or(() -> wrong(command, now))
-                .or(() -> taken(actor, command))
-                .or(() -> rules.refused(actor, now, command, reservations))
-                .or(() -> hours.refused(actor, now, command, reservations))
-                .or(() -> full(now))
-                .or(() -> rules.lost(command, now))
-                .orElseGet(() -> {
-                    var id = new ReservationId(reservations.size() + 1);
-                    reservations.add(new Reservation(
-                            id,
-                            command.user(),
-                            command.seat(),
-                            command.slot(),
-                            Status.CONFIRMED,
-                            now,
-                            Optional.empty(),
-                            rules.checkInDeadline(command, now),
-                            ReservationDetails.USUAL));
-                    return new Outcome.Reserved(reservations.getLast());
-                });
-    }
-
-    private Optional<Outcome> unknown(Actor actor, SeatCommand.Reserve command) {
-        if (!actor.mayActFor(command.user())) {
-            return Optional.of(Refusal.NOT_ALLOWED.rejected());
-        }
-        if (user(command.user()).isEmpty()) {
-            return Optional.of(Refusal.USER_UNKNOWN.rejected());
-        }
-        return seat(command.seat()).isEmpty() ? Optional.of(Refusal.SEAT_UNKNOWN.rejected()) : Optional.empty();
-    }
-
-    Optional<Outcome> wrong(SeatCommand.Reserve command, Instant now) {
-        Slot slot = command.slot();
-        if (!slot.start().isBefore(slot.end())) {
-            return Optional.of(Refusal.END_NOT_AFTER_START.rejected());
-        }
-        if (hours.isTooLong(command.seat(), slot, now)) {
-            return Optional.of(Refusal.TOO_LONG.rejected(24));
-        }
-        if (!now.isBefore(slot.end())) {
-            return Optional.of(Refusal.ALREADY_OVER.rejected());
-        }
-        if (!now.plus(policy.aheadMax()).isBefore(slot.start())) {
-            return Optional.empty();
-        }
-        var early = Refusal.TOO_FAR_AHEAD.rejected(policy.aheadMax().toDays());
-        return Optional.of(level == Level.ZERO ? early : early.from(slot.start().minus(policy.aheadMax())));
-    }
-
-    Optional<Outcome> taken(Actor actor, SeatCommand.Reserve command) {
-        Seat seat = seat(command.seat()).orElseThrow();
-        if (seat.maintenance()) {
-            return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
-        }
-        if (NaiveClosing.isClosed(seat, command.slot())) {
-            Slot closed = seat.details().closing().orElseThrow().slot();
-            return Optional.of(Refusal.SEAT_CLOSED_THEN.rejected(closed).from(closed.end()));
-        }
-        return reservations.stream()
-                .filter(each ->
-                        each.seat().equals(command.seat()) && each.status().blocks())
-                .map(Reservation::slot)
-                .filter(command.slot()::overlaps)
-                .min(Comparator.comparing(Slot::start))
-                .<Outcome>map(Refusal.SEAT_TAKEN::rejected)
-                .or(() -> waitlist.heldForAnother(actor, command));
+    Reservation add(Reservation made) {
+        reservations.add(made);
+        return made;
     }
 
     Optional<Outcome> full(Instant now) {
@@ -261,40 +219,6 @@ final class NaiveLibrary {
         return live == policy.liveReservationsMax()
                 ? Optional.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()))
                 : Optional.empty();
-    }
-
-    private Outcome checkIn(Actor actor, Instant now, ReservationId id) {
-        return own(actor, now, id, standing -> checkIn(now, standing));
-    }
-
-    private Outcome checkIn(Instant now, Reservation standing) {
-        if (standing.isAway()) {
-            return new Outcome.CheckedIn(replace(standing.withCheckInDeadline(Optional.empty())));
-        }
-        if (standing.status() != Status.CONFIRMED) {
-            return Refusal.CANNOT_CHECK_IN.rejected(standing.status());
-        }
-        if (now.isBefore(rules.checkInFrom(standing))) {
-            var early = Refusal.TOO_EARLY_TO_CHECK_IN.rejected();
-            return level == Level.ZERO ? early : early.from(rules.checkInFrom(standing));
-        }
-        if (!now.isBefore(standing.slot().end())) {
-            return Refusal.TOO_LATE_TO_CHECK_IN.rejected();
-        }
-        return new Outcome.CheckedIn(replace(standing.checkedInAt(now)));
-    }
-
-    private Outcome cancel(Actor actor, Instant now, ReservationId id) {
-        return own(actor, now, id, standing -> {
-            Status status = standing.status();
-            if (status != Status.CONFIRMED && status != Status.CHECKED_IN) {
-                return Refusal.CANNOT_CANCEL.rejected(status);
-            }
-            boolean counts = status == Status.CHECKED_IN && weeks.isLimited(standing);
-            Reservation cancelled = replace(counts ? NaiveStays.cut(standing, now) : standing.with(Status.CANCELLED));
-            waitlist.tellAWaiter(standing, now);
-            return new Outcome.Cancelled(cancelled);
-        });
     }
 
     /** What somebody does with a reservation that they may change, as it stands now. */
@@ -314,24 +238,35 @@ final class NaiveLibrary {
         }
         if (reservation.isAway()) {
             Reservation over = replace(NaiveStays.cut(reservation, now));
+            if (now.isBefore(reservation.slot().end()) && book.of(over).isOn(BookingRule.LATE_RETURN_COUNTS)) {
+                noShows.missed(over, now);
+            }
             waitlist.tellAWaiter(reservation, now);
             return over;
         }
         if (reservation.status() == Status.CHECKED_IN) {
             return replace(reservation.with(Status.COMPLETED));
         }
-        Reservation missed = replace(reservation.with(Status.NO_SHOW));
-        if (isReleased() || dueAt(reservation).isAfter(reservation.created())) {
-            rules.missed(missed, now);
+        boolean isPending = NaiveParties.isPending(reservation);
+        Reservation unused = replace(reservation.with(isPending ? Status.CANCELLED : Status.NO_SHOW));
+        if (!isPending && (isReleased() || releasedAt(reservation).isAfter(reservation.created()))) {
+            noShows.missed(unused, now);
         }
-        waitlist.tellAWaiter(missed, now);
-        return missed;
+        waitlist.tellAWaiter(unused, now);
+        return unused;
+    }
+
+    /** Returns the time until which the user must check in for the first time. */
+    static Instant releasedAt(Reservation reservation) {
+        return reservation.checkInDeadline().orElse(reservation.slot().start().plus(Duration.ofMinutes(15)));
     }
 
     static Instant dueAt(Reservation reservation) {
         return switch (reservation.status()) {
             case CONFIRMED ->
-                reservation.checkInDeadline().orElse(reservation.slot().start().plus(Duration.ofMinutes(15)));
+                Stream.concat(Stream.of(releasedAt(reservation)), NaiveParties.deadlines(reservation.party()).stream())
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow();
             case CHECKED_IN ->
                 reservation
                         .checkInDeadline()
@@ -363,7 +298,7 @@ final class NaiveLibrary {
     Reservation replace(Reservation changed) {
         Reservation before = reservations.set(changed.id().value() - 1, changed);
         if (changed.status() == Status.COMPLETED && before.status() != Status.COMPLETED) {
-            weeks.over(changed, 1);
+            periods.over(changed, Optional.empty());
         }
         return changed;
     }
@@ -388,6 +323,14 @@ final class NaiveLibrary {
 
     Optional<Seat> seat(SeatId id) {
         return first(seats, seat -> seat.id().equals(id));
+    }
+
+    String branchOf(SeatId id) {
+        return seat(id).orElseThrow().branch();
+    }
+
+    Scope areaOf(SeatId id) {
+        return new Scope(branchOf(id), seat(id).orElseThrow().area());
     }
 
     static <T> Optional<T> first(List<T> all, Predicate<T> wanted) {

@@ -16,7 +16,6 @@ import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
-import dlsms.seat.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -47,7 +46,7 @@ final class NaiveOpeningHours {
         if (!actor.staff()) {
             return Refusal.NOT_ALLOWED.rejected();
         }
-        Optional<String> branch = library.rules.branch(command.scope().branch());
+        Optional<String> branch = library.book.branch(command.scope().branch());
         if (branch.isEmpty()) {
             return Refusal.BRANCH_UNKNOWN.rejected();
         }
@@ -129,31 +128,31 @@ final class NaiveOpeningHours {
         return slot.start().isBefore(now) ? new Slot(now, slot.end()) : slot;
     }
 
-    Optional<Outcome> refused(Actor actor, Instant now, SeatCommand.Reserve command, List<Reservation> others) {
+    Optional<Outcome> refused(
+            Actor actor, Instant now, SeatCommand.Reserve command, List<Reservation> others, NaiveWay way) {
         if (actor.staff()) {
             return Optional.empty();
         }
         Slot slot = command.slot();
         SeatId seat = command.seat();
+        NaiveRules rules = library.book.of(command);
+        List<Reservation> counted = others.stream()
+                .filter(each ->
+                        each.user().equals(command.user()) && each.status().blocks())
+                .filter(each -> !each.details().uncounted())
+                .filter(each -> each.slot().end().plus(Duration.ofDays(1)).isAfter(now))
+                .toList();
         return closes(seat, from(slot, now))
                 .<Outcome>map(closes -> Refusal.CLOSED.rejected(
                         new Slot(closes, opensAfter(seat, closes).orElse(slot.end()))))
                 .or(() -> tooEarlyToAsk(
                         seat,
-                        command.user(),
+                        rules,
                         library.isReleased() ? slot.start() : slot.end().minus(PIECE),
                         now))
-                .or(() -> tooMuchOfADay(
-                        command,
-                        others.stream()
-                                .filter(each -> each.user().equals(command.user())
-                                        && each.status().blocks())
-                                .filter(each -> each.slot()
-                                        .end()
-                                        .plus(Duration.ofDays(1))
-                                        .isAfter(now))
-                                .toList()))
-                .or(() -> library.weeks.refused(command, others));
+                .or(() -> way.isUncounted(rules)
+                        ? Optional.empty()
+                        : tooMuchOfADay(command, counted).or(() -> library.periods.refused(command, others)));
     }
 
     Optional<Instant> closes(SeatId seat, Slot slot) {
@@ -180,16 +179,16 @@ final class NaiveOpeningHours {
     }
 
     private List<OpenSpan> open(SeatId seat, LocalDate day) {
-        return first(seat, each -> each.hours().special().containsKey(day))
+        String branch = library.branchOf(seat);
+        return first(branch, each -> each.hours().special().containsKey(day))
                 .map(each -> each.hours().special().get(day).open())
-                .or(() -> first(seat, each -> !each.hours().week().isEmpty())
+                .or(() -> first(branch, each -> !each.hours().week().isEmpty())
                         .map(each -> each.hours().week().getOrDefault(day.getDayOfWeek(), List.of())))
                 .orElse(List.of(new OpenSpan(0, 1_440)));
     }
 
     /** The nearest that says something. */
-    private Optional<OpeningHours> first(SeatId seat, Predicate<OpeningHours> says) {
-        String branch = library.seat(seat).orElseThrow().branch();
+    private Optional<OpeningHours> first(String branch, Predicate<OpeningHours> says) {
         return all.stream()
                 .filter(each ->
                         each.scope().branch().isEmpty() || each.scope().branch().equals(branch))
@@ -198,7 +197,11 @@ final class NaiveOpeningHours {
     }
 
     LocalDateTime local(SeatId seat, Instant moment) {
-        int seconds = first(seat, each -> each.zone().isPresent())
+        return local(library.branchOf(seat), moment);
+    }
+
+    LocalDateTime local(String branch, Instant moment) {
+        int seconds = first(branch, each -> each.zone().isPresent())
                 .flatMap(OpeningHours::zone)
                 .map(zone -> zone.changes().stream()
                         .filter(change -> !change.at().isAfter(moment))
@@ -217,9 +220,9 @@ final class NaiveOpeningHours {
                                 > 0);
     }
 
-    Optional<Outcome> tooEarlyToAsk(SeatId seat, UserId user, Instant start, Instant now) {
-        Optional<Integer> days = library.rules.value(BookingRule.AHEAD_DAYS_MAX, seat, user);
-        int minutes = library.rules.value(BookingRule.AHEAD_FROM, seat, user).orElse(0);
+    Optional<Outcome> tooEarlyToAsk(SeatId seat, NaiveRules rules, Instant start, Instant now) {
+        Optional<Integer> days = rules.value(BookingRule.AHEAD_DAYS_MAX);
+        int minutes = rules.number(BookingRule.AHEAD_FROM);
         LocalDateTime begins = local(seat, start);
         int minutesOfDay = begins.getHour() * 60 + begins.getMinute();
         boolean isNight = !library.isReleased()
@@ -240,32 +243,35 @@ final class NaiveOpeningHours {
         return Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days.get()).from(from));
     }
 
-    /** When that day begins there: the first piece of it. */
-    Instant begins(SeatId seat, Instant before, LocalDate day) {
-        return Stream.iterate(before, piece -> piece.plus(PIECE))
-                .filter(piece -> !local(seat, piece).toLocalDate().isBefore(day))
+    Instant begins(SeatId seat, LocalDate day) {
+        return moment(seat, day.atStartOfDay());
+    }
+
+    /** Returns when the clocks first show that time. The zones of steps are up to three hours ahead and skip none. */
+    Instant moment(SeatId seat, LocalDateTime shown) {
+        return Stream.of(3, 2, 1, 0)
+                .map(hours -> shown.toInstant(ZoneOffset.ofHours(hours)))
+                .filter(moment -> local(seat, moment).equals(shown))
                 .findFirst()
                 .orElseThrow();
     }
 
     private Optional<Outcome> tooMuchOfADay(SeatCommand.Reserve command, List<Reservation> others) {
         SeatId seat = command.seat();
-        int minutesMax = library.rules
-                .value(BookingRule.DAY_MINUTES_MAX, seat, command.user())
-                .orElse(1_000_000);
-        int numberMax = library.rules
-                .value(BookingRule.DAY_RESERVATIONS_MAX, seat, command.user())
-                .orElse(1_000_000);
+        NaiveRules rules = library.book.of(command);
+        if (!rules.isOn(BookingRule.DAY_MINUTES_MAX) && !rules.isOn(BookingRule.DAY_RESERVATIONS_MAX)) {
+            return Optional.empty();
+        }
+        int minutesMax = rules.value(BookingRule.DAY_MINUTES_MAX).orElse(1_000_000);
+        int numberMax = rules.value(BookingRule.DAY_RESERVATIONS_MAX).orElse(1_000_000);
+        List<Reservation> ofMinutes = library.book.counted(BookingRule.DAY_MINUTES_MAX, command, others);
+        List<Reservation> ofNumber = library.book.counted(BookingRule.DAY_RESERVATIONS_MAX, command, others);
         return pieces(command.slot())
                 .map(piece -> local(seat, piece).toLocalDate())
                 .distinct()
                 .flatMap(day -> {
                     Predicate<Instant> isThen =
                             piece -> local(seat, piece).toLocalDate().equals(day);
-                    List<Reservation> ofMinutes =
-                            library.rules.counted(BookingRule.DAY_MINUTES_MAX, seat, command.user(), others);
-                    List<Reservation> ofNumber =
-                            library.rules.counted(BookingRule.DAY_RESERVATIONS_MAX, seat, command.user(), others);
                     long pieces = Stream.concat(
                                     Stream.of(command.slot()),
                                     ofMinutes.stream().map(Reservation::slot))
@@ -273,10 +279,10 @@ final class NaiveOpeningHours {
                             .filter(isThen)
                             .count();
                     long number = ofNumber.stream()
-                            .filter(each -> !library.weeks.hasMovedOn(each, BookingRule.DAY_RESERVATIONS_MAX)
+                            .filter(each -> !library.periods.hasMovedOn(each, BookingRule.DAY_RESERVATIONS_MAX, command)
                                     && pieces(each.slot()).anyMatch(isThen))
                             .count();
-                    Instant next = begins(seat, command.slot().start(), day.plusDays(1));
+                    Instant next = begins(seat, day.plusDays(1));
                     if (5 * pieces > minutesMax) {
                         return Stream.<Outcome>of(
                                 Refusal.DAY_TOO_LONG.rejected(minutesMax).from(next));
@@ -287,24 +293,5 @@ final class NaiveOpeningHours {
                             : Stream.<Outcome>empty();
                 })
                 .findFirst();
-    }
-
-    Optional<Integer> awayMinutes(Reservation reservation, Instant now) {
-        SeatId seat = reservation.seat();
-        UserId user = reservation.user();
-        LocalDateTime local = local(seat, now);
-        int minutes = local.getHour() * 60 + local.getMinute();
-        boolean meal = minutes
-                        >= library.rules
-                                .value(BookingRule.MEAL_FROM, seat, user)
-                                .orElse(0)
-                && minutes
-                        < library.rules
-                                .value(BookingRule.MEAL_UNTIL, seat, user)
-                                .orElse(1_440);
-        return library.rules
-                .value(BookingRule.MEAL_AWAY_MINUTES, seat, user)
-                .filter(any -> meal)
-                .or(() -> library.rules.value(BookingRule.AWAY_MINUTES, seat, user));
     }
 }

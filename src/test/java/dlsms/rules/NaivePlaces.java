@@ -8,13 +8,14 @@ import dlsms.seat.PlaceDetails;
 import dlsms.seat.Refusal;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What is said of the branches of a {@link NaiveLibrary}. */
+/** What is said of the branches and areas of a {@link NaiveLibrary}. */
 final class NaivePlaces {
 
     private final NaiveLibrary library;
@@ -31,18 +32,12 @@ final class NaivePlaces {
         String typed = command.scope().branch();
         Optional<String> branch = typed.isEmpty()
                 ? Optional.of(typed).filter(whole -> library.level == Level.TWO)
-                : library.rules.branch(typed);
+                : library.book.branch(typed);
         if (branch.isEmpty()) {
             return Refusal.BRANCH_UNKNOWN.rejected();
         }
         var scope = new Scope(branch.get(), "");
-        Optional<PlaceDetails> before =
-                NaiveLibrary.first(all, each -> each.scope().equals(scope));
-        int number = 1;
-        while (before.isEmpty() && isTaken(number)) {
-            number += 1;
-        }
-        PlaceDetails old = before.orElse(PlaceDetails.none(number, scope));
+        PlaceDetails old = ofOrNew(scope);
         var changed = new PlaceDetails(
                 old.number(),
                 scope,
@@ -51,14 +46,52 @@ final class NaivePlaces {
                 command.change().contact().orElse(old.contact()),
                 command.change().plan().orElse(old.plan()),
                 merged(old.library(), command.change().library()),
-                Optional.empty());
-        before.ifPresent(all::remove);
+                old.screensOff());
+        all.remove(old);
         if (!(changed.name() + changed.floor() + changed.contact()).isEmpty()
                 || !changed.plan().isEmpty()
                 || !changed.library().isEmpty()) {
             all.add(changed);
         }
         return new Outcome.Changed(changed);
+    }
+
+    Optional<PlaceDetails> of(Scope scope) {
+        return NaiveLibrary.first(all, each -> each.scope().equals(scope));
+    }
+
+    private PlaceDetails ofOrNew(Scope scope) {
+        int number = 1;
+        while (isTaken(number)) {
+            number += 1;
+        }
+        return of(scope).orElse(PlaceDetails.none(number, scope));
+    }
+
+    Outcome suspend(Scope area, Instant now) {
+        PlaceDetails old = ofOrNew(area);
+        if (areOff(old)) {
+            return new Outcome.Done();
+        }
+        all.remove(old);
+        all.add(old.with(new PlaceDetails.ScreensOff(now, Optional.empty())));
+        return new Outcome.Changed(all.getLast());
+    }
+
+    Outcome resume(Scope place, Instant now) {
+        all.replaceAll(each -> areOff(each) && isIn(each.scope(), place)
+                ? each.with(new PlaceDetails.ScreensOff(
+                        each.screensOff().orElseThrow().since(), Optional.of(now)))
+                : each);
+        return new Outcome.Done();
+    }
+
+    private static boolean areOff(PlaceDetails place) {
+        return place.screensOff().filter(off -> off.until().isEmpty()).isPresent();
+    }
+
+    static boolean isIn(Scope area, Scope place) {
+        return place.equals(area) || place.equals(new Scope(area.branch(), ""));
     }
 
     private static SortedMap<LibraryDetail, String> merged(

@@ -118,7 +118,7 @@ final class NaiveSpans {
         after.seats().stream()
                 .filter(seat -> !before.seats().contains(seat))
                 .forEach(seat -> add(freed, seat.id(), new Slot(now, Instant.MAX), now));
-        library.rules.takeJustSet().ifPresent(set -> add(freed, after, set, new Slot(now, Instant.MAX), now));
+        library.book.takeJustSet().ifPresent(set -> add(freed, after, set, new Slot(now, Instant.MAX), now));
         changed(before.hours(), after.hours(), (set, old) -> {
             var hours = Optional.of((OpeningHours) set);
             var then = old.map(OpeningHours.class::cast);
@@ -152,13 +152,15 @@ final class NaiveSpans {
         }
     }
 
-    private static boolean beginsToWait(WaitlistEntry entry, Known before, Instant now) {
+    private boolean beginsToWait(WaitlistEntry entry, Known before, Instant now) {
         boolean waited = before.entries().stream()
                 .anyMatch(
                         each -> each.id().equals(entry.id()) && each.notified().isEmpty());
         Optional<User> user =
                 NaiveLibrary.first(before.users(), each -> each.id().equals(entry.user()));
-        return !waited || !mayReserve(user.orElseThrow(), now);
+        return !waited
+                || !mayReserve(user.orElseThrow(), now)
+                        && mayReserve(library.user(entry.user()).orElseThrow(), now);
     }
 
     static boolean mayReserve(User user, Instant now) {
@@ -224,8 +226,8 @@ final class NaiveSpans {
         var user = new Actor(id, library.user(id).orElseThrow().role(), "");
         var wanted = new SeatCommand.Reserve(id, seat.id(), slot);
         return library.rules
-                .refused(user, now, wanted, List.of())
-                .or(() -> library.hours.refused(user, now, wanted, List.of()));
+                .refused(user, now, wanted, List.of(), NaiveWay.RESERVES)
+                .or(() -> library.hours.refused(user, now, wanted, List.of(), NaiveWay.RESERVES));
     }
 
     private static Slot rest(Slot span, Instant now) {
@@ -240,7 +242,8 @@ final class NaiveSpans {
         var span = new Slot(command.desired().get(), command.end().get());
         List<Seat> seats = seats(entry, library.seats);
         List<Optional<Outcome>> refused = seats.stream()
-                .map(seat -> library.wrong(new SeatCommand.Reserve(command.user(), seat.id(), span), now)
+                .map(seat -> library.reserving
+                        .wrong(new SeatCommand.Reserve(command.user(), seat.id(), span), now)
                         .or(() -> refused(command.user(), seat, span, now)))
                 .toList();
         if (seats.isEmpty()) {

@@ -2,6 +2,7 @@ package dlsms.rules;
 
 import dlsms.seat.Actor;
 import dlsms.seat.Outcome;
+import dlsms.seat.Proof;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
@@ -12,7 +13,6 @@ import dlsms.seat.Slot;
 import dlsms.seat.User;
 import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -45,21 +45,31 @@ final class NaiveStays {
 
     Outcome sitDown(Actor actor, Instant now, SeatCommand.SitDown command) {
         var reserve = new SeatCommand.Reserve(command.user(), command.seat(), new Slot(now, command.end()));
-        return library.does(actor, now, reserve) instanceof Outcome.Reserved(Reservation reservation)
-                ? new Outcome.Reserved(library.replace(reservation.checkedInAt(now)))
-                : library.does(actor, now, reserve);
+        Optional<Outcome> refused =
+                library.reserving.refused(actor, now, reserve, library.reservations, NaiveWay.SITS_DOWN);
+        if (refused.isPresent()) {
+            return refused.get();
+        }
+        Reservation made = library.made(reserve, now);
+        Optional<Proof> proof = library.proofs.proof(actor, now, made, command.proof());
+        boolean isUncounted = NaiveWay.SITS_DOWN.isUncounted(library.book.of(made));
+        return library.proofs.refused(made, proof).orElseGet(() -> {
+            Reservation there = library.add(
+                    made.with(made.details().withUncounted(isUncounted)).checkedInAt(now, proof));
+            library.waitlist.taken(List.of(there), now);
+            return new Outcome.Reserved(there);
+        });
     }
 
     Outcome stepAway(Actor actor, Instant now, ReservationId id) {
         return whoIsThere(actor, now, id, Refusal.CANNOT_LEAVE, there -> {
-            Optional<Integer> minutes = library.hours.awayMinutes(there, now);
+            Optional<Instant> back = library.times.awayTime(there, now).map(now::plus);
             if (there.isAway()) {
                 return new Outcome.Changed(there);
             }
-            return minutes.isEmpty()
-                    ? Refusal.NO_BREAKS.rejected()
-                    : new Outcome.Changed(library.replace(
-                            there.withCheckInDeadline(Optional.of(now.plus(Duration.ofMinutes(minutes.get()))))));
+            return back.isEmpty()
+                    ? Refusal.NO_BREAKS.rejected().from(library.times.nextMeal(there, now))
+                    : new Outcome.Changed(library.replace(there.withCheckInDeadline(back)));
         });
     }
 
@@ -133,7 +143,7 @@ final class NaiveStays {
         }
         List<String> branches = new ArrayList<>();
         for (String typed : change.branches().orElse(List.of())) {
-            Optional<String> branch = library.rules.branch(typed).filter(name -> !name.isEmpty());
+            Optional<String> branch = library.book.branch(typed).filter(name -> !name.isEmpty());
             if (branch.isEmpty()) {
                 return Refusal.BRANCH_UNKNOWN.rejected();
             }

@@ -219,12 +219,11 @@ final class NaiveWaitlist {
 
     void offer(WaitlistEntry waiter, SeatId seat, Slot slot, Instant now) {
         WaitlistEntry told = tell(waiter, now);
-        int held = library.rules
-                .value(BookingRule.HOLD_MINUTES, seat, waiter.user())
-                .orElse(0);
+        NaiveRules rules = library.book.of(seat, waiter.user(), from(slot, now).start());
+        int held = rules.number(BookingRule.HOLD_MINUTES);
         Optional.of(held)
                 .filter(minutes -> minutes != 0)
-                .or(() -> library.rules.value(BookingRule.OFFER_MINUTES, seat, waiter.user()))
+                .or(() -> rules.value(BookingRule.OFFER_MINUTES))
                 .map(minutes -> new Offer(seat, from(slot, now), now.plus(Duration.ofMinutes(minutes)), held != 0))
                 .ifPresentOrElse(
                         offer -> entries.set(entries.indexOf(told), told.with(Optional.of(offer))),
@@ -234,14 +233,11 @@ final class NaiveWaitlist {
     private boolean mayReserve(WaitlistEntry waiter, SeatId seat, Slot free, Instant now) {
         User user = library.user(waiter.user()).orElseThrow();
         Instant start = waiter.desired().orElse(from(free, now).start());
+        NaiveRules rules = library.book.of(seat, user.id(), start).binding(Actor.of(user));
         return NaiveSpans.mayReserve(user, now)
-                && (user.staff()
-                        || library.rules
-                                        .tooEarlyToAsk(seat, user.id(), start, now)
-                                        .isEmpty()
-                                && library.hours
-                                        .tooEarlyToAsk(seat, user.id(), start, now)
-                                        .isEmpty());
+                && library.rules.wrongGroup(rules, user.id()).isEmpty()
+                && NaiveTimes.tooEarlyToAsk(rules, start, now).isEmpty()
+                && library.hours.tooEarlyToAsk(seat, rules, start, now).isEmpty();
     }
 
     private static Slot from(Slot slot, Instant now) {

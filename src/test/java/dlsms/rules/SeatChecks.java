@@ -2,6 +2,11 @@ package dlsms.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.codec.CommandCodec;
+import dlsms.codec.EventCodec;
+import dlsms.codec.OutcomeCodec;
+import dlsms.codec.Request;
+import dlsms.raft.LogPosition;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.Cause;
@@ -17,7 +22,9 @@ import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatId;
 import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
+import dlsms.seat.User;
 import dlsms.seat.WaitlistEntry;
+import dlsms.wire.command.EventsRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +39,7 @@ final class SeatChecks {
 
     private SeatChecks() {}
 
-    /** Answers, reservations and waitlist are those of the library that searches plain lists. */
+    /** Answers, reservations, waitlist and accounts are those of the library that searches plain lists. */
     static void answersAreThoseOfTheNaiveLibrary(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         var library = opened(Limits.forProperties(), defect);
         var naive = new NaiveLibrary(Limits.forProperties());
@@ -46,6 +53,7 @@ final class SeatChecks {
         }
         assertThat(library.reservations()).isEqualTo(naive.kept());
         assertThat(library.waitlist()).isEqualTo(naive.waitlist.entries);
+        assertThat(List.copyOf(library.state.users())).isEqualTo(naive.users);
     }
 
     /** As the events tell it: at no time is a seat given to two. */
@@ -105,6 +113,37 @@ final class SeatChecks {
         assertThat(forgets.reservations()).isEqualTo(remembers.reservations());
     }
 
+    /** Commands, outcomes and changed records are the same after they were encoded and decoded. */
+    static void commandsAndTheirResultsSurviveTheirEncoding(List<Step> steps) {
+        Library library = library();
+        for (Step step : steps) {
+            library.later(step.pauses());
+            var request = new Request("", step.asks(), step.command(library.now(), library.state.lastIds()));
+            if (step.kind() != Step.Kind.JOIN || step.seat() != 0) { // In the log, seat 0 means any seat.
+                assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
+            }
+            Outcome outcome = library.does(request.actor(), request.command());
+            if (!(outcome instanceof Outcome.Registered)) { // Its password hash is never encoded.
+                assertThat(OutcomeCodec.decode(OutcomeCodec.encode(outcome).build()))
+                        .isEqualTo(outcome);
+            }
+        }
+        List<SeatEvent> changes = library.events.stream()
+                .filter(SeatEvent.Changed.class::isInstance)
+                .toList();
+        EventsRecord encoded = EventCodec.encode(new LogPosition(1, 1), 0, Actor.SYSTEM, changes);
+        assertThat(records(EventCodec.decode(encoded).events())).isEqualTo(records(changes));
+    }
+
+    /** The outbox holds no secrets of users, so only the causes of their changes are compared. */
+    private static List<Object> records(List<SeatEvent> events) {
+        return events.stream()
+                .flatMap(event -> event.changed().stream())
+                .<Object>map(
+                        each -> each.record() instanceof User ? each.cause() : List.of(each.cause(), each.record()))
+                .toList();
+    }
+
     /** A tick does all that is due or as much as it may, so whoever ticks while something is due comes to an end. */
     static void ticksComeToAnEnd(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         int max = Limits.forProperties().duePerTickMax();
@@ -148,7 +187,14 @@ final class SeatChecks {
 
     /** What is left of a reservation that is over before its time. */
     private static Optional<Reservation> given(SeatEvent.Changed changed, Library library) {
-        boolean frees = Set.of(Cause.CANCELLED, Cause.NO_SHOW, Cause.STAYED_AWAY, Cause.ENDED)
+        boolean frees = Set.of(
+                        Cause.CANCELLED,
+                        Cause.NO_SHOW,
+                        Cause.STAYED_AWAY,
+                        Cause.ENDED,
+                        Cause.NOT_CONFIRMED,
+                        Cause.NOT_APPROVED,
+                        Cause.APPROVAL_REFUSED)
                 .contains(changed.cause());
         return changed.before()
                 .filter(before -> frees && before instanceof Reservation)

@@ -15,8 +15,10 @@ public final class SeatCommands {
 
     /** One of each kind that callers, operators and the cluster itself give once it is there. */
     public static List<SeatCommand> ofEachKind(Instant now) {
-        return Stream.of(Step.Kind.values())
-                .map(kind -> new Step(kind, 0, 0, 1, 1, 1, 2).command(now, LAST))
-                .toList();
+        return Stream.of(Step.Kind.values()).map(kind -> of(kind, now)).toList();
+    }
+
+    static SeatCommand of(Step.Kind kind, Instant now) {
+        return new Step(kind, 0, 0, 1, 1, 1, 2).command(now, LAST);
     }
 }

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -36,10 +37,10 @@ class SeatProperties {
 
     @Provide
     Arbitrary<List<Step>> steps() {
-        return Step.lists(STEPS_MAX);
+        return Arbitraries.oneOf(Step.lists(STEPS_MAX), NewerSteps.lists(STEPS_MAX));
     }
 
-    @Property(tries = 300)
+    @Property(tries = 500)
     void theAnswersAreThoseOfTheNaiveLibrary(@ForAll("steps") List<Step> steps) {
         SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> rules::decide);
     }
@@ -62,6 +63,11 @@ class SeatProperties {
     @Property(tries = 100)
     void forgettingChangesNoAnswer(@ForAll("steps") List<Step> steps) {
         SeatChecks.forgettingChangesNoAnswer(steps, new SeatState(Limits.forgetting(1)));
+    }
+
+    @Property(tries = 100)
+    void commandsAndTheirResultsSurviveTheirEncoding(@ForAll("steps") List<Step> steps) {
+        SeatChecks.commandsAndTheirResultsSurviveTheirEncoding(steps);
     }
 
     @Property(tries = 100)
@@ -260,7 +266,7 @@ class SeatProperties {
     }
 
     private Stream<List<Step>> samples() {
-        return steps().sampleStream().limit(SAMPLES);
+        return Step.lists(STEPS_MAX).sampleStream().limit(SAMPLES);
     }
 
     private static String name(Object fact) {

@@ -95,9 +95,27 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         QUEUE_MESSAGES(1),
         SETTLE_MESSAGES(1),
         SET_WEBHOOK(1),
-        REMOVE_WEBHOOK(1);
+        REMOVE_WEBHOOK(1),
 
-        private final int weight;
+        // Only NewerSteps draw the following kinds, after they have raised the level.
+        SET_NEWER_RULES(0),
+        MAKE_ROOM(0),
+        RESERVE_HOURS(0),
+        RESERVE_ROOM(0),
+        RESERVE_ROOMS(0),
+        CHECK_IN_WITH_PROOF(0),
+        SIT_DOWN_WITH_PROOF(0),
+        MOVE_WITH_PROOF(0),
+        ARRIVE(0),
+        PASS_GATE(0),
+        REPORT_EMPTY(0),
+        SEE_SCREEN(0),
+        SUSPEND_PRESENCE(0),
+        CHANGE_PARTY(0),
+        ANSWER_INVITATION(0),
+        DECIDE_APPROVAL(0);
+
+        final int weight;
 
         Kind(int weight) {
             this.weight = weight;
@@ -135,7 +153,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
     }
 
     /** All alike, where jqwik by itself would mostly take the smallest. */
-    private static Arbitrary<Integer> numbers(int min, int max) {
+    static Arbitrary<Integer> numbers(int min, int max) {
         return Arbitraries.integers().between(min, max).withDistribution(RandomDistribution.uniform());
     }
 
@@ -176,7 +194,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
             case SIT_DOWN -> new SeatCommand.SitDown(new UserId(user), new SeatId(seat), now.plus(minutes(length)));
             case STEP_AWAY -> new SeatCommand.StepAway(newest);
             case END -> new SeatCommand.End(newest);
-            default -> ofStaff(now);
+            default -> kind.weight == 0 ? NewerCommands.of(this, now, newest) : ofStaff(now);
         };
     }
 
@@ -231,7 +249,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
     }
 
     /** The same seat once more later, or another one. */
-    private List<SeatCommand.SeatTime> several(Instant now) {
+    List<SeatCommand.SeatTime> several(Instant now) {
         Slot slot = slot(now);
         Instant later = slot.end().plus(minutes(pause));
         return List.of(
@@ -329,7 +347,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 seat % 2 == 0);
     }
 
-    private Slot slot(Instant now) {
+    Slot slot(Instant now) {
         Instant start = now.plus(minutes(from));
         return new Slot(start, start.plus(minutes(length)));
     }
@@ -361,7 +379,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         };
     }
 
-    private static Duration minutes(int units) {
+    static Duration minutes(int units) {
         return Duration.ofMinutes(5L * units);
     }
 }
