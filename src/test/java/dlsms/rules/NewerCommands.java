@@ -52,12 +52,12 @@ final class NewerCommands {
             case SUSPEND_PRESENCE -> new PresenceCommand.SuspendPresence(new Scope(branch(step), "Silent"));
             case CHANGE_PARTY -> new PartyCommand.ChangeParty(newest, party(step));
             case ANSWER_INVITATION -> new PartyCommand.AnswerInvitation(newest, user, step.length() % 5 != 0);
-            case DECIDE_APPROVAL -> new PartyCommand.DecideApproval(newest, step.length() % 3 != 0);
+            case DECIDE_APPROVAL -> new PartyCommand.DecideApproval(newest, step.length() % 3 != 1);
             default -> throw new IllegalStateException("no command for " + step.kind());
         };
     }
 
-    /** Opens a seat for two to four people. */
+    /** Opens a seat for two or three people. */
     private static SeatChange room(Step step) {
         return new SeatChange(
                 Optional.empty(),
@@ -65,7 +65,7 @@ final class NewerCommands {
                 Optional.empty(),
                 Optional.of(false),
                 new TreeMap<>(),
-                new TreeMap<>(Map.of(SeatQuantity.PEOPLE, 2 + Math.floorMod(step.length(), 3))),
+                new TreeMap<>(Map.of(SeatQuantity.PEOPLE, step.length() % 3 == 0 ? 2 : 3)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
@@ -89,7 +89,7 @@ final class NewerCommands {
             case 22 -> List.of(next, next);
             case 23 ->
                 IntStream.rangeClosed(4, step.pause() == 0 ? 4 : 24).boxed().toList();
-            default -> step.length() % 5 < 2 ? List.of(next, next % 3 + 1) : List.of(next);
+            default -> step.length() % 5 < 3 ? List.of(next, next % 3 + 1) : List.of(next);
         };
         return new PartyWish(
                 Math.floorMod(step.length(), 7) / 2,

@@ -64,7 +64,8 @@ final class NewerSteps {
         Arbitrary<List<Step>> single = steps(Arbitraries.frequency(weighted)).map(List::of);
         Arbitrary<List<Step>> episode = Arbitraries.oneOf(
                 Stream.of(RuleSteps.Topic.values()).map(NewerSteps::episodes).toList());
-        Arbitrary<List<List<Step>>> parts = Arbitraries.frequencyOf(Tuple.of(2, single), Tuple.of(1, episode))
+        Arbitrary<List<List<Step>>> parts = Arbitraries.frequencyOf(
+                        Tuple.of(8, single), Tuple.of(4, episode), Tuple.of(1, episodes(RuleSteps.Topic.ROOMS)))
                 .list()
                 .ofMinSize(max / 10)
                 .ofMaxSize(max / 4);
@@ -87,12 +88,19 @@ final class NewerSteps {
             int variant = first.length() + 300 * more.getFirst().length();
             all.add(new Step(Kind.SET_NEWER_RULES, 0, 0, first.user(), first.seat(), topic.ordinal(), variant));
             all.add(first);
-            if (topic == RuleSteps.Topic.NO_SHOWS) {
-                all.add(new Step(Kind.TICK, 3 + first.from() % 2, 0, 1, 1, 0, 0));
-            }
+            all.add(new Step(Kind.TICK, pauseAfter(topic, first), 0, 1, 1, 0, 0));
             more.forEach(step -> all.add(after(first, step)));
             return all;
         });
+    }
+
+    /** Some topics need the start to be near, or the seat to be released. */
+    private static int pauseAfter(RuleSteps.Topic topic, Step first) {
+        return switch (topic) {
+            case DEADLINES -> 1;
+            case NO_SHOWS -> 3 + first.from() % 2;
+            case TIMES, EXTRA_TIME, LIMITS, BREAKS, ROOMS, PRESENCE -> 0;
+        };
     }
 
     private static Arbitrary<Kind> first(RuleSteps.Topic topic) {
@@ -101,7 +109,7 @@ final class NewerSteps {
             case LIMITS, BREAKS, PRESENCE -> Arbitraries.of(Kind.RESERVE, Kind.SIT_DOWN_WITH_PROOF);
             case DEADLINES, NO_SHOWS -> Arbitraries.just(Kind.RESERVE);
             case EXTRA_TIME -> Arbitraries.just(Kind.SIT_DOWN);
-            case ROOMS -> Arbitraries.of(Kind.RESERVE_ROOM, Kind.RESERVE_ROOM, Kind.RESERVE_ROOMS);
+            case ROOMS -> Arbitraries.of(Kind.RESERVE_ROOM, Kind.RESERVE_ROOMS);
         };
     }
 
@@ -116,6 +124,7 @@ final class NewerSteps {
             case ROOMS ->
                 mostly(
                         Kind.ANSWER_INVITATION,
+                        Kind.DECIDE_APPROVAL,
                         Kind.DECIDE_APPROVAL,
                         Kind.CHANGE_PARTY,
                         Kind.CHECK_IN,

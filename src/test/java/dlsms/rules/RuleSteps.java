@@ -146,8 +146,8 @@ final class RuleSteps {
         }
 
         void deadlines() {
-            set(BookingRule.RESERVE_BEFORE_MINUTES, 0, 0, 5, 30);
-            set(BookingRule.CANCEL_BEFORE_MINUTES, 0, 5, 5, 5, 60);
+            set(BookingRule.RESERVE_BEFORE_MINUTES, 0, 0, 5, 5, 30);
+            set(BookingRule.CANCEL_BEFORE_MINUTES, 0, 5, 5, 5, 10);
             set(BookingRule.EXTEND_WITHIN_MINUTES, 0, 10, 60);
         }
 
@@ -185,9 +185,9 @@ final class RuleSteps {
         }
 
         void rooms() {
-            set(BookingRule.PEOPLE_MIN, 1, 1, 2, 3);
+            set(BookingRule.PEOPLE_MIN, 1, 1, 2, 2, 3);
             set(BookingRule.CONFIRMATIONS_MIN, 0, 0, 1, 1, 2);
-            set(BookingRule.APPROVAL_HOURS, 0, 1);
+            set(BookingRule.APPROVAL_HOURS, 0, 1, 1);
             if (random.nextBoolean()) {
                 set(BookingRule.CONFIRM_MINUTES, 5, 30, 120);
             }

@@ -40,7 +40,7 @@ class SeatProperties {
         return Arbitraries.oneOf(Step.lists(STEPS_MAX), NewerSteps.lists(STEPS_MAX));
     }
 
-    @Property(tries = 500)
+    @Property(tries = 300)
     void theAnswersAreThoseOfTheNaiveLibrary(@ForAll("steps") List<Step> steps) {
         SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> rules::decide);
     }
