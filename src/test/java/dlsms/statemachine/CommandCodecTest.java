@@ -13,6 +13,8 @@ import dlsms.raft.LogEntry;
 import dlsms.rules.SeatCommands;
 import dlsms.seat.Actor;
 import dlsms.seat.Cluster;
+import dlsms.seat.PartyCommand;
+import dlsms.seat.PresenceCommand;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Role;
 import dlsms.seat.SeatCommand;
@@ -53,7 +55,7 @@ class CommandCodecTest {
 
     @Test
     void eachKindIsTried() {
-        var kinds = Stream.of(SeatCommand.class, SeatCommand.SinceOne.class)
+        var kinds = Stream.of(SeatCommand.class, SeatCommand.SinceOne.class, PresenceCommand.class, PartyCommand.class)
                 .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
                 .filter(type -> !type.isInterface());
         assertThat(COMMANDS).extracting(Object::getClass).contains(kinds.toArray(Class[]::new));
@@ -79,9 +81,21 @@ class CommandCodecTest {
             boolean drawn = command instanceof SeatCommand.Register
                     || command instanceof SeatCommand.InitializeCluster
                     || command instanceof SeatCommand.SetTimeBack
-                    || command instanceof SeatCommand.SetPassword;
+                    || command instanceof SeatCommand.SetPassword
+                    || hasProof(command);
             assertThat(CommandCodec.decode(alone).command().equals(command)).isEqualTo(!drawn);
         }
+    }
+
+    /** A proof and the list of recent reservations may differ between two tries. */
+    private static boolean hasProof(SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
+            case SeatCommand.SitDown sitDown -> sitDown.proof().isPresent();
+            case SeatCommand.Move move -> move.proof().isPresent();
+            case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
+            default -> command instanceof PresenceCommand.Arrive || command instanceof PresenceCommand.PassGate;
+        };
     }
 
     @Test
