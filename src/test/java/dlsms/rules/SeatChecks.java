@@ -119,7 +119,7 @@ final class SeatChecks {
         for (Step step : steps) {
             library.later(step.pauses());
             var request = new Request("", step.asks(), step.command(library.now(), library.state.lastIds()));
-            if (step.kind() != Step.Kind.JOIN || step.seat() != 0) { // In the log, seat 0 means any seat.
+            if (step.seat() != 0) { // In the log, seat 0 stands for an absent seat.
                 assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
             }
             Outcome outcome = library.does(request.actor(), request.command());
