@@ -210,7 +210,8 @@ final class ArrivalRules {
                 && context.state().offersOf(missed.seat()).stream()
                         .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(rest))
                 && reservations.full(context.state(), made.size()).isEmpty()
-                && !hasAnother(context, arrival, missed, rest);
+                && !hasAnother(context, arrival, missed, rest)
+                && !PartyRules.hasGuestElsewhere(context, missed, rest);
         return isPossible
                 ? Optional.of(ReservationRules.reservation(context, missed.seat(), request)
                         .with(ReservationDetails.movedFrom(missed))

@@ -73,6 +73,8 @@ final class ChangeRules {
                         .or(() -> ReservationRules.seatRefused(context, seat, added))
                         .or(() -> UserRules.refused(context, user))
                         .or(() -> BookingRuleChecks.wrongGroup(context.binding(reservation)))
+                        .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
+                                .filter(any -> PartyRules.hasGuestElsewhere(context, reservation, added.slot())))
                         .or(() -> BookingRuleChecks.hasSeatThen(context, seat, added, changed.others(context, seat)))
                         .or(() -> LocalDayRules.refused(context, seat, changed, changed.others(context, seat))));
     }

@@ -184,6 +184,14 @@ final class PartyRules {
                 .orElseGet(() -> changed(context, cause, found.get(), new PartyWish(party.people(), guests)));
     }
 
+    /** Whether a guest who has confirmed is in another room at that time. */
+    static boolean hasGuestElsewhere(RuleContext context, Reservation room, Slot time) {
+        return room.party().guests().stream()
+                .filter(Guest::hasConfirmed)
+                .anyMatch(
+                        guest -> elsewhere(context, guest.user(), room.in(time)).isPresent());
+    }
+
     /** The time of another room in which the guest is then. Else the same friends could confirm a room each. */
     private static Optional<Slot> elsewhere(RuleContext context, UserId guest, Reservation wanted) {
         return Stream.concat(

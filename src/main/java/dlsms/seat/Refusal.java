@@ -151,6 +151,8 @@ public enum Refusal {
     NOT_INVITED(Kind.NOT_FOUND, "There is no such invitation, or no longer"),
     /** The guest is in another room then: names its time. */
     GUEST_BUSY(Kind.PRECONDITION, "Nobody can be in two rooms at the same time"),
+    /** A guest who has confirmed is in another room in the time that would be added. */
+    GUEST_ELSEWHERE(Kind.PRECONDITION, "Cannot extend: a guest is in another room then"),
     /** Too few guests have confirmed so far. */
     NOT_CONFIRMED_YET(Kind.PRECONDITION, "Cannot check in before %s guests have confirmed", "confirmations_min"),
     /** Staff have yet to approve the reservation. */

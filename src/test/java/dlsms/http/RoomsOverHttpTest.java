@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -69,6 +70,23 @@ class RoomsOverHttpTest {
         lane.after(61, room, "CANCELLED");
         assertThat(lane.notices(ALICE)).contains("NOT_CONFIRMED");
         assertThat(lane.notices(BOB)).contains("MEETING_CANCELLED");
+    }
+
+    @Test
+    void aRoomIsNotExtendedIntoAGuestsOtherRoom() {
+        String forBob = ",'guests':['S2021002']";
+        String first = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, forBob));
+        String second = LaneLibrary.path(
+                lane.reserve(CHARLIE, lane.seat("'area':'Rooms','people':4"), TOMORROW.plusHours(4), forBob));
+        lane.by(BOB, first + ":answer", "{'accept':true}");
+        lane.by(BOB, second + ":answer", "{'accept':true}");
+        String longer = "{\"end_time\":\"%s\"}".formatted(node.one.clock.now().plus(TOMORROW.plusHours(5)));
+        var change = node.by(ALICE, first)
+                .header("Content-Type", "application/json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(longer));
+        assertThat(said(WebNode.json(node.send(change)))).isEqualTo("GUEST_ELSEWHERE");
+        lane.by(BOB, second + ":answer", "{'accept':false}");
+        assertThat(said(WebNode.json(node.send(change)))).isEqualTo("CONFIRMED");
     }
 
     @Test

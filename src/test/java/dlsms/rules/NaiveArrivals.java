@@ -173,6 +173,7 @@ final class NaiveArrivals {
         if (isOffered
                 || hadItAgain
                 || hasAnother
+                || library.parties.hasGuestElsewhere(missed.in(rest))
                 || NaiveClosing.isClosed(library.seat(missed.seat()).orElseThrow(), rest)
                 || !library.isFree(missed.seat(), rest)
                 || library.full(now).isPresent()) {

@@ -98,11 +98,15 @@ final class NaiveChanges {
         if (rules.isOn(BookingRule.APPROVAL_HOURS) && !isUndecided) {
             return Refusal.APPROVAL_NEEDED.rejected();
         }
-        return NaiveTimes.tooEarlyToExtend(rules, old.slot().end(), now)
+        return NaiveTimes.tooEarlyToExtend(rules, extendedFrom(rules, old, end), now)
                 .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, whole))
                 .or(() -> tooLong(rules, old, added.slot()))
                 .or(() -> library.reserving.taken(actor, added))
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.barred(old.user(), now))
+                .or(() -> library.rules.wrongGroup(rules, old.user()))
+                .or(() -> library.parties.hasGuestElsewhere(old.in(added.slot()))
+                        ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
+                        : Optional.empty())
                 .or(() -> actor.staff() ? Optional.empty() : library.rules.hasSeatThen(now, rules, added, others(old)))
                 .or(() -> library.hours.refused(actor, now, whole, others(old), NaiveWay.changing(old)))
                 .orElseGet(() -> {
@@ -110,6 +114,23 @@ final class NaiveChanges {
                     library.waitlist.taken(List.of(extended), now);
                     return new Outcome.Changed(extended);
                 });
+    }
+
+    /** Extra time is asked for near the end of the longest usual stay. */
+    private static Instant extendedFrom(NaiveRules rules, Reservation old, Instant end) {
+        Instant usual = old.slot().start().plusSeconds(60L * rules.number(BookingRule.MINUTES_MAX));
+        return rules.isOn(BookingRule.EXTRA_MINUTES) && usual.isAfter(old.slot().end()) && usual.isBefore(end)
+                ? usual
+                : old.slot().end();
+    }
+
+    private Optional<Outcome> tooLateToMoveIn(Actor actor, Instant now, Reservation old, SeatCommand.Reserve wanted) {
+        NaiveRules rules = library.book.of(wanted).binding(actor);
+        boolean sitsDown = old.status() == Status.CHECKED_IN && !rules.isOn(BookingRule.RESERVATION_NEEDED);
+        return sitsDown || library.book.isSameLimit(BookingRule.RESERVE_BEFORE_MINUTES, old, wanted.seat())
+                ? Optional.empty()
+                : NaiveTimes.tooLateToAsk(
+                        rules, NaiveWay.RESERVES, wanted.slot().start(), now);
     }
 
     private List<Reservation> others(Reservation old) {
@@ -144,6 +165,7 @@ final class NaiveChanges {
             var wanted = new SeatCommand.Reserve(old.user(), command.seat(), NaiveClosing.rest(old, now), false, wish);
             return library.reserving
                     .refused(actor, now, wanted, others(old), NaiveWay.changing(old))
+                    .or(() -> tooLateToMoveIn(actor, now, old, wanted))
                     .or(() -> library.book.isSameLimit(BookingRule.CANCEL_BEFORE_MINUTES, old, command.seat())
                             ? Optional.empty()
                             : library.times.tooLateToCancel(actor, now, old))

@@ -178,6 +178,12 @@ final class NaiveParties {
         return changed(now, found, with(found, new PartyWish(found.party().people(), guests)));
     }
 
+    boolean hasGuestElsewhere(Reservation room) {
+        return room.party().guests().stream()
+                .anyMatch(each -> each.accepted().orElse(false)
+                        && elsewhere(each.user(), room).isPresent());
+    }
+
     /** Finds another host's room for that time which the guest has confirmed, or else a room of their own. */
     private Optional<Reservation> elsewhere(UserId guest, Reservation wanted) {
         List<Reservation> rooms = library.reservations.stream()

@@ -76,10 +76,7 @@ final class RoomInvariants {
 
     void look(SeatState state) {
         RegularWishes.users(state).forEach(this::noShowsWereSettled);
-        // A room that is given again keeps its guests, even one who has confirmed elsewhere since its release.
-        List<Reservation> open = RegularWishes.open(state).stream()
-                .filter(each -> each.details().origin().isEmpty())
-                .toList();
+        List<Reservation> open = RegularWishes.open(state);
         for (Reservation one : open) {
             open.stream()
                     .filter(other ->

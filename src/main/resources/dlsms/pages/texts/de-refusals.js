@@ -110,6 +110,7 @@ export const texts = {
     'Niemand sonst hat die Kennung oder E-Mail-Adresse „{guest}“. Bitte prüfen. Sich selbst müssen Sie nicht nennen.',
   CANNOT_CHANGE_PARTY: 'Die Gäste lassen sich nicht ändern: Diese Reservierung {status}. Bitte die Seite neu laden.',
   NOT_INVITED: 'Diese Einladung gilt nicht mehr. Bitte fragen Sie die Person, die Sie eingeladen hat.',
+  GUEST_ELSEWHERE: 'Einer Ihrer Gäste ist dann in einem anderen Raum. Bitte ändern Sie zuerst die Gäste.',
   GUEST_BUSY: 'Von {start_time} bis {end_time} sind Sie in einem anderen Raum. Bitte sagen Sie dort zuerst ab.',
   NOT_CONFIRMED_YET:
     'Einchecken geht erst, wenn genug Gäste zugesagt haben ({confirmations_min}). Bitte erinnern Sie sie daran.',

@@ -100,6 +100,7 @@ export const texts = {
   GUEST_UNKNOWN: 'Nobody else has the ID or mail address “{guest}”. Please check it. You needn’t name yourself.',
   CANNOT_CHANGE_PARTY: 'You can’t change the guests: this reservation {status}. Please load the page again.',
   NOT_INVITED: 'This invitation is no longer valid. Please ask the person who invited you.',
+  GUEST_ELSEWHERE: 'One of your guests is in another room then. Please change the guests first.',
   GUEST_BUSY: 'You are in another room from {start_time} to {end_time}. Please decline or cancel that one first.',
   NOT_CONFIRMED_YET: 'You can check in when enough guests have confirmed ({confirmations_min}). Please remind them.',
   NOT_APPROVED_YET: 'You can check in when the library has approved the reservation. Please wait, or ask its staff.',

@@ -83,6 +83,7 @@ export const texts = {
   GUEST_UNKNOWN: '没有其他人使用学号或邮箱“{guest}”，请检查。无需填写您本人。',
   CANNOT_CHANGE_PARTY: '无法更改成员：此预约{status}。请重新加载页面。',
   NOT_INVITED: '此邀请已失效，请联系邀请人。',
+  GUEST_ELSEWHERE: '您的一位成员届时已有其他房间，请先更改成员。',
   GUEST_BUSY: '您在 {start_time} 至 {end_time} 已有其他房间，请先谢绝或取消。',
   NOT_CONFIRMED_YET: '须有 {confirmations_min} 位成员确认后才能签到，请提醒他们。',
   NOT_APPROVED_YET: '图书馆批准预约后才能签到，请等候或咨询工作人员。',
