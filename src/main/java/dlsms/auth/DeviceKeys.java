@@ -29,7 +29,7 @@ public final class DeviceKeys {
         GATE
     }
 
-    /** What a key says. */
+    /** The content of a key. */
     public record Device(Kind kind, User account, Scope place, Instant until) {}
 
     public String write(Device device) {

@@ -40,7 +40,7 @@ public final class PresenceCodes {
         this.tickets = new SignedTexts(secret, "scan ticket");
     }
 
-    /** What a code or a ticket turns out to be. */
+    /** The result of checking a code or a ticket. */
     public sealed interface Check {
 
         /** @param time at which the user saw the screen */

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What the rules remember of a user's past. It is a part of the account's record. */
+/** Encodes and decodes a user's history, which is a part of the account's record. */
 final class HistoryCodec {
 
     private HistoryCodec() {}

@@ -186,7 +186,7 @@ final class PeriodRules {
                                 && context.isSameLimit(limit, left.user(), left.seat(), next.seat()));
     }
 
-    /** What a reservation that is over adds to each period for which there is a limit. */
+    /** The use that a finished reservation adds to each period for which there is a limit. */
     private static Stream<PeriodUse> uses(RuleContext context, Reservation over, Cause cause, Decision decision) {
         BookingRules rules = context.rules(over);
         return LimitPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).map(kind -> {

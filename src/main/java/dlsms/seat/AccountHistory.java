@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What the rules remember of a user's past, besides no-shows.
+ * The facts from a user's past that the rules need, besides no-shows.
  *
  * @param uses in the newest periods in which they were counted, ordered by the kind of period and then by time
  * @param pauses those of the last year; they are remembered only where pauses grow

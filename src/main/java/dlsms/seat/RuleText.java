@@ -38,7 +38,7 @@ public enum RuleText {
         this.expected = expected;
     }
 
-    /** What a value must be, for the text of an error. */
+    /** Describes a valid value, for the text of an error. */
     public String expected() {
         return expected;
     }

@@ -51,7 +51,7 @@ public final class Gates {
     }
 
     /**
-     * What the state says about a passage.
+     * The records that a passage concerns.
      *
      * @param live the user's reservations
      * @param seats all of the library

@@ -43,7 +43,7 @@ public final class Screens {
         this.keys = new DeviceKeys(gateway::clusterSecret);
     }
 
-    /** What a screen shows. @param left the time until the next code */
+    /** The codes that a screen shows. @param left the time until the next code */
     public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration left) {}
 
     /** The proof that somebody has scanned a screen. */

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * What a node knows about presence without asking its main loop. The times at which screens were seen are no part of
+ * Keeps the facts about presence that are read outside the loop. The times at which screens were seen are no part of
  * the state: each node takes them from the log, and forgets them when it stops. It is changed on the loop's thread, and
  * any thread may read it.
  */
