@@ -58,6 +58,11 @@ class StaffMorningTest {
     void everyPageIsThereBeforeAnySeatIs() {
         StaffPagesTest.signIn(node, browser);
         for (String page : StaffPagesTest.PAGES) {
+            if (page.equals("approvals")) {
+                // The menu has this page only where a rule asks for approval.
+                browser.awaitNo("nav a[href='#approvals']");
+                continue;
+            }
             turnTo(page);
             browser.find("#content h1");
             browser.picture(StaffPagesTest.PICTURES.resolve("empty-" + page + ".png"));
