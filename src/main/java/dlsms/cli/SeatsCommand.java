@@ -66,7 +66,7 @@ final class SeatsCommand {
                 "Adds the seats of a table, and changes those that are there. First it only says what would"
                         + " come of it.",
                 "Columns: branch, area, label, number, power, monitor, closed, people, window, quiet, accessible,"
-                        + " standing, plan_x, plan_y, retired."
+                        + " standing, group_room, plan_x, plan_y, retired."
             })
     int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
         return table.importTable(
