@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What is said of the branches and areas of a {@link NaiveLibrary}. */
+/** Keeps the details of the branches and areas of a {@link NaiveLibrary}. */
 final class NaivePlaces {
 
     private final NaiveLibrary library;

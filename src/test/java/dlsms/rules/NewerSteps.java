@@ -17,7 +17,7 @@ import net.jqwik.api.Tuple;
  */
 final class NewerSteps {
 
-    /** So many units of five minutes lead from the first morning to the last one of its month. */
+    /** The last morning of the month is this many units of five minutes after the test's first morning. */
     private static final int TO_END_OF_MONTH = 29 * 288;
 
     /** Rules don't bind staff, so these come mostly from the student whom they concern. */
