@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,9 +74,7 @@ final class LaneLibrary {
     }
 
     void setCard(int student, String card) {
-        var change = node.byStaff("/v1/users/" + student)
-                .header("Content-Type", "application/json")
-                .method("PATCH", HttpRequest.BodyPublishers.ofString("{\"card\":\"%s\"}".formatted(card)));
+        var change = WebNode.patch(node.byStaff("/v1/users/" + student), "{\"card\":\"%s\"}".formatted(card));
         assertThat(node.send(change).statusCode()).isEqualTo(200);
     }
 

@@ -3,11 +3,11 @@ package dlsms.http;
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.BOB;
 import static dlsms.http.WebNode.json;
+import static dlsms.http.WebNode.patch;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -34,10 +34,6 @@ class OperatorsOverHttpTest {
     private String change(String role) {
         return node.send(patch(node.byStaff("/v1/users/" + ALICE), "{\"role\":\"" + role + "\"}"))
                 .body();
-    }
-
-    private static HttpRequest.Builder patch(HttpRequest.Builder request, String body) {
-        return request.header("Content-Type", "application/json").method("PATCH", BodyPublishers.ofString(body));
     }
 
     private int status(HttpRequest.Builder request) {

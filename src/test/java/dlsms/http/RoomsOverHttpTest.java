@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -81,9 +80,7 @@ class RoomsOverHttpTest {
         lane.by(BOB, first + ":answer", "{'accept':true}");
         lane.by(BOB, second + ":answer", "{'accept':true}");
         String longer = "{\"end_time\":\"%s\"}".formatted(node.one.clock.now().plus(TOMORROW.plusHours(5)));
-        var change = node.by(ALICE, first)
-                .header("Content-Type", "application/json")
-                .method("PATCH", HttpRequest.BodyPublishers.ofString(longer));
+        var change = WebNode.patch(node.by(ALICE, first), longer);
         assertThat(said(WebNode.json(node.send(change)))).isEqualTo("GUEST_ELSEWHERE");
         lane.by(BOB, second + ":answer", "{'accept':false}");
         assertThat(said(WebNode.json(node.send(change)))).isEqualTo("CONFIRMED");

@@ -204,6 +204,11 @@ public final class WebNode implements AutoCloseable {
         return request.header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(json));
     }
 
+    public static HttpRequest.Builder patch(HttpRequest.Builder request, String json) {
+        return request.header("Content-Type", "application/json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(json));
+    }
+
     public static JsonObject json(HttpResponse<String> response) {
         return JsonParser.parseString(response.body()).getAsJsonObject();
     }
