@@ -62,7 +62,14 @@ async function newest(request, name) {
 
 // Notifications -------------------------------------------------------------------------------------------------------
 
-worker.addEventListener('push', (/** @type {any} */ event) => event.waitUntil(notify(event.data.json())));
+/** A phone that comes online gets several messages at once. They are shown in turn, so that the newest one stays. */
+let showing = Promise.resolve();
+
+worker.addEventListener('push', (/** @type {any} */ event) => {
+  const show = () => notify(event.data.json());
+  showing = showing.then(show, show);
+  event.waitUntil(showing);
+});
 
 /**
  * Shows a notification in place of an older one about the same thing. A message may arrive twice, which must not

@@ -3,6 +3,7 @@ package dlsms.http;
 import static dlsms.http.WebNode.ALICE;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.service.SentNotifications;
 import java.io.IOException;
@@ -49,13 +50,9 @@ class StudentNotificationsTest {
         assertThat(alice.node.one.notifications.endpoints).containsExactly(SentNotifications.PUSH_SERVICE + "alice");
 
         browser.tell("ServiceWorker.enable", Map.of());
-        deliver(site + "/", "{'id':'1','title':'Seat 41 is free','body':'','lang':'en','tag':'seat','page':'/s/41'}");
-        deliver(site + "/", "{'id':'2','title':'Seat 40 is free','body':'','lang':'en','tag':'seat','page':'/s/40'}");
-        assertThat(browser.run("const worker = await navigator.serviceWorker.ready; let shown = [];"
-                        + "while (shown[0]?.data.id !== '2') { shown = await worker.getNotifications(); }"
-                        + "return shown.map((each) => each.title).join();"))
-                .as("the newer one replaces the older one")
-                .isEqualTo("Seat 40 is free");
+        awaitAlone(41);
+        awaitAlone(40);
+        assertThat(shownWhenTheFirstIsSlow()).isEqualTo("older,newer");
         browser.press(".sign-out");
         browser.find("input[name=student_id]");
         alice.node.send(post(alice.node.by(ALICE, "/v1/users/me:sendTestNotification"), "{}"));
@@ -79,21 +76,52 @@ class StudentNotificationsTest {
                 SentNotifications.PUSH_SERVICE + "alice");
     }
 
-    private void deliver(String site, String message) {
-        browser.tell(
-                "ServiceWorker.deliverPushMessage",
-                Map.of("origin", site, "registrationId", "0", "data", message.replace('\'', '"')));
+    /**
+     * Pushes a message until its notification is the only one. Chromium doesn't say whether a push has arrived, nor
+     * which number it has given to the worker.
+     */
+    private void awaitAlone(int seat) {
+        String title = "Seat " + seat + " is free";
+        String message = "{'id':'%d','title':'%s','body':'','lang':'en','tag':'seat','page':'/s/%1$d'}"
+                .formatted(seat, title)
+                .replace('\'', '"');
+        String origin = alice.node.uri("/").toString();
+        await().atMost(Duration.ofMinutes(1)).pollInSameThread().untilAsserted(() -> {
+            Object shown = browser.run("const worker = await navigator.serviceWorker.ready;"
+                    + "return (await worker.getNotifications()).map((each) => each.title).join();");
+            if (!title.equals(shown)) {
+                for (String number : List.of("0", "1", "2", "3")) {
+                    browser.tell(
+                            "ServiceWorker.deliverPushMessage",
+                            Map.of("origin", origin, "registrationId", number, "data", message));
+                }
+            }
+            assertThat(shown).isEqualTo(title);
+        });
     }
 
-    /** A browser without a screen has no notification to tap, so the worker's script runs in the page. */
+    private Object shownWhenTheFirstIsSlow() throws IOException {
+        return withWorker("const shown = []; const work = []; let asked = 0;"
+                + "self.registration = { showNotification: async (title) => shown.push(title),"
+                + " getNotifications: async () => asked++ ? [] : new Promise((answer) => setTimeout(answer, 0, [])) };"
+                + "for (const title of ['older', 'newer']) {"
+                + " handlers.push({ data: { json: () => ({ title }) }, waitUntil: (each) => work.push(each) }); }"
+                + "await Promise.all(work); return shown.join();");
+    }
+
+    /** A browser without a screen has no notification to tap. */
     private void tap(String page) throws IOException {
-        String worker = Files.readString(Path.of("src/main/resources/dlsms/pages/worker.js"));
-        browser.run("const handlers = {}; const opened = [];"
-                + "const clients = { matchAll: async () => [], openWindow: async (page) => opened.push(page) };"
-                + "const self = { clients, addEventListener: (name, handler) => { handlers[name] = handler; } };"
-                + worker
-                + "\nconst notification = { data: { page: '" + page + "' }, close() {} }; let work;"
+        withWorker("const notification = { data: { page: '" + page + "' }, close() {} }; let work;"
                 + "handlers.notificationclick({ notification, waitUntil: (promise) => { work = promise; } });"
                 + "await work; setTimeout(() => location.assign(opened[0]));");
+    }
+
+    /** Runs the worker's script in the page, and then a script that calls its handlers. */
+    private Object withWorker(String script) throws IOException {
+        return browser.run("const handlers = {}; const opened = [];"
+                + "const clients = { matchAll: async () => [], openWindow: async (page) => opened.push(page) };"
+                + "const self = { clients, addEventListener: (name, handler) => { handlers[name] = handler; } };"
+                + Files.readString(Path.of("src/main/resources/dlsms/pages/worker.js"))
+                + script);
     }
 }
