@@ -41,6 +41,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Requests as bytes of the log, and back. Any thread. */
 public final class CommandCodec {
@@ -329,7 +330,7 @@ public final class CommandCodec {
     }
 
     private static SeatCommand decode(BookingRules rules) {
-        return new SeatCommand.SetBookingRules(rules.scope(), rules.values(), rules.terms());
+        return new SeatCommand.SetBookingRules(rules.scope(), new TreeMap<>(rules.values()), rules.terms());
     }
 
     private static RuntimeException unknown(Command command) {

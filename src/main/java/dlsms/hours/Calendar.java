@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
-import java.time.temporal.ChronoField;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +20,22 @@ public final class Calendar {
 
     private static final long MINUTE_MILLIS = 60_000;
 
+    private static final long DAY_SECONDS = 86_400;
+
+    /** So many days are remembered. People seldom reserve further ahead. */
+    private static final int DAYS_KEPT = 64;
+
     private final ZoneOffsets zone;
     private final List<Hours> nearestFirst;
+
+    // Each decision asks for a few days. Threads need no lock, because a day is immutable and any of them computes the
+    // same.
+    private final Day[] kept = new Day[DAYS_KEPT];
+
+    private record Span(Instant from, Instant until) {}
+
+    /** A local day, numbered from 1970 on, with the opening times that begin on it, in order. */
+    private record Day(long number, LocalDate date, Instant begin, Span[] spans) {}
 
     /** @param nearestFirst opening hours of the place itself, followed by those of the places around it */
     public Calendar(ZoneOffsets zone, List<Hours> nearestFirst) {
@@ -43,20 +56,24 @@ public final class Calendar {
 
     /** The local day of a moment. */
     public LocalDate day(Instant moment) {
-        return zone.local(moment).toLocalDate();
+        return dayOf(moment).date();
     }
 
     /** The moment when a local day begins and the previous one ends. */
     public Instant begin(LocalDate day) {
-        return zone.instant(day.atStartOfDay());
+        return numbered(day.toEpochDay()).begin();
     }
 
     /** The day to which visitors assign a moment: a night belongs to the day on which the place opened. */
     public LocalDate openingDay(Instant moment) {
-        LocalDate day = day(moment);
-        boolean isNight = !isAlwaysOpen()
-                && spansOf(day.minusDays(1)).anyMatch(span -> span.until().isAfter(moment));
-        return isNight ? day.minusDays(1) : day;
+        Day day = dayOf(moment);
+        Day before = numbered(day.number() - 1);
+        for (Span span : before.spans()) {
+            if (span.until().isAfter(moment) && !isAlwaysOpen()) {
+                return before.date();
+            }
+        }
+        return day.date();
     }
 
     /**
@@ -74,7 +91,7 @@ public final class Calendar {
     }
 
     private long millisOfDay(Instant moment) {
-        return zone.local(moment).getLong(ChronoField.MILLI_OF_DAY);
+        return Math.floorMod(zone.localSecond(moment), DAY_SECONDS) * 1_000 + moment.getNano() / 1_000_000;
     }
 
     /** The duration as local clocks show it. A day always has 24 hours, even if the clocks are changed. */
@@ -113,17 +130,25 @@ public final class Calendar {
         }
         Instant until = moment;
         while (until.isBefore(enough)) {
-            Instant from = until;
-            Optional<Instant> end = spans(day(from))
-                    .filter(span -> !span.from().isAfter(from) && span.until().isAfter(from))
-                    .map(Span::until)
-                    .max(Instant::compareTo);
-            if (end.isEmpty()) {
+            Day day = dayOf(until);
+            Instant end = latestEnd(day, until, latestEnd(numbered(day.number() - 1), until, until));
+            if (end.equals(until)) {
                 return until;
             }
-            until = end.get();
+            until = end;
         }
         return enough;
+    }
+
+    /** The latest end of the day's opening times that have begun at the moment, but at least {@code known}. */
+    private static Instant latestEnd(Day day, Instant moment, Instant known) {
+        Instant end = known;
+        for (Span span : day.spans()) {
+            if (!span.from().isAfter(moment) && span.until().isAfter(end)) {
+                end = span.until();
+            }
+        }
+        return end;
     }
 
     /**
@@ -147,17 +172,25 @@ public final class Calendar {
                 ? Optional.empty()
                 : Stream.iterate(day, next -> next.plusDays(1))
                         .limit(SEARCH_DAYS)
-                        .flatMap(this::spansOf)
+                        .flatMap(each -> Stream.of(numbered(each.toEpochDay()).spans()))
                         .map(Span::from)
                         .filter(from -> from.isAfter(moment))
                         .findFirst();
     }
 
-    private record Span(Instant from, Instant until) {}
+    private Day dayOf(Instant moment) {
+        return numbered(Math.floorDiv(zone.localSecond(moment), DAY_SECONDS));
+    }
 
-    /** The opening times of a day and of the night before. */
-    private Stream<Span> spans(LocalDate day) {
-        return Stream.concat(spansOf(day.minusDays(1)), spansOf(day));
+    private Day numbered(long number) {
+        int place = Math.floorMod(number, DAYS_KEPT);
+        Day day = kept[place];
+        if (day == null || day.number() != number) {
+            LocalDate date = LocalDate.ofEpochDay(number);
+            day = new Day(number, date, zone.instant(date, 0), spansOf(date).toArray(Span[]::new));
+            kept[place] = day;
+        }
+        return day;
     }
 
     private Stream<Span> spansOf(LocalDate day) {

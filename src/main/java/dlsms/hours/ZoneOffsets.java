@@ -1,7 +1,9 @@
 package dlsms.hours;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.List;
 
@@ -30,20 +32,29 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
     /** From {@code at} on, local time is {@code seconds} ahead of UTC. */
     public record Change(Instant at, int seconds) {}
 
-    private ZoneOffset at(Instant moment) {
-        int seconds = changes.getFirst().seconds();
-        for (Change change : changes) {
-            if (change.at().isAfter(moment)) {
-                break;
+    /** How many seconds local time is ahead of UTC at a second since 1970. Clocks are changed at whole seconds. */
+    private int offset(long second) {
+        int low = 0;
+        int high = changes.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >> 1;
+            if (changes.get(middle).at().getEpochSecond() <= second) {
+                low = middle;
+            } else {
+                high = middle - 1;
             }
-            seconds = change.seconds();
         }
-        return ZoneOffset.ofTotalSeconds(seconds);
+        return changes.get(low).seconds();
+    }
+
+    /** The seconds since 1970 as local clocks count them. */
+    long localSecond(Instant moment) {
+        return moment.getEpochSecond() + offset(moment.getEpochSecond());
     }
 
     /** Converts a moment to local time. */
     public LocalDateTime local(Instant moment) {
-        return LocalDateTime.ofEpochSecond(moment.getEpochSecond(), moment.getNano(), at(moment));
+        return LocalDateTime.ofEpochSecond(localSecond(moment), moment.getNano(), ZoneOffset.UTC);
     }
 
     /**
@@ -51,10 +62,19 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
      * is later by the skipped time.
      */
     public Instant instant(LocalDateTime local) {
-        ZoneOffset before = at(local.toInstant(ZoneOffset.MAX));
-        ZoneOffset after = at(local.toInstant(ZoneOffset.MIN));
-        Instant first = local.toInstant(before);
-        Instant second = local.toInstant(after);
-        return at(first).equals(before) || !at(second).equals(after) ? first : second;
+        return instant(local.toEpochSecond(ZoneOffset.UTC)).plusNanos(local.getNano());
+    }
+
+    /** The same for the local time that is so many minutes after the midnight with which a day begins. */
+    public Instant instant(LocalDate day, int minutes) {
+        return instant(day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) + 60L * minutes);
+    }
+
+    private Instant instant(long localSecond) {
+        int before = offset(localSecond - ZoneOffset.MAX.getTotalSeconds());
+        int after = offset(localSecond - ZoneOffset.MIN.getTotalSeconds());
+        boolean isFirst =
+                before == after || offset(localSecond - before) == before || offset(localSecond - after) != after;
+        return Instant.ofEpochSecond(localSecond - (isFirst ? before : after));
     }
 }

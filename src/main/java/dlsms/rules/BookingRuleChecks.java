@@ -1,9 +1,11 @@
 package dlsms.rules;
 
+import dlsms.hours.Calendar;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Cause;
 import dlsms.seat.Level;
+import dlsms.seat.Micros;
 import dlsms.seat.Outcome;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.Refusal;
@@ -45,27 +47,6 @@ public final class BookingRuleChecks {
                 .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
     }
 
-    /** Why this person can't have the seat then. @param others {@link SeatRequest#others} */
-    static Optional<Outcome.Rejected> refused(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
-        BookingRules rules = context.binding(seat, request.user());
-        Slot slot = request.slot();
-        return UserRules.refused(context, request.user())
-                .or(() -> wrongGroup(rules))
-                .or(() -> DeadlineRules.tooLateToAsk(rules, request, context.now()))
-                .or(() -> request.instead().isPresent() && !slot.start().isAfter(context.now())
-                        // The rest of a reservation that moves has any length.
-                        ? SlotRules.notASlot(rules, context.calendar(seat), slot, context.now())
-                        : SlotRules.refused(rules, context.calendar(seat), slot, context.now()))
-                .or(() -> wrongTime(rules, context.state(), Scope.of(seat), context.inMinutes(slot), context.now()))
-                .or(() -> DeadlineRules.tooEarlyToAsk(rules, slot.start(), context.now()))
-                .or(() -> hasSeatThen(context, seat, request, others))
-                .or(() -> tooMany(
-                        context.now(),
-                        rules,
-                        context.countedWith(BookingRule.OPEN_RESERVATIONS_MAX, seat, request.user(), others)));
-    }
-
     /**
      * Why somebody can have no seat of a place for exactly this time: the rules of all its parts forbid it. Staff of a
      * branch are not bound there.
@@ -89,55 +70,53 @@ public final class BookingRuleChecks {
     /** Why nobody whom the rules bind can ever have a seat of the place for exactly this time. */
     static Optional<Outcome.Rejected> refused(
             BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
+        Calendar calendar = state.calendars().at(place.of(""));
         return wrongGroup(rules)
-                .or(() -> SlotRules.refused(rules, state.calendars().at(place.of("")), slot, now))
-                .or(() -> wrongTime(rules, state, place, slot, now));
+                .or(() -> SlotRules.refused(rules, calendar, slot, now))
+                .or(() -> wrongTime(rules, state, calendar, slot, now));
     }
 
     /** @param rules those in effect for a user, which name the user's group */
     static Optional<Outcome.Rejected> wrongGroup(BookingRules rules) {
         String group = rules.scope().group();
-        return rules.text(BookingRule.GROUPS_ONLY)
-                .filter(only -> !RuleText.items(only).contains(group))
-                .map(only -> Refusal.ONLY_FOR_GROUPS.rejected(BookingRule.GROUPS_ONLY.field(), only))
-                .or(() -> rules.text(BookingRule.GROUPS_EXCLUDED)
-                        .filter(excluded -> RuleText.items(excluded).contains(group))
-                        .map(excluded ->
-                                Refusal.NOT_FOR_GROUP.rejected(BookingRule.GROUPS_EXCLUDED.field(), excluded)));
+        String only = rules.text(BookingRule.GROUPS_ONLY).orElse("");
+        if (!only.isEmpty() && !RuleText.hasItem(only, group)) {
+            return Optional.of(Refusal.ONLY_FOR_GROUPS.rejected(BookingRule.GROUPS_ONLY.field(), only));
+        }
+        String excluded = rules.text(BookingRule.GROUPS_EXCLUDED).orElse("");
+        return RuleText.hasItem(excluded, group)
+                ? Optional.of(Refusal.NOT_FOR_GROUP.rejected(BookingRule.GROUPS_EXCLUDED.field(), excluded))
+                : Optional.empty();
     }
 
-    private static Optional<Outcome.Rejected> wrongTime(
-            BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
-        return tooShort(rules, slot)
-                .or(() -> tooLong(rules, slot))
-                .or(() -> betweenSteps(rules, state, place, slot.start(), now));
+    static Optional<Outcome.Rejected> wrongTime(
+            BookingRules rules, SeatState state, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> tooShort = tooShort(rules, slot);
+        if (tooShort.isPresent()) {
+            return tooShort;
+        }
+        if (rules.has(BookingRule.MINUTES_MAX)
+                && slot.micros() > Micros.ofMinutes(rules.get(BookingRule.MINUTES_MAX))) {
+            return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(rules.get(BookingRule.MINUTES_MAX)));
+        }
+        if (!rules.has(BookingRule.START_STEP_MINUTES) || !slot.start().isAfter(now)) {
+            return Optional.empty();
+        }
+        int step = rules.get(BookingRule.START_STEP_MINUTES);
+        // Below level 2 the steps were counted from midnight in UTC.
+        Instant next = state.level().compareTo(Level.TWO) >= 0
+                ? calendar.nextStep(slot.start(), step)
+                : nextStepOfUtc(slot.start(), step);
+        return next.equals(slot.start())
+                ? Optional.empty()
+                : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).from(next));
     }
 
     static Optional<Outcome.Rejected> tooShort(BookingRules rules, Slot slot) {
-        return rules.value(BookingRule.MINUTES_MIN)
-                .filter(min -> slot.length().compareTo(Duration.ofMinutes(min)) < 0)
-                .map(Refusal.TOO_SHORT::rejected);
-    }
-
-    private static Optional<Outcome.Rejected> tooLong(BookingRules rules, Slot slot) {
-        return rules.value(BookingRule.MINUTES_MAX)
-                .filter(max -> slot.length().compareTo(Duration.ofMinutes(max)) > 0)
-                .map(Refusal.LONGER_THAN_ALLOWED::rejected);
-    }
-
-    static Optional<Outcome.Rejected> betweenSteps(
-            BookingRules rules, SeatState state, Scope place, Instant start, Instant now) {
-        return rules.value(BookingRule.START_STEP_MINUTES)
-                .filter(any -> start.isAfter(now))
-                .flatMap(step -> {
-                    Instant next = LocalDayRules.ofSteps(state, place)
-                            .map(calendar -> calendar.nextStep(start, step))
-                            .orElseGet(() -> nextStepOfUtc(start, step));
-                    return next.equals(start)
-                            ? Optional.empty()
-                            : Optional.of(
-                                    Refusal.START_BETWEEN_STEPS.rejected(step).from(next));
-                });
+        return rules.has(BookingRule.MINUTES_MIN)
+                        && slot.micros() < Micros.ofMinutes(rules.get(BookingRule.MINUTES_MIN))
+                ? Optional.of(Refusal.TOO_SHORT.rejected(rules.get(BookingRule.MINUTES_MIN)))
+                : Optional.empty();
     }
 
     private static Instant nextStepOfUtc(Instant start, int minutes) {
@@ -146,32 +125,31 @@ public final class BookingRuleChecks {
         return past == 0 ? start : start.minusMillis(past).plus(step);
     }
 
-    /** Also of time that is added to a reservation. @param others {@link SeatRequest#others} */
-    static Optional<Outcome.Rejected> hasSeatThen(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
-        if (context.isFrom(Level.TWO)) {
-            return SeatsAtATime.refused(context, seat, request, others);
+    /** @param slot the whole time of the request, or the time that it adds to a reservation */
+    static Optional<Outcome.Rejected> hasSeatThen(RuledRequest asked, Slot slot) {
+        if (asked.context().isFrom(Level.TWO)) {
+            return SeatsAtATime.refused(asked, slot);
         }
-        BookingRules rules = context.binding(seat, request.user());
-        return rules.value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
+        return asked.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
             List<Slot> then =
-                    open(context.now(), others).filter(request.slot()::overlaps).toList();
+                    open(asked.now(), asked.others()).filter(slot::overlaps).toList();
             return then.size() >= max ? Optional.of(Refusal.HAS_SEAT_THEN.rejected(then.getFirst())) : Optional.empty();
         });
     }
 
-    private static Optional<Outcome.Rejected> tooMany(Instant now, BookingRules rules, List<Reservation> others) {
-        return rules.value(BookingRule.OPEN_RESERVATIONS_MAX)
-                .filter(max -> others.size() >= max)
-                .flatMap(max -> {
-                    List<Slot> open = open(now, others).toList();
-                    // As soon as there are fewer by one.
-                    return open.size() >= max
-                            ? Optional.of(Refusal.TOO_MANY_OPEN
-                                    .rejected(max)
-                                    .from(open.get(open.size() - max).end()))
-                            : Optional.empty();
-                });
+    static Optional<Outcome.Rejected> tooMany(RuledRequest asked) {
+        int max = asked.rules().limit(BookingRule.OPEN_RESERVATIONS_MAX);
+        if (asked.others().size() < max) {
+            return Optional.empty();
+        }
+        List<Slot> open = open(asked.now(), asked.countedWith(BookingRule.OPEN_RESERVATIONS_MAX))
+                .toList();
+        // One more is allowed as soon as there are fewer by one.
+        return open.size() >= max
+                ? Optional.of(Refusal.TOO_MANY_OPEN
+                        .rejected(max)
+                        .from(open.get(open.size() - max).end()))
+                : Optional.empty();
     }
 
     /** Those that are not over, by their end. */
@@ -184,10 +162,12 @@ public final class BookingRuleChecks {
 
     /** Until when somebody must have come; empty: the usual time after the start. */
     static Optional<Instant> checkInDeadline(RuleContext context, Seat seat, UserId user, Slot slot) {
-        return context.rules(seat, user)
+        int minutes = context.rules(seat, user)
                 .value(BookingRule.CHECK_IN_LATE_MINUTES)
-                .filter(minutes -> minutes > 0)
-                .map(minutes -> context.fromNow(slot.start()).plus(Duration.ofMinutes(minutes)));
+                .orElse(0);
+        return minutes > 0
+                ? Optional.of(context.fromNow(slot.start()).plus(Duration.ofMinutes(minutes)))
+                : Optional.empty();
     }
 
     /** From when on somebody can check in. */

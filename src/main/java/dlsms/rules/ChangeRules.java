@@ -75,8 +75,8 @@ final class ChangeRules {
                         .or(() -> BookingRuleChecks.wrongGroup(context.binding(reservation)))
                         .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                                 .filter(any -> PartyRules.hasGuestElsewhere(context, reservation, added.slot())))
-                        .or(() -> BookingRuleChecks.hasSeatThen(context, seat, added, changed.others(context, seat)))
-                        .or(() -> LocalDayRules.refused(context, seat, changed, changed.others(context, seat))));
+                        .or(() -> BookingRuleChecks.hasSeatThen(RuledRequest.of(context, seat, changed), added.slot()))
+                        .or(() -> RuledRequest.of(context, seat, changed).refusedByLocalDays()));
     }
 
     private static Optional<Outcome.Rejected> wrongForm(RuleContext context, Reservation reservation, Slot slot) {

@@ -24,12 +24,14 @@ final class DeadlineRules {
         if (rules.isOn(BookingRule.ONLY_FOR_NOW) && start.isAfter(now.plus(STILL_NOW))) {
             return Optional.of(Refusal.ONLY_FOR_NOW.rejected().from(start));
         }
-        return rules.value(BookingRule.AHEAD_HOURS_MAX).flatMap(hours -> {
-            Instant opens = start.minus(Duration.ofHours(hours));
-            return now.isBefore(opens)
-                    ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).from(opens))
-                    : Optional.empty();
-        });
+        if (!rules.has(BookingRule.AHEAD_HOURS_MAX)) {
+            return Optional.empty();
+        }
+        int hours = rules.get(BookingRule.AHEAD_HOURS_MAX);
+        Instant opens = start.minus(Duration.ofHours(hours));
+        return now.isBefore(opens)
+                ? Optional.of(Refusal.NOT_OPEN_YET.rejected(hours).from(opens))
+                : Optional.empty();
     }
 
     /** It doesn't apply to a change of a reservation, which was made in time. */

@@ -4,19 +4,14 @@ import dlsms.hours.Calendar;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Level;
+import dlsms.seat.Micros;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
-import dlsms.seat.Scope;
-import dlsms.seat.Seat;
-import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -30,48 +25,23 @@ final class LocalDayRules {
 
     private LocalDayRules() {}
 
-    /** Why the user can't have the seat then. @param others {@link SeatRequest#others} */
-    static Optional<Outcome.Rejected> refused(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
-        if (context.actor().staff()) {
-            return Optional.empty();
-        }
-        Calendar calendar = context.calendar(seat);
-        BookingRules rules = context.binding(seat, request.user());
-        Slot slot = request.slot();
-        return closed(calendar, context.rest(slot))
-                .or(() -> tooEarlyToAsk(context, rules, calendar, last(context, slot)))
-                .or(() -> request.isUncounted(rules) ? Optional.empty() : tooMuch(context, seat, request, others));
-    }
-
-    private static Optional<Outcome.Rejected> tooMuch(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
-        List<Reservation> known = known(context.now(), others);
-        return tooMuchOfADay(context, seat, request, known)
-                .or(() -> PeriodRules.refused(context, seat, request, others));
-    }
-
     /** Whether somebody is there whose time counts towards a limit: no cancelling gives it back to them. */
     static boolean countsUse(RuleContext context, Reservation reservation) {
-        if (reservation.status() != Reservation.Status.CHECKED_IN) {
-            return false;
-        }
-        BookingRules rules = context.rules(reservation);
-        return PeriodRules.isLimited(rules)
-                || rules.value(BookingRule.DAY_MINUTES_MAX).isPresent()
-                || rules.value(BookingRule.DAY_RESERVATIONS_MAX).isPresent();
+        return reservation.status() == Reservation.Status.CHECKED_IN && limitsUse(context.rules(reservation));
     }
 
-    /** What ended longer ago may have left the state, so it never counts. */
-    private static List<Reservation> known(Instant now, List<Reservation> reservations) {
-        Instant forgotten = now.minus(DAY);
-        var known = new ArrayList<>(reservations);
-        known.removeIf(
-                each -> !each.slot().end().isAfter(forgotten) || each.details().uncounted());
-        return known;
+    /** Whether there is a limit for a day, a week, a month or a term. */
+    static boolean limitsUse(BookingRules rules) {
+        return limitsDays(rules) || PeriodRules.isLimited(rules);
     }
 
-    private static Optional<Outcome.Rejected> closed(Calendar calendar, Slot slot) {
+    private static boolean limitsDays(BookingRules rules) {
+        return rules.has(BookingRule.DAY_MINUTES_MAX) || rules.has(BookingRule.DAY_RESERVATIONS_MAX);
+    }
+
+    static Optional<Outcome.Rejected> closed(RuledRequest asked) {
+        Calendar calendar = asked.calendar();
+        Slot slot = asked.context().rest(asked.slot());
         Instant closes = calendar.openUntil(slot.start(), slot.end());
         return closes.isBefore(slot.end())
                 ? Optional.of(Refusal.CLOSED.rejected(
@@ -79,84 +49,78 @@ final class LocalDayRules {
                 : Optional.empty();
     }
 
-    /** Days from whose midnight the steps of starts are counted. Absent: below level 2 they were counted in UTC. */
-    static Optional<Calendar> ofSteps(SeatState state, Scope place) {
-        return state.level().compareTo(Level.TWO) >= 0
-                ? Optional.of(state.calendars().at(place.of("")))
-                : Optional.empty();
-    }
-
     /** Nobody has a seat on a day that isn't open yet by beginning on the day before. Below level 2 they could. */
-    private static Instant last(RuleContext context, Slot slot) {
-        return context.isFrom(Level.TWO) ? slot.end().minus(1, ChronoUnit.MICROS) : slot.start();
+    static Optional<Outcome.Rejected> tooEarlyToAsk(RuledRequest asked) {
+        Instant last = asked.context().isFrom(Level.TWO)
+                ? asked.slot().end().minusNanos(1_000)
+                : asked.slot().start();
+        return tooEarlyToAsk(asked.context(), asked.rules(), asked.calendar(), last);
     }
 
     /** @param moment of the day that must be open */
     static Optional<Outcome.Rejected> tooEarlyToAsk(
             RuleContext context, BookingRules rules, Calendar calendar, Instant moment) {
-        return rules.value(BookingRule.AHEAD_DAYS_MAX).flatMap(days -> {
-            LocalDate day = context.isFrom(Level.TWO) ? calendar.openingDay(moment) : calendar.day(moment);
-            int minutes = rules.value(BookingRule.AHEAD_FROM).orElse(0);
-            Instant opens = at(calendar, day.minusDays(days), minutes);
-            return context.now().isBefore(opens)
-                    ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).from(opens))
-                    : Optional.empty();
-        });
-    }
-
-    private static Optional<Outcome.Rejected> tooMuchOfADay(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
-        BookingRules rules = context.binding(seat, request.user());
-        Calendar calendar = context.calendar(seat);
-        Slot slot = request.slot();
-        Optional<Integer> minutesMax = rules.value(BookingRule.DAY_MINUTES_MAX);
-        Optional<Integer> numberMax = rules.value(BookingRule.DAY_RESERVATIONS_MAX);
-        if (minutesMax.isEmpty() && numberMax.isEmpty()) {
+        if (!rules.has(BookingRule.AHEAD_DAYS_MAX)) {
             return Optional.empty();
         }
-        List<Reservation> ofMinutes = context.countedWith(BookingRule.DAY_MINUTES_MAX, seat, request.user(), others);
-        List<Reservation> ofNumber =
-                context.countedWith(BookingRule.DAY_RESERVATIONS_MAX, seat, request.user(), others);
-        Optional<Outcome.Rejected> refused = Optional.empty();
-        LocalDate date = calendar.day(slot.start());
-        Instant begin = calendar.begin(date);
-        while (refused.isEmpty() && begin.isBefore(slot.end())) {
-            date = date.plusDays(1);
-            var day = new Slot(begin, calendar.begin(date));
-            refused = minutesMax
-                    .filter(max -> wanted(day, slot, ofMinutes).compareTo(Duration.ofMinutes(max)) > 0)
-                    .map(Refusal.DAY_TOO_LONG::rejected)
-                    .or(() -> numberMax
-                            .filter(max -> count(context, day, ofNumber) >= max)
-                            .map(Refusal.DAY_HAS_ENOUGH::rejected))
-                    .map(found -> found.from(day.end()));
-            begin = day.end();
-        }
-        return refused;
+        int days = rules.get(BookingRule.AHEAD_DAYS_MAX);
+        LocalDate day = context.isFrom(Level.TWO) ? calendar.openingDay(moment) : calendar.day(moment);
+        Instant opens = at(
+                calendar,
+                day.minusDays(days),
+                rules.value(BookingRule.AHEAD_FROM).orElse(0));
+        return context.now().isBefore(opens)
+                ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).from(opens))
+                : Optional.empty();
     }
 
-    private static int count(RuleContext context, Slot day, List<Reservation> others) {
+    static Optional<Outcome.Rejected> tooMuchOfADay(RuledRequest asked) {
+        if (!limitsDays(asked.rules()) || asked.request().isUncounted(asked.rules())) {
+            return Optional.empty();
+        }
+        int minutesMax = asked.rules().limit(BookingRule.DAY_MINUTES_MAX);
+        int numberMax = asked.rules().limit(BookingRule.DAY_RESERVATIONS_MAX);
+        LocalDate date = asked.calendar().day(asked.slot().start());
+        Instant begin = asked.calendar().begin(date);
+        while (begin.isBefore(asked.slot().end())) {
+            date = date.plusDays(1);
+            var day = new Slot(begin, asked.calendar().begin(date));
+            if (microsWanted(asked, day) > Micros.ofMinutes(minutesMax)) {
+                return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).from(day.end()));
+            }
+            if (asked.others().size() >= numberMax && count(asked, day) >= numberMax) {
+                return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(numberMax).from(day.end()));
+            }
+            begin = day.end();
+        }
+        return Optional.empty();
+    }
+
+    private static int count(RuledRequest asked, Slot day) {
         int count = 0;
-        for (Reservation each : others) {
-            if (day.overlaps(each.slot()) && !context.hasMovedOn(each, BookingRule.DAY_RESERVATIONS_MAX)) {
+        for (Reservation each : asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX)) {
+            if (counts(each, day, asked.now()) && !asked.context().hasMovedOn(each, BookingRule.DAY_RESERVATIONS_MAX)) {
                 count += 1;
             }
         }
         return count;
     }
 
-    private static Duration wanted(Slot day, Slot slot, List<Reservation> others) {
-        Duration wanted = within(day, slot);
-        for (Reservation each : others) {
-            wanted = wanted.plus(within(day, each.slot()));
+    private static long microsWanted(RuledRequest asked, Slot day) {
+        long wanted = Math.max(0, asked.slot().within(day).micros());
+        for (Reservation each : asked.countedWith(BookingRule.DAY_MINUTES_MAX)) {
+            if (counts(each, day, asked.now())) {
+                wanted += each.slot().within(day).micros();
+            }
         }
         return wanted;
     }
 
-    private static Duration within(Slot day, Slot slot) {
-        Instant from = slot.start().isAfter(day.start()) ? slot.start() : day.start();
-        Instant until = slot.end().isBefore(day.end()) ? slot.end() : day.end();
-        return from.isBefore(until) ? from.until(until) : Duration.ZERO;
+    /** What ended more than a day ago may have left the state, so it never counts. */
+    private static boolean counts(Reservation other, Slot day, Instant now) {
+        return other.slot().overlaps(day)
+                && !other.details().uncounted()
+                && other.slot().end().isAfter(now.minus(DAY));
     }
 
     /** How long the user may be away if they leave at that moment; empty: nobody may. */
@@ -195,6 +159,6 @@ final class LocalDayRules {
     }
 
     private static Instant at(Calendar calendar, LocalDate day, int minutes) {
-        return calendar.zone().instant(day.atStartOfDay().plusMinutes(minutes));
+        return calendar.zone().instant(day, minutes);
     }
 }

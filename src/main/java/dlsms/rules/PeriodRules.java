@@ -19,7 +19,6 @@ import dlsms.seat.SeatEvent;
 import dlsms.seat.Slot;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,8 +36,8 @@ final class PeriodRules {
 
     private PeriodRules() {}
 
-    /** One period at the place of a request. @param others the user's open reservations that start in it */
-    private record Period(LimitPeriod kind, LocalDate first, Instant end, List<Reservation> others) {}
+    /** One period at the place of a request. */
+    private record Period(LimitPeriod kind, LocalDate first, Slot time) {}
 
     static boolean isLimited(BookingRules rules) {
         return LimitPeriod.WEEK.isLimitedBy(rules)
@@ -46,43 +45,40 @@ final class PeriodRules {
                 || LimitPeriod.TERM.isLimitedBy(rules);
     }
 
-    /** Why the user can't have the seat then. @param others {@link SeatRequest#others} */
-    static Optional<Outcome.Rejected> refused(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
-        BookingRules rules = context.binding(seat, request.user());
+    /** Why the user can't have the seat then. */
+    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
+        if (!isLimited(asked.rules()) || asked.request().isUncounted(asked.rules())) {
+            return Optional.empty();
+        }
+        Calendar calendar = asked.calendar();
+        LocalDate day = calendar.day(asked.slot().start());
         Optional<Outcome.Rejected> refused = Optional.empty();
         for (LimitPeriod kind : LimitPeriod.ALL) {
-            if (refused.isEmpty() && kind.isLimitedBy(rules)) {
-                Calendar calendar = context.calendar(seat);
-                RuleTerms.Days days = kind.around(calendar.day(request.slot().start()), rules);
+            if (refused.isEmpty() && kind.isLimitedBy(asked.rules())) {
+                RuleTerms.Days days = kind.around(day, asked.rules());
                 var time = new Slot(
                         calendar.begin(days.first()), calendar.begin(days.last().plusDays(1)));
-                var then = new ArrayList<>(others);
-                then.removeIf(each -> !each.status().isOpen()
-                        || each.details().uncounted()
-                        || !time.contains(each.slot().start()));
-                refused = refused(context, seat, request, new Period(kind, days.first(), time.end(), then));
+                refused = refused(asked, new Period(kind, days.first(), time));
             }
         }
         return refused;
     }
 
-    private static Optional<Outcome.Rejected> refused(
-            RuleContext context, Seat seat, SeatRequest request, Period period) {
-        BookingRules rules = context.binding(seat, request.user());
-        LimitPeriod kind = period.kind();
-        return rules.value(kind.minutesMax())
-                .filter(max -> had(context, kind.minutesMax(), seat, request.user(), period)
-                                .plus(amount(request.slot()))
-                                .minutes()
-                        > max)
-                .map(max -> tooLong(kind).rejected(max))
-                .or(() -> rules.value(kind.reservationsMax())
-                        .filter(max -> had(context, kind.reservationsMax(), seat, request.user(), period)
-                                        .reservations()
-                                >= max)
-                        .map(max -> hasEnough(kind).rejected(max)))
-                .map(refused -> refused.from(period.end()));
+    private static Optional<Outcome.Rejected> refused(RuledRequest asked, Period period) {
+        BookingRules rules = asked.rules();
+        BookingRule minutesMax = period.kind().minutesMax();
+        if (rules.has(minutesMax)
+                && had(asked, minutesMax, period).plus(amount(asked.slot())).minutes() > rules.get(minutesMax)) {
+            return Optional.of(tooLong(period.kind())
+                    .rejected(rules.get(minutesMax))
+                    .from(period.time().end()));
+        }
+        BookingRule numberMax = period.kind().reservationsMax();
+        return rules.has(numberMax) && had(asked, numberMax, period).reservations() >= rules.get(numberMax)
+                ? Optional.of(hasEnough(period.kind())
+                        .rejected(rules.get(numberMax))
+                        .from(period.time().end()))
+                : Optional.empty();
     }
 
     private static Refusal tooLong(LimitPeriod kind) {
@@ -102,14 +98,20 @@ final class PeriodRules {
     }
 
     /** What counts towards a limit at the seat. */
-    private static PeriodUse.Amount had(RuleContext context, BookingRule limit, Seat seat, UserId user, Period period) {
-        PeriodUse.Amount had = context.state()
-                .user(user)
-                .flatMap(each -> each.standing().history().use(period.kind(), period.first()))
-                .map(use -> used(context, limit, seat, user, use))
-                .orElse(PeriodUse.Amount.NONE);
-        for (Reservation each : context.countedWith(limit, seat, user, period.others())) {
-            had = had.plus(amount(each.slot()));
+    private static PeriodUse.Amount had(RuledRequest asked, BookingRule limit, Period period) {
+        Optional<User> user = asked.context().state().user(asked.user());
+        Optional<PeriodUse> use = user.isEmpty()
+                ? Optional.empty()
+                : user.get().standing().history().use(period.kind(), period.first());
+        PeriodUse.Amount had = use.isEmpty()
+                ? PeriodUse.Amount.NONE
+                : used(asked.context(), limit, asked.seat(), asked.user(), use.get());
+        for (Reservation each : asked.countedWith(limit)) {
+            if (period.time().contains(each.slot().start())
+                    && each.status().isOpen()
+                    && !each.details().uncounted()) {
+                had = had.plus(amount(each.slot()));
+            }
         }
         return had;
     }

@@ -139,18 +139,9 @@ final class ReservationRules {
 
     /** Why the library's own rules don't let the user have the seat then. */
     static Optional<Outcome.Rejected> byRules(RuleContext asked, Seat seat, SeatRequest request) {
-        RuleContext context = asked.about(request.slot());
-        return context.actor().staff()
+        return asked.actor().staff()
                 ? Optional.empty()
-                : byRules(context, seat, request, request.others(context, seat));
-    }
-
-    /** The same for one who has reserved these, too. */
-    static Optional<Outcome.Rejected> byRules(
-            RuleContext asked, Seat seat, SeatRequest request, List<Reservation> others) {
-        RuleContext context = asked.about(request.slot());
-        return BookingRuleChecks.refused(context, seat, request, others)
-                .or(() -> LocalDayRules.refused(context, seat, request, others));
+                : RuledRequest.of(asked.about(request.slot()), seat, request).refused();
     }
 
     /** Why nobody, or not this user, can have the seat then. */

@@ -18,7 +18,6 @@ import dlsms.seat.Slot;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -168,10 +167,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
 
     /** The slot as its length is compared with the rules: where it has begun, seconds don't count. */
     Slot inMinutes(Slot slot) {
-        return !isFrom(Level.TWO) || slot.start().isAfter(now)
-                ? slot
-                : new Slot(
-                        slot.start().truncatedTo(ChronoUnit.MINUTES), slot.end().truncatedTo(ChronoUnit.MINUTES));
+        return !isFrom(Level.TWO) || slot.start().isAfter(now) ? slot : slot.inMinutes();
     }
 
     /** The rest of a slot that isn't over. */

@@ -5,9 +5,9 @@ import dlsms.seat.BookingRules;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
-import dlsms.seat.Seat;
 import dlsms.seat.Slot;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -23,23 +23,24 @@ final class SeatsAtATime {
     /** A seat that the user has then. @param max so many may be theirs at once while they have it */
     private record Held(Slot slot, int max) {}
 
-    /** Why the user can't have one more seat then. @param others {@link SeatRequest#others} */
-    static Optional<Outcome.Rejected> refused(
-            RuleContext context, Seat seat, SeatRequest request, List<Reservation> others) {
-        if (context.actor().staff() || others.isEmpty()) { // every limit allows one seat
+    /** Why the user can't have one more seat in that time. */
+    static Optional<Outcome.Rejected> refused(RuledRequest asked, Slot slot) {
+        List<Held> held = new ArrayList<>();
+        for (Reservation each : asked.others()) {
+            if (each.slot().overlaps(slot)
+                    && each.status().isOpen()
+                    && each.slot().end().isAfter(asked.now())) {
+                held.add(new Held(each.slot(), max(asked.context().rules(each))));
+            }
+        }
+        int max = max(asked.rules());
+        int least = max;
+        for (Held each : held) {
+            least = Math.min(least, each.max());
+        }
+        if (held.size() < least || asked.context().actor().staff()) {
             return Optional.empty();
         }
-        Slot slot = request.slot();
-        List<Held> held = others.stream()
-                .filter(each -> each.status().isOpen()
-                        && each.slot().end().isAfter(context.now())
-                        && each.slot().overlaps(slot))
-                .map(each -> new Held(each.slot(), max(context.rules(each))))
-                .toList();
-        if (held.isEmpty()) {
-            return Optional.empty();
-        }
-        int max = max(context.rules(seat, request.user()));
         // As many as ever are theirs when one of them begins.
         return Stream.concat(
                         Stream.of(slot.start()),
@@ -61,6 +62,6 @@ final class SeatsAtATime {
     }
 
     private static int max(BookingRules rules) {
-        return rules.value(BookingRule.SEATS_AT_A_TIME_MAX).orElse(Integer.MAX_VALUE);
+        return rules.limit(BookingRule.SEATS_AT_A_TIME_MAX);
     }
 }

@@ -5,6 +5,7 @@ import dlsms.hours.OpenSpan;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
+import dlsms.seat.Micros;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.RuleText;
@@ -15,7 +16,6 @@ import dlsms.seat.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -26,12 +26,21 @@ public final class SlotRules {
 
     private SlotRules() {}
 
-    /** Why the rules allow no reservation of exactly this time. */
-    static Optional<Outcome.Rejected> refused(BookingRules rules, Calendar calendar, Slot slot, Instant now) {
-        return notASlot(rules, calendar, slot, now).or(() -> betweenSteps(rules, calendar, slot, now));
+    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
+        // The rest of a reservation that moves has any length.
+        return asked.request().instead().isPresent() && !asked.slot().start().isAfter(asked.now())
+                ? notASlot(asked.rules(), asked.calendar(), asked.slot(), asked.now())
+                : refused(asked.rules(), asked.calendar(), asked.slot(), asked.now());
     }
 
-    static Optional<Outcome.Rejected> notASlot(BookingRules rules, Calendar calendar, Slot wanted, Instant now) {
+    /** Why the rules allow no reservation of exactly this time. */
+    static Optional<Outcome.Rejected> refused(BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> notASlot = notASlot(rules, calendar, slot, now);
+        return notASlot.isPresent() ? notASlot : betweenSteps(rules, calendar, slot, now);
+    }
+
+    private static Optional<Outcome.Rejected> notASlot(
+            BookingRules rules, Calendar calendar, Slot wanted, Instant now) {
         return rules.text(BookingRule.SLOTS).flatMap(text -> {
             List<Slot> slots = around(text, calendar, wanted.start());
             boolean hasBegun = !wanted.start().isAfter(now);
@@ -75,21 +84,19 @@ public final class SlotRules {
     /** A reservation that starts at once may end at a step of the clock instead. */
     private static Optional<Outcome.Rejected> betweenSteps(
             BookingRules rules, Calendar calendar, Slot slot, Instant now) {
-        return rules.value(BookingRule.LENGTH_STEP_MINUTES)
-                .filter(step -> slot.start().isAfter(now)
-                        ? !isMultiple(slot.start(), slot.end(), step)
-                        : !isMultiple(
-                                        slot.start().truncatedTo(ChronoUnit.MINUTES),
-                                        slot.end().truncatedTo(ChronoUnit.MINUTES),
-                                        step)
-                                && !calendar.nextStep(slot.end(), step).equals(slot.end()))
-                .map(Refusal.LENGTH_BETWEEN_STEPS::rejected);
+        if (!rules.has(BookingRule.LENGTH_STEP_MINUTES)) {
+            return Optional.empty();
+        }
+        int step = rules.get(BookingRule.LENGTH_STEP_MINUTES);
+        boolean fits = slot.start().isAfter(now)
+                ? isMultiple(slot, step)
+                : isMultiple(slot.inMinutes(), step)
+                        || calendar.nextStep(slot.end(), step).equals(slot.end());
+        return fits ? Optional.empty() : Optional.of(Refusal.LENGTH_BETWEEN_STEPS.rejected(step));
     }
 
-    private static boolean isMultiple(Instant start, Instant end, int minutes) {
-        return ChronoUnit.MICROS.between(start, end)
-                        % (Duration.ofMinutes(minutes).toNanos() / 1_000)
-                == 0;
+    private static boolean isMultiple(Slot slot, int minutes) {
+        return slot.micros() % Micros.ofMinutes(minutes) == 0;
     }
 
     /**

@@ -279,6 +279,7 @@ public final class SpanOffers {
 
     /** Why the library's rules don't let the user have the seat then, even without any other reservation. */
     static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, UserId id, Slot slot) {
-        return ReservationRules.byRules(context.by(id), seat, new SeatRequest(id, slot), List.of());
+        return RuledRequest.alone(context.by(id).about(slot), seat, new SeatRequest(id, slot))
+                .refused();
     }
 }

@@ -31,7 +31,12 @@ public record AccountHistory(
 
     /** The use in the period that begins on that day. */
     public Optional<PeriodUse> use(LimitPeriod period, LocalDate first) {
-        return uses(period).filter(each -> each.first().equals(first)).findFirst();
+        for (PeriodUse each : uses) {
+            if (each.period() == period && each.first().equals(first)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     public Stream<PeriodUse> uses(LimitPeriod period) {

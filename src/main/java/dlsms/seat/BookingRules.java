@@ -3,6 +3,7 @@ package dlsms.seat;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 public record BookingRules(
         int number,
         Scope scope,
-        SortedMap<BookingRule, Integer> values,
+        Map<BookingRule, Integer> values,
         RuleTerms terms,
         SortedMap<BookingRule, Instant> since)
         implements PlaceRecord {
@@ -26,13 +27,29 @@ public record BookingRules(
     public static final BookingRules NONE = new BookingRules(0, Scope.ALL, new TreeMap<>());
 
     public BookingRules {
-        values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
+        values = RuleTerms.inOrder(values);
         since = Collections.unmodifiableSortedMap(new TreeMap<>(since));
     }
 
     /** Creates rules that have only numbers. */
     public BookingRules(int number, Scope scope, SortedMap<BookingRule, Integer> values) {
         this(number, scope, values, RuleTerms.NONE, new TreeMap<>());
+    }
+
+    /** Whether a number is set for the rule. */
+    public boolean has(BookingRule rule) {
+        return values.get(rule) != null;
+    }
+
+    /** The number of a rule that is set. */
+    public int get(BookingRule rule) {
+        return values.get(rule);
+    }
+
+    /** The number of an upper limit. If it is not set, nothing reaches the result. */
+    public int limit(BookingRule rule) {
+        Integer value = values.get(rule);
+        return value == null ? Integer.MAX_VALUE : value;
     }
 
     /** Empty: it is not set. */

@@ -31,7 +31,7 @@ public enum LimitPeriod {
     }
 
     public boolean isLimitedBy(BookingRules rules) {
-        return rules.values().containsKey(minutesMax) || rules.values().containsKey(reservationsMax);
+        return rules.has(minutesMax) || rules.has(reservationsMax);
     }
 
     /** Returns the first and the last day of the period to which a day belongs. */

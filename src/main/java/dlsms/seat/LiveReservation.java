@@ -1,6 +1,10 @@
 package dlsms.seat;
 
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -63,6 +67,14 @@ final class LiveReservation {
                 optional(checkedIn),
                 optional(checkInDeadline),
                 details);
+    }
+
+    static List<Reservation> reservations(Collection<LiveReservation> all) {
+        var reservations = new ArrayList<Reservation>(all.size());
+        for (LiveReservation each : all) {
+            reservations.add(each.reservation());
+        }
+        return Collections.unmodifiableList(reservations);
     }
 
     private static Optional<Instant> optional(long moment) {

@@ -6,6 +6,7 @@ import java.time.Instant;
 public final class Micros {
 
     private static final long PER_SECOND = 1_000_000;
+    private static final long PER_MINUTE = 60 * PER_SECOND;
     private static final long NANOS = 1_000;
 
     private Micros() {}
@@ -25,5 +26,9 @@ public final class Micros {
     /** The moment that lies so many microseconds after 1970 began. */
     public static Instant toInstant(long micros) {
         return Instant.ofEpochSecond(Math.floorDiv(micros, PER_SECOND), Math.floorMod(micros, PER_SECOND) * NANOS);
+    }
+
+    public static long ofMinutes(int minutes) {
+        return minutes * PER_MINUTE;
     }
 }

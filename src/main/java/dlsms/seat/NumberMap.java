@@ -84,7 +84,7 @@ final class NumberMap<V> {
         var found = new ArrayList<V>();
         for (int at = Math.max(0, runs.floor(first, Integer.MIN_VALUE)); at < runs.size(); at++) {
             SortedArray<V> run = runs.value(at);
-            for (int place = 0; place < run.size(); place++) {
+            for (int place = Math.max(0, run.floor(first, Integer.MIN_VALUE)); place < run.size(); place++) {
                 if (run.number(place) > last || found.size() == max) {
                     return found;
                 }

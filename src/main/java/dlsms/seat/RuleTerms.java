@@ -2,8 +2,9 @@ package dlsms.seat;
 
 import java.time.LocalDate;
 import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -13,12 +14,19 @@ import java.util.TreeMap;
  * @param days absent: the rules apply on all days
  * @param explanation for the people whom the rules bind; empty: none
  */
-public record RuleTerms(SortedMap<BookingRule, String> texts, Optional<Days> days, String explanation) {
+public record RuleTerms(Map<BookingRule, String> texts, Optional<Days> days, String explanation) {
 
     public static final RuleTerms NONE = new RuleTerms(new TreeMap<>(), Optional.empty(), "");
 
     public RuleTerms {
-        texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
+        texts = inOrder(texts);
+    }
+
+    /** Returns a copy in the order of the rules, which finds a value in one step. */
+    static <V> Map<BookingRule, V> inOrder(Map<BookingRule, V> values) {
+        var copy = new EnumMap<BookingRule, V>(BookingRule.class);
+        copy.putAll(values);
+        return Collections.unmodifiableMap(copy);
     }
 
     /** Local days; both are included. */

@@ -82,6 +82,11 @@ public enum RuleText {
         return stored.isEmpty() ? List.of() : List.of(stored.split(BETWEEN));
     }
 
+    /** Whether a stored list has the item. */
+    public static boolean hasItem(String stored, String item) {
+        return !item.isEmpty() && stored.contains(item) && items(stored).contains(item);
+    }
+
     /** Reads an item of {@link #TIMES}. An end that is not later than the start is on the next day. */
     public static Optional<OpenSpan> span(String item) {
         String[] times = DASH.split(item, -1);

@@ -364,7 +364,7 @@ public final class SeatState {
     }
 
     private static List<Reservation> reservations(Collection<LiveReservation> found) {
-        return found.stream().map(LiveReservation::reservation).toList();
+        return LiveReservation.reservations(found);
     }
 
     /** The highest number given of each kind; 0: none yet. */

@@ -2,6 +2,7 @@ package dlsms.seat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
@@ -29,7 +30,7 @@ public record Slot(Instant start, Instant end) {
     }
 
     /** What both have. To be asked only where they share a moment. */
-    Slot within(Slot other) {
+    public Slot within(Slot other) {
         return new Slot(start.isAfter(other.start) ? start : other.start, end.isBefore(other.end) ? end : other.end);
     }
 
@@ -46,5 +47,15 @@ public record Slot(Instant start, Instant end) {
     /** Negative where the end lies before the start. */
     public Duration length() {
         return Duration.between(start, end);
+    }
+
+    /** The length in microseconds. */
+    public long micros() {
+        return Micros.of(end) - Micros.of(start);
+    }
+
+    /** The same slot without the seconds of its start and its end. */
+    public Slot inMinutes() {
+        return new Slot(start.truncatedTo(ChronoUnit.MINUTES), end.truncatedTo(ChronoUnit.MINUTES));
     }
 }
