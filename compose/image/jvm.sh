@@ -6,7 +6,8 @@
 # machine share (-XX:ArchiveRelocationMode=0; a start takes 50 ms longer); compiling methods later
 # (-XX:CompileThresholdScaling=4; a start takes 100 ms less, but five nodes on two cores reach their full speed half a
 # minute later). G1 needs a third less memory under full load and has shorter pauses, but in one trial it cost a fifth of
-# the throughput.
+# the throughput. A trial run with 15 or 30 s of full load doesn't speed up a node's first ten seconds, and its archive
+# takes 7 MiB more.
 
 # A start takes 30 ms less, for 5 MiB more. The JVM warns if the system never provides huge pages.
 ask_for_huge_pages() {

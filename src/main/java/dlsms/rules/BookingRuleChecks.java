@@ -5,6 +5,7 @@ import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Cause;
 import dlsms.seat.Level;
+import dlsms.seat.LiveReservation;
 import dlsms.seat.Micros;
 import dlsms.seat.Outcome;
 import dlsms.seat.PlaceRecord;
@@ -153,8 +154,9 @@ public final class BookingRuleChecks {
     }
 
     /** Those that are not over, by their end. */
-    private static Stream<Slot> open(Instant now, List<Reservation> reservations) {
+    private static Stream<Slot> open(Instant now, List<LiveReservation> reservations) {
         return reservations.stream()
+                .map(LiveReservation::reservation)
                 .filter(each -> each.status().isOpen() && each.slot().end().isAfter(now))
                 .map(Reservation::slot)
                 .sorted(Comparator.comparing(Slot::end));

@@ -4,6 +4,7 @@ import dlsms.hours.Calendar;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Level;
+import dlsms.seat.LiveReservation;
 import dlsms.seat.Micros;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  */
 final class LocalDayRules {
 
-    private static final Duration DAY = Duration.ofDays(1);
+    private static final long DAY_MICROS = Micros.ofMinutes(24 * 60);
 
     private LocalDayRules() {}
 
@@ -96,31 +97,29 @@ final class LocalDayRules {
         return Optional.empty();
     }
 
-    private static int count(RuledRequest asked, Slot day) {
-        int count = 0;
-        for (Reservation each : asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX)) {
-            if (counts(each, day, asked.now()) && !asked.context().hasMovedOn(each, BookingRule.DAY_RESERVATIONS_MAX)) {
-                count += 1;
-            }
-        }
-        return count;
+    private static long count(RuledRequest asked, Slot day) {
+        return asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX).stream()
+                .filter(each ->
+                        each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && counts(each, asked.now()))
+                .filter(each -> !asked.context().hasMovedOn(each.reservation(), BookingRule.DAY_RESERVATIONS_MAX))
+                .count();
     }
 
     private static long microsWanted(RuledRequest asked, Slot day) {
+        long from = Micros.of(day.start());
+        long until = Micros.of(day.end());
         long wanted = Math.max(0, asked.slot().within(day).micros());
-        for (Reservation each : asked.countedWith(BookingRule.DAY_MINUTES_MAX)) {
-            if (counts(each, day, asked.now())) {
-                wanted += each.slot().within(day).micros();
+        for (LiveReservation each : asked.countedWith(BookingRule.DAY_MINUTES_MAX)) {
+            if (each.overlaps(from, until) && counts(each, asked.now())) {
+                wanted += Math.min(each.end(), until) - Math.max(each.start(), from);
             }
         }
         return wanted;
     }
 
     /** What ended more than a day ago may have left the state, so it never counts. */
-    private static boolean counts(Reservation other, Slot day, Instant now) {
-        return other.slot().overlaps(day)
-                && !other.details().uncounted()
-                && other.slot().end().isAfter(now.minus(DAY));
+    private static boolean counts(LiveReservation other, Instant now) {
+        return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
     }
 
     /** How long the user may be away if they leave at that moment; empty: nobody may. */

@@ -142,7 +142,10 @@ final class OfferRules {
 
     private static List<SeatEvent> tellNext(
             RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> who, DoneSoFar done) {
-        if (!slot.end().isAfter(slot.start()) || seat.isClosed(slot) || done.isHeld(context.state(), seat.id(), slot)) {
+        if (context.state().waitlist().all().isEmpty()
+                || !slot.end().isAfter(slot.start())
+                || seat.isClosed(slot)
+                || done.isHeld(context.state(), seat.id(), slot)) {
             return List.of();
         }
         Predicate<WaitlistEntry> next = who.and(entry -> !done.hasHadTurn(entry))

@@ -10,6 +10,7 @@ import dlsms.seat.PartyCommand;
 import dlsms.seat.PartyWish;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
+import dlsms.seat.RuleBook;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.Slot;
@@ -37,6 +38,9 @@ final class PartyRules {
 
     /** Why the user can't have the seat with these people. */
     static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request, PartyWish wish) {
+        if (isPlain(context, wish)) {
+            return Optional.empty();
+        }
         BookingRules rules = context.binding(seat, request.user());
         boolean needsMore = rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
                 || rules.isOn(BookingRule.CONFIRMATIONS_MIN)
@@ -61,6 +65,15 @@ final class PartyRules {
                         .map(Refusal.TOO_FEW_PEOPLE::rejected));
     }
 
+    /** Whether somebody comes alone to a library that has no rules for rooms. */
+    private static boolean isPlain(RuleContext context, PartyWish wish) {
+        RuleBook book = context.state().rules();
+        return wish.isAlone()
+                && !book.isSet(BookingRule.PEOPLE_MIN)
+                && !book.isSet(BookingRule.CONFIRMATIONS_MIN)
+                && !book.isSet(BookingRule.APPROVAL_HOURS);
+    }
+
     private static Optional<Outcome.Rejected> wrongGuests(RuleContext context, UserId host, PartyWish wish) {
         if (wish.guests().size() > PartyWish.GUESTS_MAX) {
             return Optional.of(Refusal.limitReached("guestsMax", PartyWish.GUESTS_MAX));
@@ -76,6 +89,9 @@ final class PartyRules {
 
     /** Returns a new reservation with its people, and with what the rules make it wait for. */
     static Reservation with(RuleContext context, Reservation made, PartyWish wish) {
+        if (isPlain(context, wish)) {
+            return made;
+        }
         BookingRules rules = context.binding(made);
         int needed = rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0);
         Optional<Instant> approveBy = rules.positive(BookingRule.APPROVAL_HOURS)

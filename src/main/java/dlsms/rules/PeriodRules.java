@@ -7,6 +7,8 @@ import dlsms.seat.BookingRules;
 import dlsms.seat.Cause;
 import dlsms.seat.Level;
 import dlsms.seat.LimitPeriod;
+import dlsms.seat.LiveReservation;
+import dlsms.seat.Micros;
 import dlsms.seat.Outcome;
 import dlsms.seat.PeriodUse;
 import dlsms.seat.Refusal;
@@ -106,14 +108,17 @@ final class PeriodRules {
         PeriodUse.Amount had = use.isEmpty()
                 ? PeriodUse.Amount.NONE
                 : used(asked.context(), limit, asked.seat(), asked.user(), use.get());
-        for (Reservation each : asked.countedWith(limit)) {
-            if (period.time().contains(each.slot().start())
-                    && each.status().isOpen()
-                    && !each.details().uncounted()) {
-                had = had.plus(amount(each.slot()));
+        long from = Micros.of(period.time().start());
+        long until = Micros.of(period.time().end());
+        int minutes = 0;
+        int count = 0;
+        for (LiveReservation each : asked.countedWith(limit)) {
+            if (each.start() >= from && each.start() < until && each.status().isOpen() && !each.isUncounted()) {
+                minutes += minutes(each.end() - each.start());
+                count += 1;
             }
         }
-        return had;
+        return had.plus(new PeriodUse.Amount(minutes, count));
     }
 
     private static PeriodUse.Amount used(
@@ -126,7 +131,11 @@ final class PeriodRules {
     }
 
     private static PeriodUse.Amount amount(Slot slot) {
-        return new PeriodUse.Amount((int) slot.length().toMinutes(), 1);
+        return new PeriodUse.Amount(minutes(slot.micros()), 1);
+    }
+
+    private static int minutes(long micros) {
+        return (int) (micros / Micros.ofMinutes(1));
     }
 
     /** The same decision; where it completes reservations, their users' accounts remember them. */

@@ -5,6 +5,7 @@ import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Level;
+import dlsms.seat.LiveReservation;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
 import dlsms.seat.Refusal;
@@ -116,7 +117,7 @@ record RuleContext(SeatState state, Actor actor, Instant now, Instant start) {
      * Those of a user's reservations that count towards a limit at the seat: the ones in the place for which it is set.
      * Where an area has another value, that one counts there. Below level 2 all counted, wherever they were.
      */
-    List<Reservation> countedWith(BookingRule limit, Seat seat, UserId user, List<Reservation> others) {
+    List<LiveReservation> countedWith(BookingRule limit, Seat seat, UserId user, List<LiveReservation> others) {
         if (others.isEmpty() || !isFrom(Level.TWO) || !state.rules().dependsOnPlace(limit)) {
             return others;
         }

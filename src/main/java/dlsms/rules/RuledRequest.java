@@ -3,8 +3,8 @@ package dlsms.rules;
 import dlsms.hours.Calendar;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
+import dlsms.seat.LiveReservation;
 import dlsms.seat.Outcome;
-import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
 import dlsms.seat.Slot;
 import dlsms.seat.UserId;
@@ -25,7 +25,7 @@ record RuledRequest(
         SeatRequest request,
         BookingRules rules,
         Calendar calendar,
-        List<Reservation> others) {
+        List<LiveReservation> others) {
 
     private interface Check {
         Optional<Outcome.Rejected> refused(RuledRequest asked);
@@ -84,7 +84,7 @@ record RuledRequest(
     }
 
     /** The other reservations that count towards a limit at the seat. */
-    List<Reservation> countedWith(BookingRule limit) {
+    List<LiveReservation> countedWith(BookingRule limit) {
         return context.countedWith(limit, seat, user(), others);
     }
 

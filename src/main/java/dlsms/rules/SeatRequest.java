@@ -3,12 +3,12 @@ package dlsms.rules;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Level;
+import dlsms.seat.LiveReservation;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
 import dlsms.seat.UserId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +45,7 @@ record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List
     }
 
     /** The user's other reservations, if a rule at this place counts them. */
-    List<Reservation> others(RuleContext context, BookingRules rules) {
+    List<LiveReservation> others(RuleContext context, BookingRules rules) {
         // From level 2 on the seats that they have elsewhere may have such a limit, too.
         boolean isCounted = rules.has(BookingRule.OPEN_RESERVATIONS_MAX)
                 || rules.has(BookingRule.SEATS_AT_A_TIME_MAX)
@@ -54,14 +54,14 @@ record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List
         return isCounted ? others(context.state()) : List.of();
     }
 
-    private List<Reservation> others(SeatState state) {
-        List<Reservation> stored = state.reservationsOf(user);
-        if (made.isEmpty() && instead.isEmpty()) {
-            return stored;
+    private List<LiveReservation> others(SeatState state) {
+        List<LiveReservation> others = state.liveOf(user);
+        for (Reservation each : made) {
+            others.add(LiveReservation.of(each));
         }
-        var others = new ArrayList<>(stored);
-        others.addAll(made);
-        instead.ifPresent(id -> others.removeIf(each -> each.id().equals(id)));
+        if (instead.isPresent()) {
+            others.removeIf(each -> each.is(instead.get()));
+        }
         return others;
     }
 }

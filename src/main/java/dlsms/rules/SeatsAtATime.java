@@ -2,6 +2,8 @@ package dlsms.rules;
 
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
+import dlsms.seat.LiveReservation;
+import dlsms.seat.Micros;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
@@ -25,22 +27,22 @@ final class SeatsAtATime {
 
     /** Why the user can't have one more seat in that time. */
     static Optional<Outcome.Rejected> refused(RuledRequest asked, Slot slot) {
-        List<Held> held = new ArrayList<>();
-        for (Reservation each : asked.others()) {
-            if (each.slot().overlaps(slot)
-                    && each.status().isOpen()
-                    && each.slot().end().isAfter(asked.now())) {
-                held.add(new Held(each.slot(), max(asked.context().rules(each))));
-            }
-        }
-        int max = max(asked.rules());
-        int least = max;
-        for (Held each : held) {
-            least = Math.min(least, each.max());
-        }
-        if (held.size() < least || asked.context().actor().staff()) {
+        if (asked.context().actor().staff()) {
             return Optional.empty();
         }
+        long from = Micros.of(slot.start());
+        long until = Micros.of(slot.end());
+        List<Held> held = new ArrayList<>();
+        for (LiveReservation each : asked.others()) {
+            if (each.overlaps(from, until) && each.status().isOpen() && each.end() > Micros.of(asked.now())) {
+                Reservation then = each.reservation();
+                held.add(new Held(then.slot(), max(asked.context().rules(then))));
+            }
+        }
+        if (held.isEmpty()) {
+            return Optional.empty();
+        }
+        int max = max(asked.rules());
         // As many as ever are theirs when one of them begins.
         return Stream.concat(
                         Stream.of(slot.start()),

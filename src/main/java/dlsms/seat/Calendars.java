@@ -15,10 +15,13 @@ public final class Calendars {
 
     private final PlaceTable<OpeningHours> set;
     private final Map<Scope, Calendar> calendars = new TreeMap<>(); // of each place for which something is set
+    private final Optional<Calendar> everywhere; // absent: it depends on the place
 
     private Calendars(PlaceTable<OpeningHours> set) {
         this.set = set;
         set.all().forEach(each -> calendars.put(each.scope(), calendar(set.nearestFirst(each.scope()))));
+        this.everywhere = Optional.of(at(Scope.ALL))
+                .filter(any -> calendars.keySet().stream().allMatch(Scope.ALL::equals));
     }
 
     private static Calendar calendar(List<OpeningHours> near) {
@@ -58,7 +61,7 @@ public final class Calendars {
 
     /** What counts for a seat. */
     public Calendar at(Seat seat) {
-        return set.all().isEmpty() ? Calendar.ALWAYS : at(Scope.of(seat));
+        return everywhere.isPresent() ? everywhere.get() : at(Scope.of(seat));
     }
 
     public Optional<Integer> numberFor(Scope scope) {

@@ -1,17 +1,13 @@
 package dlsms.seat;
 
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 
 /**
  * A live {@link Reservation} in memory, less than half the size of the record; its times are microseconds. Immutable,
  * for other threads read it in a {@link Timetable}.
  */
-final class LiveReservation {
+public final class LiveReservation {
 
     /** Stands for a moment that is absent. */
     private static final long NEVER = Long.MIN_VALUE;
@@ -43,7 +39,33 @@ final class LiveReservation {
         this.checkInDeadline = reservation.checkInDeadline().map(Micros::of).orElse(NEVER);
     }
 
-    Reservation.Status status() {
+    /** A reservation that the state doesn't have yet, in the same form. */
+    public static LiveReservation of(Reservation reservation) {
+        return new LiveReservation(reservation, reservation.user(), reservation.seat());
+    }
+
+    public boolean is(ReservationId other) {
+        return id == other.value();
+    }
+
+    public SeatId seat() {
+        return seat;
+    }
+
+    public long start() {
+        return start;
+    }
+
+    public long end() {
+        return end;
+    }
+
+    /** Whether the limits for a day, a week, a month and a term leave it out. */
+    public boolean isUncounted() {
+        return details.uncounted();
+    }
+
+    public Reservation.Status status() {
         return status;
     }
 
@@ -51,11 +73,12 @@ final class LiveReservation {
         return details.party();
     }
 
-    boolean overlaps(long otherStart, long otherEnd) {
+    /** Whether it shares a moment with that time. */
+    public boolean overlaps(long otherStart, long otherEnd) {
         return start < otherEnd && otherStart < end;
     }
 
-    Reservation reservation() {
+    public Reservation reservation() {
         var slot = new Slot(Micros.toInstant(start), Micros.toInstant(end));
         return new Reservation(
                 new ReservationId(id),
@@ -67,14 +90,6 @@ final class LiveReservation {
                 optional(checkedIn),
                 optional(checkInDeadline),
                 details);
-    }
-
-    static List<Reservation> reservations(Collection<LiveReservation> all) {
-        var reservations = new ArrayList<Reservation>(all.size());
-        for (LiveReservation each : all) {
-            reservations.add(each.reservation());
-        }
-        return Collections.unmodifiableList(reservations);
     }
 
     private static Optional<Instant> optional(long moment) {

@@ -206,6 +206,11 @@ public final class SeatState {
         return reservations(reservations.of(user));
     }
 
+    /** The same in the form in which they are kept, which makes no objects. The caller may change the list. */
+    public List<LiveReservation> liveOf(UserId user) {
+        return reservations.of(user);
+    }
+
     /** The reservations with guests or approval. Callers must only read them. */
     public Parties parties() {
         return reservations.parties();
@@ -364,7 +369,7 @@ public final class SeatState {
     }
 
     private static List<Reservation> reservations(Collection<LiveReservation> found) {
-        return LiveReservation.reservations(found);
+        return found.stream().map(LiveReservation::reservation).toList();
     }
 
     /** The highest number given of each kind; 0: none yet. */

@@ -16,7 +16,6 @@ public final class TypedText {
     /** No name is longer, however its characters are written: what is, is like nothing else. */
     private static final int CHARS_MAX = 1_000;
 
-    private static final Pattern PLAIN = Pattern.compile("[0-9A-Z]*");
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\x{fe00}-\\x{fe0f}\\x{34f}&&[^\\s]]");
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
 
@@ -24,7 +23,7 @@ public final class TypedText {
 
     /** The usual form of what was typed, in the same letter case. */
     public static String clean(String typed) {
-        if (typed.length() > CHARS_MAX || PLAIN.matcher(typed).matches()) {
+        if (typed.length() > CHARS_MAX || isPlain(typed)) {
             return typed;
         }
         String visible = INVISIBLE.matcher(usual(typed)).replaceAll("");
@@ -34,10 +33,22 @@ public final class TypedText {
     /** Equal for names that are the same to people, in whatever letter case. */
     public static String key(String name) {
         String clean = clean(name);
+        if (clean.length() > CHARS_MAX) {
+            return clean;
+        }
         // Most IDs are their own keys, which then need no memory.
-        return clean.length() > CHARS_MAX || PLAIN.matcher(clean).matches()
-                ? clean
-                : usual(clean.toUpperCase(Locale.ROOT));
+        String upper = clean.toUpperCase(Locale.ROOT);
+        return isPlain(upper) ? upper : usual(upper);
+    }
+
+    /** Whether it has only visible characters of ASCII. Each call of a signed-in user asks this of their ID. */
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String usual(String text) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.BookingRule;
 import dlsms.seat.Outcome;
+import dlsms.seat.PresenceCommand;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
@@ -18,6 +19,7 @@ import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -64,6 +66,19 @@ class LoopholesTest {
         var blocked = UserChange.NONE.blocked(Optional.of(true));
         library.does(new SeatCommand.ChangeUser(new UserId(1), blocked));
         assertThat(end(reservation, hours(1, 3).end())).isEqualTo(Refusal.BLOCKED.rejected());
+    }
+
+    @Test
+    void aLateScanGivesNoSeatBackToSomebodyWhoIsBlocked() {
+        Reservation missed = reserved(1, hours(1, 2));
+        library.waitUntil(missed.slot().start().plus(Duration.ofMinutes(16)));
+        library.tick();
+        var scan = new PresenceCommand.Arrive(
+                new UserId(1), Scope.ALL, library.now().minus(Duration.ofMinutes(2)), List.of(missed.id()));
+        library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(true))));
+        assertThat(library.does(student(1), scan)).isEqualTo(Refusal.NOTHING_DUE.rejected());
+        library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(false))));
+        assertThat(library.does(student(1), scan)).isInstanceOf(Outcome.ReservedSeveral.class);
     }
 
     @Test

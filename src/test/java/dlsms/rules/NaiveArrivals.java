@@ -171,6 +171,7 @@ final class NaiveArrivals {
                         each.user().equals(missed.user()) && each.status().isOpen())
                 .anyMatch(each -> each.slot().overlaps(rest) && each.created().isAfter(arrival.time()));
         if (isOffered
+                || library.user(missed.user()).orElseThrow().standing().blocked()
                 || hadItAgain
                 || hasAnother
                 || library.parties.hasGuestElsewhere(missed.in(rest))
