@@ -7,7 +7,8 @@
 # (-XX:CompileThresholdScaling=4; a start takes 100 ms less, but five nodes on two cores reach their full speed half a
 # minute later). G1 needs a third less memory under full load and has shorter pauses, but in one trial it cost a fifth of
 # the throughput. A trial run with 15 or 30 s of full load doesn't speed up a node's first ten seconds, and its archive
-# takes 7 MiB more.
+# takes 7 MiB more. Starting with 8 MB for short-lived objects and without huge pages saves an idle node 8 MiB, but that
+# part of the heap then grows only after a full collection.
 
 # A start takes 30 ms less, for 5 MiB more. The JVM warns if the system never provides huge pages.
 ask_for_huge_pages() {

@@ -57,7 +57,8 @@ final class Duel {
     void run(List<Lane> lanes, Step warmUp, List<Step> steps) throws InterruptedException {
         var steady = new ArrayList<Boolean>();
         for (var lane : lanes) {
-            steady.add(runner.warmUp(lane.workload(), warmUp));
+            Runner warming = lane.contender().compiles() ? runner : runner.withoutLeastWarmUp();
+            steady.add(warming.warmUp(lane.workload(), warmUp));
         }
         for (var step : steps) {
             var windows = windows(lanes, step);

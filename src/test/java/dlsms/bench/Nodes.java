@@ -102,6 +102,11 @@ final class Nodes implements Contender {
         return new Nodes(NAME, connections, List.copyOf(places), token, Optional.empty());
     }
 
+    @Override
+    public boolean compiles() {
+        return true;
+    }
+
     /** From now on its nodes get the processor after others, such as the generator. @param niceness 0: no change */
     void renice(int niceness) {
         if (niceness == 0) {

@@ -32,6 +32,12 @@ final class Runner {
         return times;
     }
 
+    /** A runner whose warm-up ends as soon as the throughput is steady. */
+    Runner withoutLeastWarmUp() {
+        return new Runner(
+                new Times(0, times.warmupSecondsMax(), times.settleSeconds(), times.windowSeconds(), times.windows()));
+    }
+
     /** Until the throughput of slices of a second is steady, or for as long as it may. @return whether it is */
     boolean warmUp(Workload workload, Step step) throws InterruptedException {
         var steadiness = new Steadiness(STEADY_SLICES, STEADY_TOLERANCE);
