@@ -73,6 +73,18 @@ class StudentRoomsTest {
         assertThat(browser.complaints()).isEmpty();
     }
 
+    @Test
+    void theCodeOnTheDoorOfARoomLeadsToItsReservation() {
+        setRules("{\"approval_hours\":24}");
+        alice.signIn("/s/" + ROOM);
+        browser.await(".desk .main", "Reserve G3");
+        alice.check("room-door");
+        browser.press(".desk .main");
+        browser.await(".sheet h2", "Room G3, for 8");
+        browser.press(".sheet .main");
+        browser.await(".mine", "The library must approve by");
+    }
+
     private void changeUser(String studentId) {
         browser.press(".to-me");
         browser.press(".sign-out");

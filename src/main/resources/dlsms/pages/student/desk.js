@@ -76,6 +76,9 @@ function offer(seat, wish) {
   if (!canHave(shown, wish)) {
     return taken(seat, now, wish);
   }
+  if (desk.actions.some((each) => each.kind === 'SIT_DOWN' && each.reason === 'RESERVATION_NEEDED')) {
+    return reserveFirst(seat, now);
+  }
   const end = endAt(wish, now);
   const other = page.mine.find((each) => overlaps(each, wish.from, end));
   // The API says whether an hour is possible. That the seat is taken then is no obstacle, because a shorter time may be
@@ -90,6 +93,23 @@ function offer(seat, wish) {
       ${lengthChips(wish, now)}
       <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: clock(end) })}</button>
       <p class="small">${why ?? say('desk.at-once')}</p>`}`;
+}
+
+/**
+ * Leads to the seat on the plan, where nobody may sit down without a reservation.
+ *
+ * @param {Seat} seat
+ * @param {import('../standing.js').Standing} now
+ */
+function reserveFirst(seat, now) {
+  const choose = () => {
+    page.chosen = seat.id;
+    go('seats');
+  };
+  return html`
+    <p class="state free">${words(now)}</p>
+    <button class="main wide" @click=${choose}>${say('desk.reserve', { seat: nameOf(seat) })}</button>
+    <p class="small">${whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN'))}</p>`;
 }
 
 /**

@@ -174,6 +174,7 @@ export const texts = {
   'desk.next-area': 'Der nächste freie Platz ist {seat} in {area}.',
   'desk.reserve-next': 'Platz {seat} bis {time} reservieren',
   'desk.none': 'Hier ist gerade kein anderer Platz frei.',
+  'desk.reserve': '{seat} reservieren',
   'desk.others': 'Anderen Platz wählen',
   'desk.unknown': 'Diesen Platz gibt es hier nicht.',
 

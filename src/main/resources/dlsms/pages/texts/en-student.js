@@ -172,6 +172,7 @@ export const texts = {
   'desk.next-area': 'The nearest free seat is {seat} in {area}.',
   'desk.reserve-next': 'Reserve seat {seat} until {time}',
   'desk.none': 'No other seat is free here now.',
+  'desk.reserve': 'Reserve {seat}',
   'desk.others': 'Choose another seat',
   'desk.unknown': 'This seat is not known here.',
 

@@ -172,6 +172,7 @@ export const texts = {
   'desk.next-area': '最近的空位是 {area} 的 {seat}。',
   'desk.reserve-next': '预约座位 {seat} 至 {time}',
   'desk.none': '这里现在没有其他空位。',
+  'desk.reserve': '预约 {seat}',
   'desk.others': '选择其他座位',
   'desk.unknown': '这里没有这个座位。',
 
