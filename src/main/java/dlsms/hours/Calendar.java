@@ -28,8 +28,7 @@ public final class Calendar {
     private final ZoneOffsets zone;
     private final List<Hours> nearestFirst;
 
-    // Each decision asks for a few days. Threads need no lock, because a day is immutable and any of them computes the
-    // same.
+    // Threads need no lock for these, because a day is immutable and all threads compute the same one.
     private final Day[] kept = new Day[DAYS_KEPT];
 
     private record Span(Instant from, Instant until) {}

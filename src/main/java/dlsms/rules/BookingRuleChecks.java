@@ -145,7 +145,7 @@ public final class BookingRuleChecks {
         }
         List<Slot> open = open(asked.now(), asked.countedWith(BookingRule.OPEN_RESERVATIONS_MAX))
                 .toList();
-        // One more is allowed as soon as there are fewer by one.
+        // The user may reserve again as soon as enough of them have ended.
         return open.size() >= max
                 ? Optional.of(Refusal.TOO_MANY_OPEN
                         .rejected(max)

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * A request for a seat with what its checks need, which is looked up once for all of them. Every node runs these
- * checks for every reservation, so they use loops and no streams.
+ * checks for every reservation, so their usual path uses loops instead of streams.
  *
  * @param rules those that bind who asks
  * @param others {@link SeatRequest#others}

@@ -1,5 +1,6 @@
 package dlsms.seat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,6 +27,14 @@ public final class PlaceNames {
     /** What staff say of them. */
     public PlaceTable<PlaceDetails> details() {
         return details;
+    }
+
+    /** The areas that need no code now, because their screens are off. */
+    public List<Scope> suspended() {
+        return details.all().stream()
+                .filter(place -> place.suspendedSince().isPresent())
+                .map(PlaceDetails::scope)
+                .toList();
     }
 
     void put(PlaceDetails set) {

@@ -103,9 +103,7 @@ public final class Screens {
     /** The screen needn't wait for the entry: its next call tries again. */
     private void note(DeviceKeys.Device screen, SeatState state) {
         Scope place = screen.place();
-        boolean wasOff = state.places().details().all().stream()
-                .anyMatch(each ->
-                        place.holds(each.scope()) && each.suspendedSince().isPresent());
+        boolean wasOff = state.places().suspended().stream().anyMatch(place::holds);
         boolean isKnown = gateway.machine()
                 .presence()
                 .screenSeen(place)

@@ -40,9 +40,7 @@ public final class PresenceWatch {
 
     void load(SeatState state) {
         isNeeded = state.rules().isSet(BookingRule.PRESENCE);
-        suspendedAreas = state.places().details().all().stream()
-                .filter(place -> place.suspendedSince().isPresent())
-                .count();
+        suspendedAreas = state.places().suspended().size();
     }
 
     /** Whether the rule of presence is set for any place. */

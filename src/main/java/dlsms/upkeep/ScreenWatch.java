@@ -1,6 +1,5 @@
 package dlsms.upkeep;
 
-import dlsms.seat.PlaceDetails;
 import dlsms.seat.Presence;
 import dlsms.seat.PresenceCommand;
 import dlsms.seat.Scope;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,12 +71,7 @@ public final class ScreenWatch {
         state.rules().all().forEach(rules -> groups.add(rules.scope().group()));
         all.removeIf(area -> groups.stream()
                 .noneMatch(group -> Presence.of(state.rules().at(area.of(group), now)) == Presence.CODE));
-        return new Areas(
-                all,
-                state.places().details().all().stream()
-                        .filter(place -> place.suspendedSince().isPresent())
-                        .map(PlaceDetails::scope)
-                        .collect(Collectors.toSet()));
+        return new Areas(all, Set.copyOf(state.places().suspended()));
     }
 
     private void act(Areas areas, Instant now) {

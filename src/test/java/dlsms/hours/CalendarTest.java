@@ -8,8 +8,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +63,19 @@ class CalendarTest {
         assertThat(calendar.nextOpening(at("2026-03-27T21:00:00Z")))
                 .as("in summer time")
                 .contains(at("2026-03-30T06:00:00Z"));
+    }
+
+    @Test
+    void eachDayOfTwoYearsHasItsOwnHoursWhicheverDayWasAskedBefore() {
+        var calendar = new Calendar(BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME)))));
+        var days = new ArrayList<>(
+                LocalDate.of(2026, 1, 1).datesUntil(LocalDate.of(2028, 1, 1)).toList());
+        Collections.shuffle(days, new Random(1));
+        for (LocalDate day : days) {
+            Instant noon = BERLIN.instant(day.atTime(12, 0));
+            assertThat(calendar.day(noon)).isEqualTo(day);
+            assertThat(calendar.isOpen(noon, noon.plusSeconds(60))).isEqualTo(day.getDayOfWeek() == DayOfWeek.FRIDAY);
+        }
     }
 
     @Test
