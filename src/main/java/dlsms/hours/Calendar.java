@@ -22,7 +22,7 @@ public final class Calendar {
 
     private static final long DAY_SECONDS = 86_400;
 
-    /** So many days are remembered. People seldom reserve further ahead. */
+    /** A calendar keeps at most 64 computed days, because people seldom reserve further ahead. */
     private static final int DAYS_KEPT = 64;
 
     private final ZoneOffsets zone;

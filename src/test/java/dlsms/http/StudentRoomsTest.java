@@ -85,6 +85,19 @@ class StudentRoomsTest {
         browser.await(".mine", "The library must approve by");
     }
 
+    @Test
+    void somebodyWithASeatCanMoveToOneThatMustBeReserved() {
+        setRules("{\"reservation_needed\":true}");
+        alice.signIn("/s/" + ROOM);
+        browser.pressText("Reserve G3");
+        browser.press(".sheet .main");
+        browser.find(".mine");
+        alice.open("/s/" + FIRST_SEAT);
+        browser.await(".desk .main", "Change to this seat");
+        browser.press(".desk .main");
+        browser.await(".desk .mine", "G2");
+    }
+
     private void changeUser(String studentId) {
         browser.press(".to-me");
         browser.press(".sign-out");

@@ -76,11 +76,12 @@ function offer(seat, wish) {
   if (!canHave(shown, wish)) {
     return taken(seat, now, wish);
   }
-  if (desk.actions.some((each) => each.kind === 'SIT_DOWN' && each.reason === 'RESERVATION_NEEDED')) {
-    return reserveFirst(seat, now);
-  }
   const end = endAt(wish, now);
   const other = page.mine.find((each) => overlaps(each, wish.from, end));
+  const sitting = desk.actions.find((each) => each.kind === 'SIT_DOWN');
+  if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
+    return reserveFirst(seat, now, whyNot(sitting));
+  }
   // The API says whether an hour is possible. That the seat is taken then is no obstacle, because a shorter time may be
   // free.
   const why = whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')
@@ -100,8 +101,9 @@ function offer(seat, wish) {
  *
  * @param {Seat} seat
  * @param {import('../standing.js').Standing} now
+ * @param {string | undefined} why
  */
-function reserveFirst(seat, now) {
+function reserveFirst(seat, now, why) {
   const choose = () => {
     page.chosen = seat.id;
     go('seats');
@@ -109,7 +111,7 @@ function reserveFirst(seat, now) {
   return html`
     <p class="state free">${words(now)}</p>
     <button class="main wide" @click=${choose}>${say('desk.reserve', { seat: nameOf(seat) })}</button>
-    <p class="small">${whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN'))}</p>`;
+    <p class="small">${why}</p>`;
 }
 
 /**
