@@ -107,7 +107,11 @@ final class CommandTexts {
     private static String describe(SeatCommand.SinceOne command) {
         return switch (command) {
             case SeatCommand.ChangeEnd(ReservationId id, Instant end) -> "end reservation " + id + " at " + end;
-            case SeatCommand.Move move -> "move reservation " + move.reservation() + " to seat " + move.seat();
+            case SeatCommand.Move move ->
+                "move reservation " + move.reservation() + " to seat " + move.seat()
+                        + move.time()
+                                .map(time -> " from " + time.start() + " to " + time.end())
+                                .orElse("");
             case SeatCommand.ReserveSeveral several ->
                 "reserve " + several.wanted().size() + " seats or times for user " + several.user();
             case SeatCommand.SetTimeBack(Instant now) -> "set the time back to " + now;

@@ -173,17 +173,19 @@ public final class ReservationCodec {
     }
 
     static Move encode(SeatCommand.Move command) {
-        return Move.newBuilder()
+        var move = Move.newBuilder()
                 .setReservationId(command.reservation().value())
                 .setSeatId(command.seat().value())
-                .setProof(PresenceCodec.encode(command.proof()))
-                .build();
+                .setProof(PresenceCodec.encode(command.proof()));
+        command.time().map(ValueCodec::encode).ifPresent(move::setTime);
+        return move.build();
     }
 
     static SeatCommand decode(Move command) {
         return new SeatCommand.Move(
                 new ReservationId(command.getReservationId()),
                 new SeatId(command.getSeatId()),
-                PresenceCodec.proof(command.getProof()));
+                PresenceCodec.proof(command.getProof()),
+                command.hasTime() ? Optional.of(ValueCodec.decode(command.getTime())) : Optional.empty());
     }
 }

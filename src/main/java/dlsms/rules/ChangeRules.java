@@ -22,8 +22,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Changing a reservation that is not over: its end, its seat. */
+/** Changing a reservation that is not over: its end, its seat, its time. */
 final class ChangeRules {
 
     private final Policy policy;
@@ -139,13 +140,34 @@ final class ChangeRules {
     /** The old seat is free at once; the new one is reserved for the rest of the time, as if there were no old one. */
     Decision move(RuleContext context, SeatCommand.Move command) {
         var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_MOVE, status -> !status.isOpen());
-        return reservations.change(
-                context,
-                command.reservation(),
-                wrong,
-                found -> found.seat().equals(command.seat())
-                        ? Decision.of(new Outcome.Changed(found))
-                        : move(context, found, command));
+        return reservations.change(context, command.reservation(), wrong, found -> {
+            if (command.time().filter(time -> !time.equals(found.slot())).isPresent()) {
+                return moveInTime(context, found, command.seat(), command.time().get());
+            }
+            return found.seat().equals(command.seat())
+                    ? Decision.of(new Outcome.Changed(found))
+                    : move(context, found, command);
+        });
+    }
+
+    /** It is allowed where the user could cancel and reserve anew, but nobody can come between the two. */
+    private Decision moveInTime(RuleContext context, Reservation from, SeatId to, Slot time) {
+        if (from.status() != Status.CONFIRMED || !from.slot().start().isAfter(context.now())) {
+            return Decision.of(Refusal.ALREADY_BEGUN.rejected());
+        }
+        Slot slot = time.end().isAfter(context.now()) ? context.rest(time) : time;
+        var request = SeatRequest.insteadOf(from, slot);
+        Reservation made = ReservationRules.reservation(context, to, request);
+        return DeadlineRules.tooLateToCancel(context, from)
+                .or(() ->
+                        reservations.refused(context, to, request, from.party().wish()))
+                .or(() -> DeadlineRules.tooLateToAsk(
+                        context.binding(made), new SeatRequest(from.user(), slot), context.now()))
+                .or(() -> wrongForm(context, made, slot))
+                .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
+                        .filter(any -> PartyRules.hasGuestElsewhere(context, from, slot)))
+                .map(Decision::of)
+                .orElseGet(() -> moved(context, from, PartyRules.moved(context, there(context, from, made))));
     }
 
     private Decision move(RuleContext context, Reservation from, SeatCommand.Move command) {
@@ -179,7 +201,9 @@ final class ChangeRules {
         List<SeatEvent> events = new ArrayList<>();
         events.add(SeatEvent.Changed.updated(Cause.MOVED, from, left(context, from)));
         events.addAll(ReservationRules.added(context, Cause.MOVED, List.of(there), done));
-        events.addAll(OfferRules.seatFreed(context, from, done));
+        Stream<Slot> freed =
+                from.seat().equals(there.seat()) ? from.slot().without(there.slot()) : Stream.of(from.slot());
+        freed.forEach(part -> events.addAll(OfferRules.seatFreed(context, from.in(part), done)));
         return new Decision(new Outcome.Changed(there), List.copyOf(events));
     }
 

@@ -161,8 +161,14 @@ final class ReservationRules {
 
     /** Returns the earliest time in the way, of the state's reservations and those that the same command has made. */
     private static Optional<Slot> firstTaken(RuleContext context, Seat seat, SeatRequest request) {
-        Optional<Slot> first =
-                context.state().overlapping(seat.id(), request.slot()).map(Reservation::slot);
+        Optional<Reservation> found = context.state().overlapping(seat.id(), request.slot());
+        if (found.isPresent() && request.replaces(found.get())) {
+            var after = new Slot(found.get().slot().end(), request.slot().end());
+            found = after.start().isBefore(after.end())
+                    ? context.state().overlapping(seat.id(), after)
+                    : Optional.empty();
+        }
+        Optional<Slot> first = found.map(Reservation::slot);
         for (Reservation made : request.made()) {
             boolean isEarlier =
                     first.isEmpty() || made.slot().start().isBefore(first.get().start());

@@ -39,6 +39,10 @@ record SeatRequest(UserId user, Slot slot, Optional<ReservationId> instead, List
                 old.details().uncounted());
     }
 
+    boolean replaces(Reservation reservation) {
+        return instead.isPresent() && instead.get().equals(reservation.id());
+    }
+
     /** Whether the limits for a day, a week, a month and a term leave it out. */
     boolean isUncounted(BookingRules rules) {
         return sitsDown && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);

@@ -108,6 +108,8 @@ public enum Refusal {
     CANNOT_EXTEND(Kind.PRECONDITION, "Cannot extend: reservation status is %s"),
     /** Only a confirmed or checked-in reservation is moved to another seat: names the status. */
     CANNOT_MOVE(Kind.PRECONDITION, "Cannot move: reservation status is %s"),
+    /** Only a reservation that hasn't begun is moved to another time. */
+    ALREADY_BEGUN(Kind.PRECONDITION, "The reservation has begun, so only its seat and its end can be changed"),
     /** Only fixed periods can be reserved: names them, and when the next one begins. */
     NOT_A_SLOT(Kind.PRECONDITION, "Only these periods can be reserved: %s"),
     /** The length is no multiple of the step that staff have set. */

@@ -111,16 +111,17 @@ public sealed interface SeatCommand {
     /** The user keeps the seat longer, or needs it for a shorter time. @param end the new one */
     record ChangeEnd(ReservationId reservation, Instant end) implements SinceOne, OfReservation {}
 
-    /** The user has another seat for the rest of the time. */
-    record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof) implements SinceOne, OfReservation {
+    /** The user has another seat for the rest of the time, or a seat at another {@code time}. */
+    record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof, Optional<Slot> time)
+            implements SinceOne, OfReservation {
 
         public Move(ReservationId reservation, SeatId seat) {
-            this(reservation, seat, Optional.empty());
+            this(reservation, seat, Optional.empty(), Optional.empty());
         }
 
         @Override
         public Level since() {
-            return proof.isPresent() ? Level.TWO : Level.ONE;
+            return proof.isPresent() || time.isPresent() ? Level.TWO : Level.ONE;
         }
     }
 

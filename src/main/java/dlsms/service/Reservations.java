@@ -159,14 +159,20 @@ public final class Reservations {
         return change(call, new SeatCommand.ChangeEnd(id, end));
     }
 
-    /** To another seat, for the rest of the time. @param code of a screen there; may be empty */
-    public CompletableFuture<Result<Reservation>> move(Call call, ReservationId id, SeatId seat, String code) {
+    /**
+     * Moves a reservation to another seat or time.
+     *
+     * @param code of a screen there; may be empty
+     * @param time absent: the rest of the reservation's own time
+     */
+    public CompletableFuture<Result<Reservation>> move(
+            Call call, ReservationId id, SeatId seat, String code, Optional<Slot> time) {
         return proofs.of(
                         call,
                         code,
                         state -> state.reservation(id)
                                 .flatMap(from -> Proofs.Target.of(state, seat, from.user(), gateway.now())))
-                .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Move(id, seat, proof))));
+                .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Move(id, seat, proof, time))));
     }
 
     /** The changed reservation with its seat and user. */

@@ -38,6 +38,8 @@ public final class Seats {
     /** The next time at which a seat can be had is looked for in so many days. */
     private static final Duration PLAN_AHEAD = Duration.ofDays(100);
 
+    private static final Duration LABEL_TIMEOUT = Duration.ofSeconds(5);
+
     private final Gateway gateway;
     private final SeatLists lists;
 
@@ -150,6 +152,14 @@ public final class Seats {
                 .thenApply(result -> result.map(found -> new SeatViews(gateway.now(), found.calendars())
                         .timed(List.of(found.seat()))
                         .getFirst()));
+    }
+
+    /** Returns what is written on a desk. Anybody may ask, so it comes from this node's state and costs no messages. */
+    public CompletableFuture<Result<String>> label(SeatId id) {
+        return gateway.read(
+                        Call.bySystem("", LABEL_TIMEOUT).here(0),
+                        state -> state.seat(id).filter(seat -> !seat.details().retired()))
+                .thenApply(result -> result.flatMap(Seats::known).map(Seat::shown));
     }
 
     /** Whether a seat is free in a window, and when it is. */

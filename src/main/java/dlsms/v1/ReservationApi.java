@@ -134,11 +134,13 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
         var id = new ReservationId(request.getReservationId());
         write(
                 to,
-                incoming -> reservations.move(
-                        incoming.call("").because(request.getReason()),
-                        id,
-                        new SeatId(request.getSeatId()),
-                        request.getCode()));
+                incoming -> Convert.window(request.getStartTime(), request.getEndTime())
+                        .then(time -> reservations.move(
+                                incoming.call("").because(request.getReason()),
+                                id,
+                                new SeatId(request.getSeatId()),
+                                request.getCode(),
+                                time)));
     }
 
     @Override

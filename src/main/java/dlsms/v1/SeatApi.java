@@ -23,6 +23,7 @@ import dlsms.wire.v1.Availability;
 import dlsms.wire.v1.Branch;
 import dlsms.wire.v1.CreateSeatRequest;
 import dlsms.wire.v1.GetAvailabilityRequest;
+import dlsms.wire.v1.GetSeatLabelRequest;
 import dlsms.wire.v1.GetSeatRequest;
 import dlsms.wire.v1.ListAreasRequest;
 import dlsms.wire.v1.ListAreasResponse;
@@ -31,6 +32,7 @@ import dlsms.wire.v1.ListBranchesResponse;
 import dlsms.wire.v1.ListSeatsRequest;
 import dlsms.wire.v1.ListSeatsResponse;
 import dlsms.wire.v1.Seat;
+import dlsms.wire.v1.SeatLabel;
 import dlsms.wire.v1.SeatServiceGrpc;
 import dlsms.wire.v1.SeatsChange;
 import dlsms.wire.v1.UpdateAreaRequest;
@@ -249,6 +251,14 @@ final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
     @Override
     public void getSeat(GetSeatRequest request, StreamObserver<Seat> to) {
         Replies.send(to, incoming -> seats.get(incoming.read(), new SeatId(request.getSeatId())), SeatMessages::seat);
+    }
+
+    @Override
+    public void getSeatLabel(GetSeatLabelRequest request, StreamObserver<SeatLabel> to) {
+        Replies.send(
+                to,
+                incoming -> seats.label(new SeatId(request.getSeatId())),
+                label -> SeatLabel.newBuilder().setLabel(label).build());
     }
 
     @Override

@@ -51,6 +51,21 @@ class SeatsOverHttpTest {
     }
 
     @Test
+    void anybodyReadsWhatIsWrittenOnADesk() {
+        node.send(WebNode.patch(node.byStaff("/v1/seats/3"), "{\"label\":\"A9\"}"));
+        assertThat(json(node.send(node.request("/v1/seats/3/label"))).toString())
+                .isEqualTo("{\"label\":\"A9\"}");
+        assertThat(json(node.send(node.request("/v1/seats/4/label")))
+                        .get("label")
+                        .getAsString())
+                .isEqualTo("4");
+        assertThat(json(node.send(node.request("/v1/seats/999/label")))
+                        .get("reason")
+                        .getAsString())
+                .isEqualTo("SEAT_UNKNOWN");
+    }
+
+    @Test
     void floorTwoComesBeforeFloorTen() {
         String seats = "/v1/branches/New%20Library/seats";
         for (int floor : new int[] {10, 2, 1}) {

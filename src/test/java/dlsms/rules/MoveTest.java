@@ -10,11 +10,14 @@ import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
+import dlsms.seat.ReservationDetails;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
+import dlsms.seat.Slot;
 import dlsms.seat.WaitlistEntry;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,6 +60,36 @@ class MoveTest {
         assertThat(next.slot()).isEqualTo(hours(1, 3));
         assertThat(next.status()).isEqualTo(Status.CHECKED_IN);
         assertThat(library.state.reservation(made.id()).orElseThrow().slot()).isEqualTo(hours(0, 1));
+    }
+
+    private Outcome move(Reservation reservation, Slot time) {
+        return library.does(
+                student(1),
+                new SeatCommand.Move(reservation.id(), reservation.seat(), Optional.empty(), Optional.of(time)));
+    }
+
+    @Test
+    void anotherTimeMayOverlapTheOldOneButNoOther() {
+        library.raiseLevel();
+        Reservation made = library.reserved(1, 1, hours(1, 3));
+        library.reserved(2, 1, hours(4, 5));
+        assertThat(move(made, hours(2, 5))).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(4, 5)));
+        assertThat(library.status(made)).contains(Status.CONFIRMED);
+        WaitlistEntry waiter = library.waits(2, 1);
+        var later = (Reservation) ((Outcome.Changed) move(made, hours(2, 4))).record();
+        assertThat(later.slot()).isEqualTo(hours(2, 4));
+        assertThat(ReservationDetails.Origin.of(later).id()).isEqualTo(made.id());
+        assertThat(library.status(made)).contains(Status.CANCELLED);
+        assertThat(library.told()).containsExactly(waiter.id());
+        assertThat(library.reserve(2, 1, hours(1, 2))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void nobodyEscapesANoShowByMovingToALaterTime() {
+        library.raiseLevel();
+        Reservation made = library.reserved(1, 1, hours(1, 3));
+        library.waitUntil(hour(1));
+        assertThat(move(made, hours(2, 4))).isEqualTo(Refusal.ALREADY_BEGUN.rejected());
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Several reservations at once, and changes of those that are made: of a {@link NaiveLibrary}. */
 final class NaiveChanges {
@@ -158,6 +159,10 @@ final class NaiveChanges {
 
     Outcome move(Actor actor, Instant now, SeatCommand.Move command) {
         return open(actor, now, command.reservation(), Refusal.CANNOT_MOVE, old -> {
+            if (!command.time().orElse(old.slot()).equals(old.slot())) {
+                return moveInTime(
+                        actor, now, old, command.seat(), command.time().get());
+            }
             if (old.seat().equals(command.seat())) {
                 return new Outcome.Changed(old);
             }
@@ -173,8 +178,27 @@ final class NaiveChanges {
         });
     }
 
+    private Outcome moveInTime(Actor actor, Instant now, Reservation old, SeatId seat, Slot time) {
+        if (old.status() == Status.CHECKED_IN || !now.isBefore(old.slot().start())) {
+            return Refusal.ALREADY_BEGUN.rejected();
+        }
+        Slot slot = time.contains(now) ? new Slot(now, time.end()) : time;
+        var wish = new PartyWish(old.party().people(), old.party().guests());
+        var wanted = new SeatCommand.Reserve(old.user(), seat, slot, false, wish);
+        return library.times
+                .tooLateToCancel(actor, now, old)
+                .or(() -> library.reserving.refused(actor, now, wanted, others(old), NaiveWay.changing(old)))
+                .or(() -> NaiveTimes.tooLateToAsk(
+                        library.book.of(wanted).binding(actor), NaiveWay.RESERVES, slot.start(), now))
+                .or(() -> actor.staff() ? Optional.empty() : library.times.wrongForm(now, wanted))
+                .or(() -> library.parties.hasGuestElsewhere(old.in(slot))
+                        ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
+                        : Optional.empty())
+                .orElseGet(() -> move(actor, now, old, wanted, Optional.empty()));
+    }
+
     private Outcome move(Actor actor, Instant now, Reservation old, SeatCommand.Reserve wanted, Optional<Proof> shown) {
-        Reservation made = continued(library, old, wanted.seat(), now);
+        Reservation made = continued(library, old, wanted.seat(), wanted.slot(), now);
         Party party = actor.staff()
                 ? old.party()
                 : library.parties.party(actor, now, wanted, old.party().confirmBy());
@@ -199,7 +223,16 @@ final class NaiveChanges {
     private Outcome moved(Instant now, Reservation old, Reservation there) {
         library.periods.moveOn(NaiveStays.left(old, now), there.seat());
         library.waitlist.taken(List.of(library.add(there)), now);
-        library.waitlist.tellAWaiter(old, now);
+        Slot freed = old.slot();
+        if (!old.seat().equals(there.seat()) || !freed.overlaps(there.slot())) {
+            library.waitlist.tellAWaiter(old, now);
+            return new Outcome.Changed(there);
+        }
+        Stream.of(
+                        new Slot(freed.start(), there.slot().start()),
+                        new Slot(there.slot().end(), freed.end()))
+                .filter(part -> part.start().isBefore(part.end()))
+                .forEach(part -> library.waitlist.tellAWaiter(old.in(part), now));
         return new Outcome.Changed(there);
     }
 
@@ -216,7 +249,11 @@ final class NaiveChanges {
 
     /** Returns the rest of a reservation at another seat. Nobody gets more time to come by moving. */
     static Reservation continued(NaiveLibrary library, Reservation old, SeatId seat, Instant now) {
-        Reservation made = library.made(new SeatCommand.Reserve(old.user(), seat, NaiveClosing.rest(old, now)), now);
+        return continued(library, old, seat, NaiveClosing.rest(old, now), now);
+    }
+
+    private static Reservation continued(NaiveLibrary library, Reservation old, SeatId seat, Slot slot, Instant now) {
+        Reservation made = library.made(new SeatCommand.Reserve(old.user(), seat, slot), now);
         var details = new ReservationDetails(
                 library.isReleased() ? Optional.empty() : Optional.of(origin(old)),
                 old.details().proof(),

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Reserving, checking in and cancelling in a {@link NaiveLibrary}. */
 final class NaiveReserving {
@@ -52,7 +53,13 @@ final class NaiveReserving {
             Actor actor, Instant now, SeatCommand.Reserve command, List<Reservation> others, NaiveWay way) {
         return unknown(actor, command)
                 .or(() -> wrong(command, now))
-                .or(() -> taken(actor, command))
+                .or(() -> taken(
+                        actor,
+                        command,
+                        each -> way.isChange()
+                                && each.status().isOpen()
+                                && each.user().equals(command.user())
+                                && !others.contains(each)))
                 .or(() -> library.rules.refused(actor, now, command, others, way))
                 .or(() -> library.hours.refused(actor, now, command, others, way))
                 .or(() -> library.parties.refused(actor, command, way))
@@ -89,6 +96,10 @@ final class NaiveReserving {
     }
 
     Optional<Outcome> taken(Actor actor, SeatCommand.Reserve command) {
+        return taken(actor, command, each -> false);
+    }
+
+    private Optional<Outcome> taken(Actor actor, SeatCommand.Reserve command, Predicate<Reservation> isReplaced) {
         Seat seat = library.seat(command.seat()).orElseThrow();
         if (seat.maintenance()) {
             return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
@@ -100,6 +111,7 @@ final class NaiveReserving {
         return library.reservations.stream()
                 .filter(each ->
                         each.seat().equals(command.seat()) && each.status().blocks())
+                .filter(isReplaced.negate())
                 .map(Reservation::slot)
                 .filter(command.slot()::overlaps)
                 .min(Comparator.comparing(Slot::start))

@@ -43,7 +43,13 @@ final class NewerCommands {
             case CHECK_IN_WITH_PROOF -> new SeatCommand.CheckIn(newest, proof(step));
             case SIT_DOWN_WITH_PROOF ->
                 new SeatCommand.SitDown(user, seat, now.plus(Step.minutes(step.length())), proof(step));
-            case MOVE_WITH_PROOF -> new SeatCommand.Move(newest, seat, proof(step));
+            case MOVE_WITH_PROOF -> new SeatCommand.Move(newest, seat, proof(step), Optional.empty());
+            case MOVE_IN_TIME ->
+                new SeatCommand.Move(
+                        newest,
+                        seat,
+                        Optional.empty(),
+                        Optional.of(step.length() % 2 == 0 ? step.slot(now) : hours(step, now)));
             case ARRIVE -> new PresenceCommand.Arrive(user, place(step), time(step, now), recent(newest));
             case PASS_GATE -> new PresenceCommand.PassGate(user, passage(step, now), recent(newest));
             case REPORT_EMPTY ->

@@ -33,6 +33,7 @@ final class NewerSteps {
             Kind.SIT_DOWN_WITH_PROOF,
             Kind.MOVE,
             Kind.MOVE_WITH_PROOF,
+            Kind.MOVE_IN_TIME,
             Kind.CHANGE_END,
             Kind.CANCEL,
             Kind.ARRIVE,
@@ -115,8 +116,16 @@ final class NewerSteps {
 
     private static Arbitrary<Kind> following(RuleSteps.Topic topic) {
         return switch (topic) {
-            case TIMES -> mostly(Kind.CHANGE_END, Kind.CHECK_IN, Kind.CANCEL, Kind.MOVE, Kind.JOIN, Kind.RESERVE_HOURS);
-            case DEADLINES -> mostly(Kind.CANCEL, Kind.CHANGE_END, Kind.MOVE);
+            case TIMES ->
+                mostly(
+                        Kind.CHANGE_END,
+                        Kind.CHECK_IN,
+                        Kind.CANCEL,
+                        Kind.MOVE,
+                        Kind.MOVE_IN_TIME,
+                        Kind.JOIN,
+                        Kind.RESERVE_HOURS);
+            case DEADLINES -> mostly(Kind.CANCEL, Kind.CHANGE_END, Kind.MOVE, Kind.MOVE_IN_TIME);
             case EXTRA_TIME -> mostly(Kind.CHANGE_END, Kind.JOIN, Kind.NOTIFY);
             case LIMITS -> mostly(Kind.RESERVE, Kind.SIT_DOWN, Kind.CHECK_IN, Kind.END, Kind.MOVE, Kind.CHANGE_END);
             case BREAKS -> mostly(Kind.STEP_AWAY, Kind.CHECK_IN, Kind.PASS_GATE, Kind.TICK, Kind.CHANGE_SEAT);
@@ -129,6 +138,7 @@ final class NewerSteps {
                         Kind.CHANGE_PARTY,
                         Kind.CHECK_IN,
                         Kind.MOVE,
+                        Kind.MOVE_IN_TIME,
                         Kind.CHANGE_END,
                         Kind.RESERVE_ROOM);
             case PRESENCE ->

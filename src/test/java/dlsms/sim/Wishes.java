@@ -140,9 +140,17 @@ final class Wishes {
         Duration by = Duration.ofMinutes(15L * dice.nextInt(1, 5));
         return by(
                 made.user(),
-                switch (dice.nextInt(3)) {
+                switch (dice.nextInt(4)) {
                     case 0 -> new SeatCommand.Cancel(made.id());
                     case 1 -> new SeatCommand.Move(made.id(), seat);
+                    case 2 ->
+                        new SeatCommand.Move(
+                                made.id(),
+                                dice.nextBoolean() ? seat : made.seat(),
+                                Optional.empty(),
+                                Optional.of(new Slot(
+                                        made.slot().start().plus(by),
+                                        made.slot().end().plus(by))));
                     default ->
                         new SeatCommand.ChangeEnd(made.id(), made.slot().start().plus(by));
                 });

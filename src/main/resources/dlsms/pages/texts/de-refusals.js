@@ -81,6 +81,7 @@ export const texts = {
   TOO_LATE_TO_CHECK_IN: 'Diese Reservierung ist vorbei. Wer einen Platz braucht, wählt einen freien.',
   CANNOT_EXTEND: 'Verlängern geht nicht: Diese Reservierung {status}. Wer einen Platz braucht, wählt einen freien.',
   CANNOT_MOVE: 'Umziehen geht nicht: Diese Reservierung {status}. Wer einen Platz braucht, wählt einen freien.',
+  ALREADY_BEGUN: 'Diese Reservierung hat begonnen. Sie können noch umziehen, verlängern oder sie zurückgeben.',
   NOT_A_SLOT: 'Hier sind nur diese Zeiten zu haben: {slots}. Bitte eine davon wählen.',
   LENGTH_BETWEEN_STEPS: 'Die Dauer geht hier in Schritten von {length_step_minutes}. Bitte ein anderes Ende wählen.',
   TOO_LATE_TO_RESERVE: 'Plätze sind hier mindestens {reserve_before_minutes} vorher zu reservieren. '
