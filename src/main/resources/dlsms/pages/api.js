@@ -11,7 +11,8 @@ export class Problem extends Error {
     super(sentence(body));
     this.status = status;
     this.reason = body.reason ?? '';
-    this.field = body.details?.field ?? '';
+    this.details = body.details ?? {};
+    this.field = this.details.field ?? '';
   }
 
   /** Whether the session is over. A wrong password has the same HTTP status, so the reason decides. */

@@ -6,6 +6,7 @@ import { loadLibrary } from './library.js';
 import { comeBack, mayHaveSession } from './session.js';
 import { enter, refreshMine } from './student/data.js';
 import { keepPages, showKept } from './student/kept.js';
+import { lazily, loadParts } from './student/lazy.js';
 import { arrive, drawWith, go, page, show } from './student/page.js';
 import { asksDigits, scanNote, takeScan } from './student/proof.js';
 import { seatsTab, settle } from './student/seats.js';
@@ -68,12 +69,24 @@ drawWith(() => {
     next()?.focus({ preventScroll: true });
   }
   settle();
+  probe();
 });
+
+let wasLost = false;
+
+/** A request shows whether only the stream of seats is lost. If it fails too, the buttons wait. */
+function probe() {
+  const isLost = Boolean(page.live?.isKnown && page.live.isOld());
+  if (isLost && !wasLost) {
+    refresh();
+  }
+  wasLost = isLost;
+}
 
 const waits = () => html`<main class="reads"><h1>${say('seats.title')}</h1><p role="status">${say('slow')}</p></main>`;
 
 // If the button that had the focus is gone, people who use the keyboard continue with the next useful one.
-const next = () => ['.mine .next', '.offer .main', '.main', 'button']
+const next = () => ['.undo .again', '.mine .next', '.offer .main', '.main', 'button']
   .map((each) => /** @type {HTMLElement | null} */ (root.querySelector(each))).find((each) => each);
 
 const tabs = /** @type {const} */ (['seats', 'mine', 'scan', 'me']);
@@ -82,7 +95,9 @@ const shell = () => html`
   <div class="page">
     ${notice()}
     <p class="unseen" role="status">${page.said}</p>
+    <p class="unseen heard" aria-live="assertive">${page.heard}</p>
     ${draw(asksDigits() ? 'digits' : page.desk ? 'desk' : page.tab)}
+    ${page.undo ? undo()?.undoBar() : nothing}
   </div>
   <nav aria-label=${say('nav.title')}>
     ${tabs.map((tab) => html`
@@ -92,14 +107,18 @@ const shell = () => html`
   }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>${say(`nav.${tab}`)}</a>`)}
   </nav>`;
 
-const notice = () => (page.notice ? html`<p class="alert notice" role="alert">${page.notice}</p>` : nothing);
+const undo = lazily(() => import('./student/undo.js'));
+
+const notice = () => (page.notice ? html`
+  <div class="alert notice" role="alert"><p>${page.notice}</p>
+    ${page.wayOut ? html`<button @click=${page.wayOut.act}>${page.wayOut.text}</button>` : nothing}</div>` : nothing);
 
 /** Loads the other pages in advance, and keeps them for use without a network. */
 async function prepare() {
   if (page.user) {
     loadLibrary(show); // whoever signs in has seen it already
   }
-  await Promise.all(Object.keys(others).filter((name) => !pages[name]).map(load));
+  await Promise.all([loadParts(), ...Object.keys(others).filter((name) => !pages[name]).map(load)]);
   await keepPages().catch(() => {}); // a browser may refuse this: the pages then need a network
   lookAfterPhone();
 }
@@ -114,8 +133,8 @@ page.notice = comeBack();
 takeScan();
 arrive();
 
-// The remaining time is written on the page, so the page is drawn again regularly.
-setInterval(() => { if (page.user && !document.hidden) { show(); } }, minute / 6);
+// The remaining time and the free seats are written on the page, so the page is drawn again regularly.
+setInterval(() => { if (!document.hidden) { show(); } }, minute / 6);
 
 const refresh = () => {
   if (page.user && !document.hidden && !page.isBusy) {
@@ -133,7 +152,7 @@ const refresh = () => {
 };
 setInterval(refresh, minute);
 window.addEventListener('online', refresh);
-window.addEventListener('offline', () => page.live?.lose());
+window.addEventListener('offline', () => { page.live?.lose(); refresh(); });
 document.addEventListener('visibilitychange', refresh);
 
 document.addEventListener('keydown', (event) => {

@@ -22,6 +22,9 @@ const apart = 50;
 /** The number of characters that fit on a seat. The sheet shows the whole name. */
 const letters = 5;
 
+/** Up to this number, seats that stand in rows are drawn large. */
+const few = 12;
+
 /** The greatest width of a plan in pixels, so that two seats that almost cover each other don't stretch it further. */
 const widthMax = 4_000;
 
@@ -58,7 +61,8 @@ function label({ seat, now }) {
 /** @param {Shown} shown @param {boolean} isChosen @param {boolean} isFirst whether the tab key reaches it */
 const seatButton = (shown, isChosen, isFirst) => html`<li data-seat=${shown.seat.id}>
     <button class=${`seat ${shown.now.kind}${shown.fits ? '' : ' other'}`} aria-pressed=${isChosen}
-      tabindex=${isFirst ? 0 : -1} aria-label=${label(shown)}>${short(nameOf(shown.seat))}</button></li>`;
+      tabindex=${isFirst ? 0 : -1} aria-label=${label(shown)}
+      aria-describedby=${shown.fits ? nothing : 'filtered'}>${short(nameOf(shown.seat))}</button></li>`;
 
 // Shortening the names here is much faster than letting the browser cut them off.
 /** @param {string} name */
@@ -66,16 +70,17 @@ const short = (name) => (name.length > letters ? `${name.slice(0, letters - 1)}â
 
 /**
  * @param {Shown[]} seats
- * @param {Shown | undefined} chosen
+ * @param {Shown[]} chosen
  * @param {Plan | undefined} plan
  */
 export function room(seats, chosen, plan) {
-  const first = chosen?.fits ? chosen : seats.find((each) => each.fits);
+  const first = chosen[0] ?? seats.find((each) => each.fits) ?? seats[0];
   return html`
     <div class="floor">
       ${plan?.shapes?.length ? html`<svg class="shapes" aria-hidden="true">${plan.shapes.map(drawn)}</svg>` : nothing}
+      <span id="filtered" hidden>${say('seats.filtered')}</span>
       <ul class="room" aria-label=${say('seats.plan')}>
-        ${seats.map((each) => seatButton(each, each === chosen, each === first))}</ul></div>`;
+        ${seats.map((each) => seatButton(each, chosen.includes(each), each === first))}</ul></div>`;
 }
 
 /** The name of a room stands at its top, because there are seats in its middle. @param {Shape} shape */
@@ -102,6 +107,7 @@ export function arrange(floor, area, plan) {
   const items = /** @type {HTMLElement[]} */ ([...list.children]);
   const isPlan = area.length > 1 && area.every((seat) => seat.position);
   list.classList.toggle('plan', isPlan);
+  list.classList.toggle('few', !isPlan && area.length <= few);
   list.removeAttribute('style');
   if (!isPlan) {
     items.forEach((item) => item.removeAttribute('style'));

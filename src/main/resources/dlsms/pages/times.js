@@ -30,6 +30,9 @@ function format(moment, how, written = locale) {
 /** @param {Date} moment */
 export const clock = (moment) => format(moment, { hour: 'numeric', minute: '2-digit' });
 
+/** The hour alone, for a scale. @param {Date} moment */
+export const hourOf = (moment) => format(moment, { hour: 'numeric' });
+
 /** The day with its weekday, in full. @param {Date} moment */
 export const day = (moment) => format(moment, { weekday: 'long', day: 'numeric', month: 'long' });
 

@@ -71,7 +71,7 @@ final class PageSpeed {
                     "new WheelEvent('wheel', { ctrlKey: true, deltaY: frame % 40 < 20 ? -5 : 5, cancelable: true })";
             say(alice.browser, "pan", "hall.scrollLeft = 300 + 9 * frame; hall.scrollTop = 200 + 9 * frame;");
             say(alice.browser, "zoom", "hall.dispatchEvent(" + turn + ");");
-            say(alice.browser, "filter", "document.querySelectorAll('.filters .chip')[1].click();");
+            say(alice.browser, "filter", "document.querySelector('.filters [aria-pressed]').click();");
         }
     }
 

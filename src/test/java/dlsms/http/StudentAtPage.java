@@ -5,6 +5,8 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -126,6 +128,24 @@ final class StudentAtPage implements AutoCloseable {
     void showArea(String area) {
         browser.press("select.area option[value='" + area + "']");
         browser.find(".room.plan");
+    }
+
+    /** Alice's reservations that are not over, in order of time. */
+    List<JsonObject> reservations() {
+        String path = "/v1/users/" + WebNode.ALICE + "/reservations?statuses=CONFIRMED&statuses=CHECKED_IN";
+        return json(node.send(node.byStaff(path))).getAsJsonArray("reservations").asList().stream()
+                .map(JsonElement::getAsJsonObject)
+                .toList();
+    }
+
+    /** Four tables with three seats on each side, A1 to A24. They get the numbers from 51 on. */
+    void furnish(String area) {
+        for (int seat = 0; seat < 24; seat++) {
+            int table = seat / 6;
+            int x = 1_000 + table % 2 * 4_000 + seat % 3 * 1_000;
+            int y = 1_000 + table / 2 * 4_000 + seat % 6 / 3 * 1_800;
+            newSeat(area, "A" + (seat + 1), x, y, "power");
+        }
     }
 
     /** Moves on with the tab key until this has the focus. */

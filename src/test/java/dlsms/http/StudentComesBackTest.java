@@ -23,8 +23,11 @@ class StudentComesBackTest {
 
             cable.pull();
             browser.ask("dispatchEvent(new Event('online'))"); // browsers say so as soon as there is any network
-            browser.awaitNo(".mine .next");
+            browser.find(".mine .next:disabled");
+            browser.await(".mine", "This works again as soon as the connection is back.");
+            alice.check("buttons-wait");
             cable.plug();
+            browser.find(".mine .next:enabled");
             browser.press(".mine .next");
             browser.await(".mine", "Checked in");
             browser.awaitNo("[role=alert]");
@@ -43,10 +46,10 @@ class StudentComesBackTest {
 
             cable.pull();
             browser.await(".legend [role=status]", "There is no connection. This is how it was");
-            browser.awaitNo(".sheet");
+            browser.find(".sheet .main:disabled");
             alice.check("seats-old");
             cable.plug();
-            browser.find(".sheet .main");
+            browser.find(".sheet .main:enabled");
             browser.awaitNo(".old");
         }
     }

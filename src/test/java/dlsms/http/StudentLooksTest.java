@@ -20,14 +20,8 @@ class StudentLooksTest {
     @TempDir
     private Path folder;
 
-    /** Four tables with three seats on each side. */
     private static void furnish(StudentAtPage alice) {
-        for (int seat = 0; seat < 24; seat++) {
-            int table = seat / 6;
-            int x = 1_000 + table % 2 * 4_000 + seat % 3 * 1_000;
-            int y = 1_000 + table / 2 * 4_000 + seat % 6 / 3 * 1_800;
-            alice.newSeat(HALL, "A" + (seat + 1), x, y, "power");
-        }
+        alice.furnish(HALL);
         for (int seat : List.of(51, 55, 56, 60)) {
             alice.othersTake(seat, Duration.ofHours(3));
         }
@@ -43,7 +37,7 @@ class StudentLooksTest {
         browser.find(".sheet .day");
         alice.check(name + "-seat");
         browser.press(".when");
-        browser.press(".asks .later");
+        browser.press(".asks .tomorrow");
         alice.check(name + "-when");
         browser.press(".asks .chip");
         browser.press(".when");

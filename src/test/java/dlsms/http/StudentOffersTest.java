@@ -48,11 +48,12 @@ class StudentOffersTest {
         browser.await(".waits", "You are number 1 in line");
         browser.press("select.branch option[value='Main Library']");
         browser.press(".when");
-        browser.press(".asks .later");
         browser.press("select[name=day] option:nth-child(4)");
         alice.staff("/v1/reservations/" + taken.getAsJsonObject().get("id") + ":cancel", "{}");
         browser.await(".offer", "is free for you: ");
         browser.await(".offer", "Engineering Library");
+        browser.awaitThat(
+                "return /Seat 38.* is free for you. Take it by/.test(document.querySelector('.heard').textContent)");
         alice.check("offer-elsewhere");
         browser.press(".offer .main");
         browser.await(".mine", "Begins in");

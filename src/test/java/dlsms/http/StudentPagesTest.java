@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 import java.util.TreeMap;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,6 @@ class StudentPagesTest {
     void aSeatIsReservedForLaterAndCancelled() {
         alice.signIn("/");
         browser.press(".when");
-        browser.press(".asks .later");
         browser.press("select[name=day] option:nth-child(3)");
         alice.check("later");
         browser.press(".sheet .main");
@@ -53,7 +53,8 @@ class StudentPagesTest {
         browser.press(".to-mine");
         browser.await(".mine", "Begins in");
         alice.check("to-come");
-        browser.press(".mine .next");
+        browser.press(".mine .options");
+        browser.pressText("Cancel");
         browser.await(".plain", "given back");
         browser.awaitNo(".mine");
         assertThat(browser.complaints()).isEmpty();
@@ -173,8 +174,14 @@ class StudentPagesTest {
         alice.check("desk-mine");
         browser.press(".options");
         browser.await(".choices", "Stay 30 min longer");
+        String end = alice.reservations().getFirst().get("end_time").getAsString();
         browser.press(".choices button");
-        browser.await(".mine", "1 h 2");
+        Awaitility.await()
+                .until(
+                        () -> Instant.parse(
+                                alice.reservations().getFirst().get("end_time").getAsString()),
+                        Instant.parse(end).plusSeconds(1_800)::equals);
+        browser.awaitNo("#app[aria-busy]");
         browser.press(".mine .next");
         browser.await(".state", "free");
         assertThat(browser.complaints()).isEmpty();

@@ -164,15 +164,17 @@ class StudentRoomsTest {
         setRules("{\"only_for_now\":true,\"length_step_minutes\":45}");
         alice.signIn("/");
         browser.press(".when");
-        browser.find(".asks .later:disabled");
-        browser.pressText("45 min");
+        browser.find(".asks .tomorrow:disabled");
+        browser.press("[name=end] option:nth-child(2)");
+        Instant end =
+                Instant.ofEpochMilli(Long.parseLong(browser.find("[name=end]").getDomProperty("value")));
         browser.press("li[data-seat='41'] button");
         browser.press(".sheet .main");
         browser.press(".options");
         browser.pressText("Stay 45 min longer");
         browser.awaitThat("return !document.querySelector('#app[aria-busy], .alert')");
-        assertThat(Duration.between(reserved("start_time"), reserved("end_time")))
-                .isBetween(Duration.ofMinutes(89), Duration.ofMinutes(90));
+        assertThat(reserved("end_time")).isEqualTo(end.plus(Duration.ofMinutes(45)));
+        assertThat(end.atZone(zone()).toLocalTime().toSecondOfDay() % (45 * 60)).isZero();
     }
 
     @Test

@@ -1,16 +1,21 @@
-/** The actions of a student. Each calls the API once and then updates the page. */
+/** The actions of a student. Each calls the API and then updates the page. */
 
-import { ask } from '../api.js';
-import { clock, libraryNow } from '../times.js';
+import { ask, Problem } from '../api.js';
+import { sentence } from '../refusals.js';
+import { clock, libraryNow, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
 import { rememberSeat } from './favourites.js';
-import { attempt, go, page, seatName } from './page.js';
+import { attempt, go, page, seatName, seatNames } from './page.js';
 import { withProof } from './proof.js';
+import { when } from './span.js';
+import { fromNow } from './wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
+/** @typedef {import('./party.js').People} People */
+/** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
 
 /** @param {string} path @param {object} [body] */
 const post = (path, body = {}) => ask(path, { verb: 'POST', body });
@@ -22,13 +27,17 @@ const post = (path, body = {}) => ask(path, { verb: 'POST', body });
  * @param {() => Promise<string>} work returns what was done, in words
  */
 export const act = (work) => attempt(async () => {
+  const { undo } = page;
+  let isOver = true;
   try {
     page.said = await work();
     page.chosen = undefined;
   } catch (error) {
+    isOver = !(error instanceof Problem && error.isPassing);
     refreshPlace();
     throw error;
   } finally {
+    page.undo = isOver && page.undo === undo ? undefined : page.undo;
     await refreshMine();
   }
 });
@@ -39,16 +48,51 @@ function isYours(id, until) {
   return say('seats.said-yours', { seat: seatName(id), time: clock(until) });
 }
 
-/** @param {{id?: number}} seat @param {Date} from @param {Date} until @param {import('./party.js').People} [people] */
-export const reserve = (seat, from, until, people) => act(async () => {
-  const { party } = await post('/v1/reservations', { seat_id: seat.id, start_time: from, end_time: until, ...people });
+/** Makes all reservations or none. @param {Wanted[]} all @param {People} [people] */
+async function make(all, people) {
+  const [{ seat_id: seat, start_time: from, end_time: until }] = all;
+  const { party } = all.length > 1 ? await makeSeveral(all, people)
+    : await post('/v1/reservations', { ...all[0], ...people });
+  Object.assign(page, { together: 1, weeks: 1, isAsking: false });
   if (from > libraryNow()) { // the plan for now does not show it
     page.start = undefined;
     go('mine');
   }
-  const isHeld = party?.confirm_deadline || party?.approval_deadline;
-  return isHeld ? say('party.said-held', { seat: seatName(seat.id) }) : isYours(seat.id, until);
-});
+  const said = isYours(seat, until);
+  return party?.confirm_deadline || party?.approval_deadline ? say('party.said-held', { seat: seatName(seat) })
+    : all.length > 1 ? say('several.said', { count: all.length }) : said;
+}
+
+/** A refusal names its seat and day, and offers the other weeks. @param {Wanted[]} all @param {People} [people] */
+async function makeSeveral(all, people) {
+  try {
+    return (await post('/v1/reservations:batchCreate', { reservations: all, ...people })).reservations[0];
+  } catch (error) {
+    if (error instanceof Problem && error.details.item) {
+      const { item, ...details } = error.details;
+      const { seat_id: seat, start_time: start } = all[Number(item) - 1];
+      const day = shortDay(start);
+      error.message = `${seatName(seat)}, ${day}: ${sentence({ reason: error.reason, details })}`;
+      const others = all.filter((each) => each.start_time.getTime() !== start.getTime());
+      if (others.length) {
+        page.wayOut = { text: say('several.without', { day }), act: () => reserveAll(others, people) };
+      }
+    }
+    throw error;
+  }
+}
+
+/** @param {Wanted[]} all @param {People} [people] @returns {Promise<void>} */
+export const reserveAll = (all, people) => act(() => make(all, people).catch((error) => {
+  if (all.length === 1 && ['SEAT_TAKEN', 'OFFERED'].includes(error.reason)) {
+    page.chosen = all[0].seat_id; // its sheet offers the nearest free seat
+  }
+  throw error;
+}));
+
+/** @param {{id?: number}} seat @param {Date} from @param {Date} until @param {People} [people] */
+export const reserve = (seat, from, until, people) =>
+  reserveAll([{ seat_id: seat.id, start_time: from, end_time: until }], people);
 
 /**
  * Runs an action for which the library may ask for the code of a screen.
@@ -63,28 +107,75 @@ export const sitDown = (seat, until) => proven(async (code) => {
   return isYours(seat.id, until);
 });
 
-/** @param {Reservation} reservation @param {Seat} seat */
-export const moveTo = (reservation, seat) => proven(async (code) => {
-  const moved = await post(`/v1/reservations/${reservation.id}:move`, { seat_id: seat.id, code });
-  return isYours(seat.id, new Date(moved.end_time));
+/**
+ * Moves a reservation to another seat, or to another time if one is given.
+ *
+ * @param {Reservation} old @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [period]
+ * @returns {Promise<void>}
+ */
+export const moveTo = (old, seat, period) => proven(async (code) => {
+  const moved = await post(`/v1/reservations/${old.id}:move`, { seat_id: seat.id, code, ...period });
+  const [from, until] = [time(moved.start_time), time(moved.end_time)];
+  const before = period && { start_time: time(old.start_time), end_time: time(old.end_time) };
+  const name = seatName(seat.id);
+  page.undo = {
+    text: say('undo.changed', { to: period ? `${name}, ${when(from)} – ${clock(until)}` : name }),
+    freed: [old],
+    act: () => moveTo(moved, { id: old.seat_id }, before),
+  };
+  if (page.changing) {
+    go('mine');
+  }
+  return isYours(seat.id, until);
 });
 
-/** @typedef {'checkIn' | 'stepAway' | 'end' | 'cancel'} Change */
-
-/** @param {Reservation} reservation @param {Change} what */
-export const change = (reservation, what) => proven(async (code) => {
-  await post(`/v1/reservations/${reservation.id}:${what}`, { code });
-  rememberSeat(reservation.seat_id);
-  const texts = /** @type {const} */ ({
-    checkIn: 'mine.said-there', stepAway: 'mine.said-away', end: 'mine.said-over', cancel: 'mine.said-over',
+/** @param {Reservation[]} group reservations for the same time @param {'checkIn' | 'stepAway'} what */
+export function change(group, what) {
+  const left = [...group]; // those that are done are not repeated with a code
+  return proven(async (code) => {
+    for (; left.length; left.shift()) {
+      await post(`/v1/reservations/${left[0].id}:${what}`, { code });
+    }
+    rememberSeat(group[0].seat_id);
+    return say(what === 'checkIn' ? 'mine.said-there' : 'mine.said-away', { seat: seatNames(group) });
   });
-  return say(texts[what], { seat: seatName(reservation.seat_id) });
+}
+
+/** Cancels reservations, or ends them after the check-in. @param {Reservation[]} all */
+export const giveBack = (all) => act(async () => {
+  /** @type {Reservation[]} */
+  const freed = [];
+  for (const each of all) {
+    await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
+    freed.push(each);
+    page.undo = { text: say('undo.given-back', { seat: seatNames(freed) }), freed, act: () => takeAgain(freed) };
+  }
+  rememberSeat(all[0].seat_id);
+  return say('mine.said-over', { seat: seatNames(all) });
 });
 
-/** @param {Reservation} reservation @param {Date} end */
-export const changeEnd = (reservation, end) => act(async () => {
-  await ask(`/v1/reservations/${reservation.id}`, { verb: 'PATCH', body: { end_time: end } });
-  return isYours(reservation.seat_id, end);
+/** Reserves again what was given back. Somebody who was there is checked in at once. @param {Reservation[]} freed */
+function takeAgain(freed) {
+  const all = freed.map((each) =>
+    ({ seat_id: each.seat_id, start_time: fromNow(time(each.start_time)), end_time: time(each.end_time) }));
+  const [{ party, status }] = freed;
+  const people = party && { people: party.people, guests: party.guests.map((each) => each.invited_as) };
+  if (party || status !== 'CHECKED_IN' || all.length > 1) {
+    return reserveAll(all, people);
+  }
+  const [{ seat_id: seat, end_time: until }] = all;
+  return proven((code) => post(`/v1/seats/${seat}:sitDown`, { end_time: until, code }).then(
+    () => isYours(seat, until),
+    (error) => (error.reason === 'RESERVATION_NEEDED' ? make(all) : Promise.reject(error)),
+  ));
+}
+
+/** @param {Reservation[]} group reservations for the same time @param {Date} end */
+export const changeEnd = (group, end) => act(async () => {
+  for (const { id } of group) {
+    await ask(`/v1/reservations/${id}`, { verb: 'PATCH', body: { end_time: end } });
+  }
+  return isYours(group[0].seat_id, end);
 });
 
 /**

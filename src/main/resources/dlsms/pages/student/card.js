@@ -6,11 +6,11 @@
 import { ask, Problem } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { isRoom } from '../standing.js';
-import { clock, libraryNow, time } from '../times.js';
+import { clock, libraryNow, shortDay, time } from '../times.js';
 import { say } from '../words.js';
-import { change, changeEnd } from './act.js';
-import { rulesAt } from './data.js';
-import { page, seatName, show } from './page.js';
+import { change, changeEnd, giveBack } from './act.js';
+import { rulesAt, watchSeat } from './data.js';
+import { go, page, seatNames, show, whereIs } from './page.js';
 import { isPending, partyOf } from './party.js';
 import { minutesMore } from './slots.js';
 import { left, span, when } from './span.js';
@@ -21,7 +21,7 @@ import { left, span, when } from './span.js';
  * @typedef {object} Choice
  * @property {string} text
  * @property {string} [why] it is impossible
- * @property {boolean} [isLast] it gives up the seat, so its button is not emphasised
+ * @property {boolean} [isLast] its button is not emphasised
  * @property {() => void} act
  */
 
@@ -71,27 +71,52 @@ function timesOf(reservation) {
   return { start, end, canCheckIn: start.getTime() - early <= libraryNow().getTime(), hasBegun: start <= libraryNow() };
 }
 
-/** The possible actions, the most likely first. @param {Reservation} reservation @returns {Choice[]} */
-function choices(reservation) {
-  const { end, canCheckIn } = timesOf(reservation);
+/** The user's reservations that were made in one step with this one. @param {Reservation} reservation */
+const madeWith = (reservation) => page.mine.filter((each) => each.create_time === reservation.create_time);
+
+/** The seats of a group share a card for as long as they agree. @param {Reservation} reservation */
+const groupOf = (reservation) => madeWith(reservation).filter((each) => /** @type {const} */ (
+  ['start_time', 'end_time', 'status', 'away', 'reported_empty']).every((field) => each[field] === reservation[field]));
+
+/** @param {Reservation} reservation */
+function showOnPlan(reservation) {
+  go('seats');
+  watchSeat(reservation);
+}
+
+/** @param {Reservation} reservation */
+function beginChange(reservation) {
+  showOnPlan(reservation);
+  Object.assign(page, { changing: reservation, chosen: undefined, isAsking: true });
+}
+
+/** The possible actions, the most likely first. @param {Reservation[]} group @returns {Choice[]} */
+function choices(group) {
+  const [reservation] = group;
+  const { end, canCheckIn, hasBegun } = timesOf(reservation);
   const rules = rulesAt(reservation);
   const why = (/** @type {string} */ kind) => whyNot(open.actions.find((each) => each.kind === kind));
   const away = rules.away_minutes ?? rules.meal_away_minutes;
-  const checkIn = { text: say('mine.check-in'), act: () => change(reservation, 'checkIn') };
+  const checkIn = { text: say('mine.check-in'), act: () => change(group, 'checkIn') };
   const back = { text: say(reservation.reported_empty ? 'empty.still-here' : 'mine.back'), act: checkIn.act };
   const leave = {
-    text: say('mine.away', { span: span(away ?? 0) }), why: why('STEP_AWAY'),
-    act: () => change(reservation, 'stepAway'),
+    text: say('mine.away', { span: span(away ?? 0) }), why: why('STEP_AWAY'), act: () => change(group, 'stepAway'),
   };
   const more = minutesMore(rules, end, longer);
   const extend = {
     text: say('mine.extend', { span: span(more) }), why: why('EXTEND'),
-    act: () => changeEnd(reservation, new Date(end.getTime() + more * minute)),
+    act: () => changeEnd(group, new Date(end.getTime() + more * minute)),
   };
-  const finish = { text: say('mine.end'), isLast: true, act: () => change(reservation, 'end') };
-  const cancel = { text: say('mine.cancel'), isLast: true, act: () => change(reservation, 'cancel') };
+  const finish = { text: say('mine.end'), isLast: true, act: () => giveBack(group) };
   if (reservation.status !== 'CHECKED_IN') {
-    return canCheckIn && !isPending(reservation) ? [checkIn, extend, cancel] : [cancel, extend];
+    const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
+    const edit = { text: say('change.act'), act: () => beginChange(reservation) };
+    const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
+    return [
+      ...(canCheckIn && !isPending(reservation) ? [checkIn] : []), ...(hasBegun || group.length > 1 ? [] : [edit]),
+      { ...extend, isLast: true }, { ...finish, text: say('mine.cancel') },
+      ...(series.length > group.length ? [cancelAll] : []),
+    ];
   }
   if (reservation.away) {
     return [back, finish];
@@ -114,13 +139,27 @@ function deadline(reservation) {
     : say('mine.begins', { left: left(start), time: clock(by) });
 }
 
-/** @param {Reservation} reservation */
+/** Says since when there has been no connection, if there is none. */
+export function asOf() {
+  const since = page.live?.isOld() && page.live.isKnown ? new Date(page.live.lostAt ?? 0) : page.asOf;
+  return since ? html`<p class="offline" role="status">
+    ${say('mine.as-of', { day: shortDay(since), time: clock(since) })}</p>` : nothing;
+}
+
+/** Says why the buttons of a card wait. */
+export const waitsNote = () => (page.asOf ? html`<small class="why">${say('offline.waits')}</small>` : nothing);
+
+/** @param {Reservation[]} reservations */
+export const cardsOf = (reservations) => reservations.filter((each) => groupOf(each)[0] === each).map(card);
+
+/** @param {Reservation} reservation one of `page.mine` */
 export function card(reservation) {
+  const group = groupOf(reservation);
   const { start, end, hasBegun } = timesOf(reservation);
-  const seat = seatName(reservation.seat_id);
-  const kind = isRoom(page.live?.seats.get(reservation.seat_id ?? 0)) ? 'room' : 'mine';
-  const [next, ...others] = page.asOf ? [] : choices(reservation);
-  const isOpen = open.id === reservation.id && others.length > 0;
+  const seat = seatNames(group);
+  const kind = group.length > 1 ? 'several' : isRoom(page.live?.seats.get(reservation.seat_id)) ? 'room' : 'mine';
+  const [next, ...others] = choices(group);
+  const isOpen = open.id === reservation.id && !page.asOf;
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
@@ -128,15 +167,18 @@ export function card(reservation) {
       <div class="grow">
         <h2>${hasBegun ? say(`${kind}.until`, { seat, time: clock(end) })
     : say(`${kind}.when`, { seat, when: `${when(start)} – ${clock(end)}` })}</h2>
+        <p class="where">${whereIs(reservation)}</p>
         ${reservation.reported_empty ? html`<p class="asks" role="alert">${say('empty.asks')}</p>` : nothing}
         <small>${deadline(reservation)}</small>
       </div>
       ${partyOf(reservation)}
-      ${next ? html`
-        <button class=${next.isLast ? 'next' : 'main next'} @click=${next.act}>${next.text}</button>` : nothing}
-      ${others.length ? html`
-        <button class="options" aria-expanded=${isOpen} @click=${() => toggle(reservation)}>
-          ${say('mine.options')}</button>` : nothing}
+      <button class=${next.isLast ? 'next' : 'main next'} ?disabled=${!!page.asOf} @click=${next.act}>
+        ${next.text}</button>
+      <button class="options" aria-expanded=${isOpen} ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>
+        ${say('mine.options')}</button>
+      ${page.asOf || page.desk || (page.tab === 'seats' && reservation.area === page.area) ? nothing : html`
+        <button class="quiet locate" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`}
+      ${waitsNote()}
       ${hasBegun ? html`<progress value=${progress} aria-hidden="true"></progress>` : nothing}
       ${isOpen ? html`<ul class="choices">${others.map(choice)}</ul>` : nothing}
     </section>`;

@@ -2,12 +2,15 @@
 
 import { ask } from '../api.js';
 import { LiveSeats } from '../live.js';
-import { unseen } from '../notices.js';
+import { sentence, unseen } from '../notices.js';
 import { nameOf } from '../standing.js';
-import { libraryNow, time, useZone } from '../times.js';
+import { clock, date, libraryNow, time, useZone } from '../times.js';
 import { offersOf, stillWaits } from '../waiting.js';
+import { say } from '../words.js';
 import { keep } from './kept.js';
-import { names, page, show, signedInAs } from './page.js';
+import { areasOf, names, page, seatAndArea, show, signedInAs } from './page.js';
+import { daysAfter } from './slots.js';
+import { daysMax } from './starts.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
@@ -75,9 +78,15 @@ export async function refreshMine() {
   page.mine = mine.reservations;
   page.asOf = undefined;
   const entries = /** @type {WaitlistEntry[]} */ (waitlist.entries);
+  const offered = page.waiting.filter((each) => each.held).map((each) => each.id);
   page.waiting = entries.filter((each) => (each.held ? time(each.offer_end_time) > libraryNow() : stillWaits(each)));
+  getAreas([...page.mine, ...page.waiting]);
   await Promise.all(page.mine.filter((each) => !rules.has(placeOf(each))).map(getRules));
   await getNames([...page.mine, ...page.waiting.map((each) => ({ seat_id: each.offered_seat_id }))]);
+  for (const offer of page.waiting.filter((each) => each.held && !offered.includes(each.id))) {
+    const answerBy = clock(time(offer.offer_end_time));
+    page.heard = say('waiting.heard', { seat: seatAndArea(offer.offered_seat_id), time: answerBy });
+  }
   if (page.user) {
     keep();
   }
@@ -92,6 +101,8 @@ async function refreshNotices() {
   const last = notices[0]?.id ?? '';
   if (newest !== undefined && newest !== last) { // staff may have closed what the page shows
     refreshPlace();
+    const news = unseen(notices).filter((each) => !page.told.some(({ id }) => id === each.id));
+    page.heard = news.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ') || page.heard;
   }
   newest = last;
   page.told = notices;
@@ -104,6 +115,7 @@ export async function refreshPast() {
   const past = await ask(`/v1/users/me/reservations?page_size=20&${over}`);
   await getNames([...past.reservations, ...page.told.slice(0, noticesMax)]);
   page.past = past.reservations;
+  getAreas(page.past);
   show();
 }
 
@@ -118,6 +130,32 @@ async function getNames(records) {
       names.set(id, nameOf(seat));
     }
   }));
+}
+
+/** The branches whose areas were requested for their names. @type {Set<string>} */
+const named = new Set();
+
+/** Nobody waits for the names of areas, because their ids stand in. @param {{branch?: string}[]} records */
+export function getAreas(records) {
+  for (const { branch } of records) {
+    if (branch && branch !== page.branch && !named.has(branch)) {
+      named.add(branch);
+      loadAreas(branch).catch(() => named.delete(branch));
+    }
+  }
+}
+
+/** @param {string} branch */
+async function loadAreas(branch) {
+  const { areas } = await ask(`${pathOf(branch)}/areas`);
+  areasOf.set(branch, areas);
+  if (branch === page.branch) {
+    page.areas = areas;
+  }
+  if (page.user && !page.asOf) {
+    keep();
+  }
+  show();
 }
 
 /** @param {{branch?: string, area?: string}} place */
@@ -146,14 +184,8 @@ let lacksAreas = false;
 
 /** Loads the areas with their plans. */
 function refreshAreas() {
-  const { branch } = page;
   lacksAreas = false;
-  ask(`${pathOf(branch)}/areas`).then((answer) => {
-    if (branch === page.branch) {
-      page.areas = answer.areas;
-      show();
-    }
-  }).catch(() => { lacksAreas = true; });
+  loadAreas(page.branch).catch(() => { lacksAreas = true; });
 }
 
 /** @param {string} area */
@@ -162,6 +194,21 @@ export function watchArea(area) {
   page.chosen = undefined;
   localStorage.setItem(lastArea, area);
   changed();
+}
+
+/** Shows the plan with the seat of a reservation, at the reservation's time. @param {Reservation} reservation */
+export function watchSeat({ branch, area, seat_id: seat, start_time: start, end_time: end }) {
+  const isLater = time(start) > libraryNow();
+  page.start = isLater ? time(start) : undefined;
+  page.minutes = isLater ? (time(end).getTime() - time(start).getTime()) / 60_000 : page.minutes;
+  page.open = undefined; // those that are known may end before that day
+  asked = '';
+  if (branch !== page.branch) {
+    watch(branch, area);
+  } else {
+    watchArea(area);
+  }
+  Object.assign(page, { chosen: seat, isList: false, together: 1, people: 0, features: new Set() });
 }
 
 function refreshOwn() {
@@ -201,7 +248,17 @@ export function refreshPlace() {
   keepPlace();
 }
 
-/** Loads the rules and two weeks of opening hours, once an hour. */
+/** Loads two weeks of opening hours, and the days around a start that lies beyond them. */
+async function openDays(/** @type {string} */ branch, /** @type {string} */ area) {
+  const path = `${pathOf(branch)}/openDays?day_count=${daysMax + 1}&area=${encodeURIComponent(area)}`;
+  const beyond = daysAfter(date(libraryNow()), daysMax + 1);
+  const day = page.start ? date(page.start) : '';
+  const from = day >= beyond && [beyond, daysAfter(day, -6)].sort()[1];
+  const [near, far] = await Promise.all([ask(path), from && ask(`${path}&from_date=${from}`)]);
+  return { ...near, days: [...near.days, ...(far ? far.days : [])] };
+}
+
+/** Loads the rules and the opening hours, once an hour. */
 function keepPlace() {
   const place = [page.branch, page.area, new Date().toISOString().slice(0, 13)].join();
   if (!page.area || asked === place) {
@@ -209,8 +266,7 @@ function keepPlace() {
   }
   asked = place;
   const { branch, area } = page;
-  const days = ask(`${pathOf(branch)}/openDays?day_count=14&area=${encodeURIComponent(area)}`);
-  Promise.all([days, getRules({ branch, area })])
+  Promise.all([openDays(branch, area), getRules({ branch, area })])
     .then(([answer]) => {
       if (asked === place) {
         useZone(answer.time_zone);

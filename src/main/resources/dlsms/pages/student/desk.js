@@ -8,13 +8,13 @@ import { clock, libraryNow } from '../times.js';
 import { say } from '../words.js';
 import { moveTo, reserve, sitDown, wait } from './act.js';
 import { card, whyNot } from './card.js';
+import { nearestTo } from './choice.js';
 import { watch } from './data.js';
 import { reportButton } from './empty.js';
-import { attempt, go, page, seatName } from './page.js';
+import { areaName, attempt, go, page, seatName, whereIs } from './page.js';
 import { ticket } from './proof.js';
-import { nearestTo } from './seats.js';
-import { canHave, lengthChips } from './sheet.js';
-import { endAt, wanted } from './wish.js';
+import { lengthChips } from './sheet.js';
+import { canHave, endAt, wanted } from './wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('../standing.js').Wish} Wish */
@@ -55,14 +55,12 @@ export function deskPage() {
       <h1>${say('desk.unknown')}</h1>
       <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button>`}</main>`;
   }
-  const area = page.areas.find((each) => each.id === seat.area)?.name ?? seat.area;
-  const branch = page.branches.find((each) => each.id === seat.branch)?.name ?? seat.branch;
   const wish = wanted();
   const soon = new Date(libraryNow().getTime() + 3.6e6);
   const own = page.mine.find((each) => each.seat_id === id && overlaps(each, libraryNow(), soon));
   return html`
     <main class="reads desk">
-      <small>${branch} · ${area}</small>
+      <small>${whereIs(seat)}</small>
       <h1>${nameOf(seat)}</h1>
       ${own ? card(own) : offer(seat, wish)}
       <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
@@ -72,8 +70,7 @@ export function deskPage() {
 /** @param {Seat} seat @param {Wish} wish */
 function offer(seat, wish) {
   const now = standing(seat, wish, page.mine);
-  const shown = { seat, now, fits: true };
-  if (!canHave(shown, wish)) {
+  if (!canHave({ now }, wish)) {
     return taken(seat, now, wish);
   }
   const end = endAt(wish, now);
@@ -126,7 +123,7 @@ function taken(seat, now, wish) {
     .map((each) => ({ seat: each, now: standing(each, wish, page.mine), fits: true }))
     .filter((each) => each.now.kind === 'free');
   const next = nearestTo(seat, free);
-  const area = page.areas.find((each) => each.id === next?.seat.area)?.name ?? next?.seat.area ?? '';
+  const area = areaName(next?.seat.area);
   return html`
     <p class="state">${words(now)}</p>
     ${next ? html`

@@ -1,22 +1,23 @@
 /** The header, in which users choose the place, the time and the features of the seat. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { clock, date, moment, shortDay, timeOfDay } from '../times.js';
+import { clock } from '../times.js';
 import { byName, say } from '../words.js';
 import { watch, watchArea } from './data.js';
 import { favourites } from './favourites.js';
+import { lazily } from './lazy.js';
 import { page, show } from './page.js';
 import { sizeFilter } from './rooms.js';
-import { when as at } from './span.js';
-import { canStartNow, lengthName, possibleStarts, someLengths } from './wish.js';
+import { togetherFilter } from './several.js';
+import { when } from './span.js';
 
 const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room']);
 
-let isAsking = false;
+const panel = lazily(() => import('./when.js'));
 
 // The chosen seat is closed, because both together would leave no room for the plan.
 function ask() {
-  isAsking = !isAsking;
+  page.isAsking = !page.isAsking;
   page.chosen = undefined;
   show();
 }
@@ -70,65 +71,15 @@ export function header(wish) {
           ${page.isList ? say('seats.as-plan') : say('seats.as-list')}</button>
       </div>
       <div class="filters" role="group" aria-label=${say('seats.filters')}>
-        <button class="chip when" aria-expanded=${isAsking} @click=${ask}>
-          ${page.start ? at(wish.from) : say('when.now')} –
+        <button class="chip when" aria-expanded=${page.isAsking} @click=${ask}>
+          ${page.start ? when(wish.from) : say('when.now')} –
           ${clock(wish.until)}</button>
         ${sizeFilter(seats)}
+        ${togetherFilter(seats)}
         ${[...there, ...(hasLiked ? ['favourite'] : [])].map((each) => html`
           <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
             ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`)}
       </div>
-      ${isAsking ? when(wish) : nothing}
+      ${page.isAsking ? panel()?.timeChoice(wish) : nothing}
     </header>`;
 }
-
-/** @param {Date | undefined} start */
-function startAt(start) {
-  page.start = start;
-  page.chosen = undefined;
-  show();
-}
-
-/** The choice of the start, now or later, and of the duration. @param {import('../standing.js').Wish} wish */
-function when(wish) {
-  const days = possibleStarts();
-  const [next] = [...days.values()].flat();
-  return html`
-    <div class="asks" role="group" aria-label=${say('when.title')}>
-      <div class="lengths">
-        <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
-          @click=${() => startAt(undefined)}>${say('when.now')}</button>
-        <button class="chip later" aria-pressed=${!!page.start} ?disabled=${!next}
-          @click=${() => startAt(page.start ?? next)}>${say('when.later')}</button>
-      </div>
-      ${page.start ? later(page.start, days) : nothing}
-      <div class="lengths">
-        ${someLengths(wish, 4).map((each) => html`
-          <button class="chip" aria-pressed=${each.end.getTime() === wish.until.getTime()}
-            @click=${() => { page.minutes = each.minutes; show(); }}>${lengthName(each)}</button>`)}
-      </div>
-    </div>`;
-}
-
-/** @param {Date} start @param {Map<string, Date[]>} days the possible starts */
-function later(start, days) {
-  const today = date(start);
-  const change = (/** @type {string} */ day, /** @type {string} */ hour) => {
-    const wish = moment(day, hour);
-    startAt((days.get(day) ?? []).find((each) => each >= wish) ?? days.get(day)?.[0] ?? wish);
-  };
-  return html`
-    <div class="later row">
-      <label>${say('when.day')}
-        <select name="day" @change=${(/** @type {Event} */ e) => change(value(e), timeOfDay(start))}>
-          ${[...days].map(([day, [first]]) => html`
-            <option value=${day} .selected=${day === today}>${shortDay(first)}</option>`)}
-        </select></label>
-      <label>${say('when.start')}
-        <select name="start" @change=${(/** @type {Event} */ e) => startAt(new Date(Number(value(e))))}>
-          ${(days.get(today) ?? []).map((each) => html`
-            <option value=${each.getTime()} .selected=${each.getTime() === start.getTime()}>${clock(each)}</option>`)}
-        </select></label>
-    </div>`;
-}
-

@@ -4,7 +4,7 @@ import { ask, Problem } from '../api.js';
 import { digitsForm } from '../digits.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { say } from '../words.js';
-import { card } from './card.js';
+import { cardsOf } from './card.js';
 import { refreshMine, watch, watchArea } from './data.js';
 import { attempt, go, page, show } from './page.js';
 import { endArrival, exchange, proof } from './proof.js';
@@ -64,7 +64,7 @@ function result(scan) {
   const { arrived, problem } = scan;
   const find = html`<button class="main wide" @click=${() => findSeat(scan)}>${say('mine.find')}</button>`;
   if (arrived?.length) {
-    const cards = page.mine.filter((each) => arrived.some(({ id }) => id === each.id)).map(card);
+    const cards = cardsOf(page.mine.filter((each) => arrived.some(({ id }) => id === each.id)));
     return cards.length ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
       : html`<h1>${say('nav.here')}</h1>${toMine()}`;
   }

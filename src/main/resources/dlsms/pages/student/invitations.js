@@ -5,7 +5,8 @@ import { html, nothing } from '../lib/lit-html.js';
 import { clock, time } from '../times.js';
 import { say } from '../words.js';
 import { act } from './act.js';
-import { areaName, page, show } from './page.js';
+import { getAreas } from './data.js';
+import { page, show, whereIs } from './page.js';
 import { when } from './span.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -24,6 +25,7 @@ async function load() {
   loaded.beside = mine;
   const { reservations } = await ask('/v1/users/me/invitations');
   if (loaded.beside === mine) {
+    getAreas(reservations);
     Object.assign(loaded, { user: user?.id, invitations: reservations });
     show();
   }
@@ -45,20 +47,18 @@ export function invitations() {
 
 /** @param {Reservation} invitation */
 function card(invitation) {
-  const { party, branch, area } = invitation;
+  const { party } = invitation;
   const given = party?.guests?.[0]?.answer;
   const from = say('invitation.title', { name: invitation.user_name ?? '' });
   const title = say('room.when', {
     seat: invitation.seat_label || String(invitation.seat_id),
     when: `${when(time(invitation.start_time))} – ${clock(time(invitation.end_time))}`,
   });
-  const library = page.branches.find((each) => each.id === branch)?.name;
-  const place = [library, branch === page.branch ? areaName(area) : area];
   return html`
     <section class="card invitation" aria-label=${`${from}: ${title}`}>
       <div class="grow"><h2>${title}</h2>
         <p>${from}</p>
-        <small>${place.filter(Boolean).join(' · ')}</small>
+        <small>${whereIs(invitation)}</small>
         <small>${given === 'CONFIRMED' ? say('invitation.accepted') : given === 'DECLINED' ? say('invitation.declined')
     : party?.confirm_deadline ? say('invitation.answer-by', { time: when(time(party.confirm_deadline)) }) : nothing}
         </small></div>

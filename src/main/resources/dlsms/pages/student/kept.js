@@ -1,12 +1,14 @@
 /** Keeps the pages and the user's reservations for use without a network. */
 
-import { names, page, seatName } from './page.js';
+import { areasOf, names, page, seatName } from './page.js';
 
 const key = 'dlsms.kept';
 
 export function keep() {
   const called = page.mine.map((each) => [each.seat_id, seatName(each.seat_id)]);
-  localStorage.setItem(key, JSON.stringify({ user: page.user, mine: page.mine, called, asOf: Date.now() }));
+  const areas = [...areasOf].map(([branch, all]) => [branch, all.map(({ id, name, floor }) => ({ id, name, floor }))]);
+  const { user, mine, branches } = page;
+  localStorage.setItem(key, JSON.stringify({ user, mine, called, branches, areas, asOf: Date.now() }));
 }
 
 /** Shows the kept reservations. @returns {boolean} whether anything was kept */
@@ -15,9 +17,12 @@ export function showKept() {
   if (!text) {
     return false;
   }
-  const { user, mine, called, asOf } = JSON.parse(text);
+  const { user, mine, called, branches = [], areas = [], asOf } = JSON.parse(text);
   called.forEach((/** @type {[number, string]} */ [id, name]) => names.set(id, name));
-  Object.assign(page, { user, mine, asOf: new Date(asOf) });
+  for (const [branch, all] of areas) {
+    areasOf.set(branch, areasOf.get(branch) ?? all);
+  }
+  Object.assign(page, { user, mine, branches, asOf: new Date(asOf) });
   return true;
 }
 

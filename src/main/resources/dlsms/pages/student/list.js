@@ -16,13 +16,13 @@ let rows = rowsMore;
 
 const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, closed: 5 };
 
-/** @param {import('../room.js').Shown[]} seats @param {import('../room.js').Shown | undefined} chosen */
+/** @param {import('../room.js').Shown[]} seats @param {import('../room.js').Shown[]} chosen */
 export function list(seats, chosen) {
   const fitting = seats.filter((each) => each.fits)
     .sort((one, other) => order[one.now.kind] - order[other.now.kind] || byName(nameOf(one.seat), nameOf(other.seat)));
   return html`
     <div class="list"><ul class="rows" aria-label=${say('seats.list')}>
-      ${fitting.slice(0, rows).map((each) => row(each, each === chosen))}
+      ${fitting.slice(0, rows).map((each) => row(each, chosen.includes(each)))}
     </ul>
     ${fitting.length > rows ? html`
       <button class="further" @click=${() => { rows += rowsMore; show(); }}>

@@ -4,10 +4,10 @@ import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../notices.js';
 import { clock, shortDay, time } from '../times.js';
 import { say } from '../words.js';
-import { card } from './card.js';
+import { asOf, cardsOf } from './card.js';
 import { noticesMax, refreshPast } from './data.js';
 import { invitations } from './invitations.js';
-import { go, page, seatAndArea, seatName } from './page.js';
+import { go, page, seatAndArea, seatName, whereIs } from './page.js';
 import { waits } from './waits.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
@@ -35,9 +35,8 @@ export function mineTab() {
   return html`
     <main class="reads">
       <h1>${say('mine.title')}</h1>
-      ${page.asOf ? html`<p class="notice" role="status">
-        ${say('mine.as-of', { day: shortDay(page.asOf), time: clock(page.asOf) })}</p>` : nothing}
-      ${page.mine.map((each) => html`${card(each)}${page.asOf ? code(each) : nothing}`)}
+      ${asOf()}
+      ${page.mine.map((each) => html`${cardsOf([each])}${page.asOf ? code(each) : nothing}`)}
       ${invited}
       ${waits()}
       ${page.mine.length || page.waiting.length || invited.length ? nothing : html`
@@ -58,6 +57,7 @@ export function mineTab() {
 const code = ({ id }) => html`<p class="code">${say('mine.code')} <b>${id}</b></p>`;
 
 /** @param {Reservation} reservation */
-const over = ({ seat_id: seat, start_time: start, end_time: end, status }) => html`
+const over = ({ seat_id: seat, start_time: start, end_time: end, status, ...place }) => html`
   <li><small>${shortDay(time(start))}, ${clock(time(start))} – ${clock(time(end))}</small>
-    ${say('mine.was', { seat: seatName(seat), what: say(become[/** @type {'COMPLETED'} */ (status)]) })}</li>`;
+    ${say('mine.was', { seat: seatName(seat), what: say(become[/** @type {'COMPLETED'} */ (status)]) })}
+    <small>${whereIs(place)}</small></li>`;

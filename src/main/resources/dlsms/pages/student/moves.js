@@ -6,8 +6,11 @@ const zoomMost = 3;
 const step = 1.25;
 const sharpAfter = 200;
 
-/** Seats are never drawn smaller at first. A plan that is still too wide begins at its corner. */
-const smallest = 0.66;
+/** Seats are never drawn smaller at first, so that they are 44 pixels wide. A wider plan is scrolled. */
+const smallest = 0.96;
+
+/** A plan of a few seats grows up to this zoom to fill its window. */
+const largest = 2.4;
 
 /** Moves and zooms one plan in its window. */
 export class Moves {
@@ -22,7 +25,8 @@ export class Moves {
     hall.addEventListener('touchmove', (event) => this.pinch(event), { passive: false });
     hall.addEventListener('pointerdown', (event) => this.drag(event));
     hall.addEventListener('keydown', (event) => this.key(event));
-    new ResizeObserver(() => this.fit()).observe(hall);
+    // The height changes with the sheet, and seats must not move under the finger then.
+    new ResizeObserver(() => hall.offsetWidth !== this.width && this.fit()).observe(hall);
   }
 
   /**
@@ -37,11 +41,25 @@ export class Moves {
   }
 
   fit() {
+    this.width = this.hall.offsetWidth;
     if (this.size && this.isFitted) {
-      this.apply(Math.min(Math.max((this.hall.clientWidth - 16) / this.size.width, smallest), step));
+      const wide = (this.hall.clientWidth - 16) / this.size.width;
+      const high = (this.hall.clientHeight - 16) / this.size.height;
+      this.apply(Math.max(Math.min(wide, Math.max(high, step), largest), smallest));
     } else if (!this.size) {
       this.floor.removeAttribute('style');
       this.seats.style.transform = '';
+    }
+  }
+
+  /** Scrolls a seat into the middle, unless all of it can be seen. @param {Element | null} seat */
+  reveal(seat) {
+    const [box, window] = [seat?.getBoundingClientRect(), this.hall.getBoundingClientRect()];
+    if (box && (box.left < window.left || box.right > window.right)) {
+      this.hall.scrollLeft += box.left + box.width / 2 - window.left - window.width / 2;
+    }
+    if (box && (box.top < window.top || box.bottom > window.bottom)) {
+      this.hall.scrollTop += box.top + box.height / 2 - window.top - window.height / 2;
     }
   }
 
@@ -170,7 +188,7 @@ export class Moves {
     let least = Infinity;
     /** @type {HTMLElement | undefined} */
     let best;
-    for (const each of /** @type {NodeListOf<HTMLElement>} */ (this.hall.querySelectorAll('.seat:not(.other)'))) {
+    for (const each of /** @type {NodeListOf<HTMLElement>} */ (this.hall.querySelectorAll('.seat'))) {
       const [atX, atY] = middle(each);
       const ahead = (atX - fromX) * x + (atY - fromY) * y;
       const aside = Math.abs((atX - fromX) * y) + Math.abs((atY - fromY) * x);

@@ -1,6 +1,7 @@
 /** The state of the student's pages. */
 
 import { Problem } from '../api.js';
+import { floorName } from '../floors.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { nameOf } from '../standing.js';
 
@@ -11,6 +12,8 @@ import { nameOf } from '../standing.js';
 /** @typedef {Partial<import('dlsms/api').components['schemas']['BookingRules']>} BookingRules */
 /** @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../room.js').Plan}} Area */
 /** @typedef {'seats' | 'mine' | 'scan' | 'me' | 'here'} Tab */
+
+const usualMinutes = 120;
 
 export const page = {
   isKnown: false,
@@ -39,11 +42,19 @@ export const page = {
   /** @type {Date | undefined} when a seat is wanted; undefined: now */
   start: undefined,
   /** The desired duration; 0: until the library closes or the seat is taken. */
-  minutes: 120,
+  minutes: usualMinutes,
   /** @type {Set<string>} */
   features: new Set(),
   /** The least size of a room; 0: any. */
   people: 0,
+  /** The number of seats that must stand together. */
+  together: 1,
+  /** The number of weeks in which the seat is wanted. */
+  weeks: 1,
+  /** Whether the choice of the time is open. */
+  isAsking: false,
+  /** @type {Reservation | undefined} the reservation for which another seat or time is being chosen */
+  changing: undefined,
   isList: false,
   /** @type {number | undefined} */
   chosen: undefined,
@@ -66,6 +77,12 @@ export const page = {
   notice: '',
   /** A sentence about what was done, for people who can't see it. */
   said: '',
+  /** A sentence about what others have done, for people who can't see it. */
+  heard: '',
+  /** @type {{text: string, act: () => void} | undefined} what can be done instead of what was refused */
+  wayOut: undefined,
+  /** @type {{text: string, freed: Reservation[], act: () => void} | undefined} how the last action is taken back */
+  undo: undefined,
 };
 
 /** The names of seats that don't belong to the branch on the page. @type {Map<number, string>} */
@@ -77,8 +94,21 @@ export function seatName(id = 0) {
   return seat ? nameOf(seat) : names.get(id) ?? String(id);
 }
 
+/** @param {Reservation[]} reservations */
+export const seatNames = (reservations) => [...new Set(reservations.map((each) => seatName(each.seat_id)))].join(', ');
+
 /** @param {string} [id] of an area of the branch on the page */
 export const areaName = (id = '') => page.areas.find((each) => each.id === id)?.name ?? id;
+
+/** The areas of the branches in which the user has seats or waits. @type {Map<string, Area[]>} */
+export const areasOf = new Map();
+
+/** Such as “Silent Study Zone · Floor 2 · City Campus”. @param {{branch?: string, area?: string}} place */
+export function whereIs({ branch = '', area = '' }) {
+  const found = areasOf.get(branch)?.find((each) => each.id === area);
+  const library = page.branches.find((each) => each.id === branch)?.name ?? branch;
+  return [found?.name ?? area, floorName(found?.floor), library].filter(Boolean).join(' · ');
+}
 
 /** The name of a seat with its area, for people who have not chosen the area. @param {number} [id] of a seat */
 export function seatAndArea(id = 0) {
@@ -117,6 +147,7 @@ export async function attempt(work) {
   page.isBusy = true;
   page.notice = '';
   page.said = '';
+  page.wayOut = undefined;
   show();
   try {
     await work();
@@ -144,14 +175,23 @@ export function signedOut() {
   page.live?.close();
   Object.assign(page, {
     user: undefined, live: undefined, mine: [], past: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
+    changing: undefined, undo: undefined, wayOut: undefined, heard: '',
   });
   sessionEnds();
   localStorage.removeItem('dlsms.kept');
 }
 
+function leave() {
+  page.visit += 1;
+  page.wayOut = undefined;
+  if (page.changing) {
+    Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes, isAsking: false });
+  }
+}
+
 /** @param {Tab} tab */
 export function go(tab) {
-  page.visit += 1;
+  leave();
   page.tab = tab;
   page.desk = undefined;
   page.notice = '';
@@ -165,7 +205,7 @@ export function go(tab) {
 
 /** Opens the page to which the address leads. */
 export function arrive() {
-  page.visit += 1;
+  leave();
   const desk = location.pathname.match(/^\/s\/(\d+)$/);
   const tab = location.hash.slice(1);
   page.desk = desk ? Number(desk[1]) : undefined;

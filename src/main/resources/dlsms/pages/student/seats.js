@@ -2,25 +2,33 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { noticeCard, unseen } from '../notices.js';
-import { arrange, place, room } from '../room.js';
-import { opensNext, overlaps, standing } from '../standing.js';
-import { clock, day, libraryNow, shortDay } from '../times.js';
+import { arrange, room } from '../room.js';
+import { isRoom, opensNext, overlaps, standing } from '../standing.js';
+import { clock, day, libraryNow, time } from '../times.js';
 import { count, say } from '../words.js';
-import { wait } from './act.js';
-import { card } from './card.js';
-import { watchArea } from './data.js';
-import { favourites, lastSeat } from './favourites.js';
+import { asOf, cardsOf } from './card.js';
+import { best, nearestTo, together } from './choice.js';
+import { favourites } from './favourites.js';
 import { header } from './header.js';
 import { list } from './list.js';
 import { Moves } from './moves.js';
-import { areaName, page, seatAndArea, show } from './page.js';
+import { go, page, seatAndArea, seatName, show } from './page.js';
 import { sizeWanted } from './rooms.js';
-import { sheet } from './sheet.js';
+import { seatsWanted } from './several.js';
+import { sheet, waitingSheet, waysOut } from './sheet.js';
+import { when } from './span.js';
 import { waits } from './waits.js';
 import { fitStart, wanted } from './wish.js';
 
 /** @typedef {import('../room.js').Shown} Shown */
 /** @typedef {import('../standing.js').Wish} Wish */
+
+/** The user's reservations without the one that they are changing. */
+const kept = () => page.mine.filter((each) => each !== page.changing);
+
+/** The reservation that is being changed is not in its own way. @param {import('./page.js').Seat} seat */
+const vacated = (seat) => (seat.id === page.changing?.seat_id
+  ? { ...seat, taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time) } : seat);
 
 /**
  * All seats of the area. A filter hides none of them, so that the plan does not jump.
@@ -32,35 +40,15 @@ function areaSeats(wish) {
   const liked = features.includes('favourite') ? new Set(favourites()) : undefined;
   const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
   const size = sizeWanted(seats);
-  return seats
+  const mine = kept();
+  return seats.map(vacated)
     .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
     .map((seat) => ({
       seat,
-      now: standing(seat, wish, page.mine),
+      now: standing(seat, wish, mine),
       fits: (seat.people ?? 1) >= size
         && features.every((each) => (each === 'favourite' ? liked?.has(seat.id ?? 0) : seat.features?.includes(each))),
     }));
-}
-
-/** Chooses a favourite, else the seat that is nearest to the one that the user had last. @param {Shown[]} free */
-export function best(free) {
-  const liked = favourites();
-  const last = page.live?.seats.get(lastSeat());
-  return free.find((each) => liked.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
-}
-
-/** @param {import('./page.js').Seat | undefined} seat @param {Shown[]} free */
-export function nearestTo(seat, free) {
-  if (!seat || !free.length) {
-    return free[0];
-  }
-  const from = place(seat);
-  const distance = (/** @type {Shown} */ { seat: other }) => {
-    const to = place(other);
-    return (other.area === seat.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y)
-      + Math.abs((other.id ?? 0) - (seat.id ?? 0)) / 1e6;
-  };
-  return free.reduce((one, other) => (distance(other) < distance(one) ? other : one));
 }
 
 /** @param {Event} event */
@@ -73,8 +61,33 @@ function choose(event) {
   }
 }
 
+/**
+ * Returns the seats that the sheet offers: the chosen one, or those that fit best.
+ *
+ * @param {Wish} wish @param {Shown[]} area @param {Shown[]} free
+ * @returns {Shown[] | undefined} undefined: the user wants more seats than stand together
+ */
+function propose(wish, area, free) {
+  const chosen = area.find((each) => each.seat.id === page.chosen);
+  const wanted = seatsWanted(area.map((each) => each.seat));
+  if (wanted > 1 && (chosen ? free.includes(chosen) && !isRoom(chosen.seat) : free.length)) {
+    return together(wanted, { area, free, chosen });
+  }
+  const own = area.find((each) => each.seat.id === page.changing?.seat_id);
+  const hasOne = isTaking(wish) || page.waiting.some((each) => each.held);
+  const one = chosen ?? (own ? free.find((each) => each === own) ?? nearestTo(own.seat, free)
+    : hasOne && !page.changing ? undefined : best(free));
+  return one ? [one] : [];
+}
+
+/** @param {Wish} wish */
+const isTaking = (wish) => kept().some((each) => overlaps(each, wish.from, wish.until));
+
 /** @type {unknown} */
 let lastSheet = nothing;
+
+/** @type {number | undefined} the seat that the plan shows first */
+let leading;
 
 export function seatsTab() {
   if (!page.branches.length && !page.live) {
@@ -84,37 +97,35 @@ export function seatsTab() {
     return html`<main class="reads"><h1>${say('seats.title')}</h1>
       ${page.live?.isOld() || page.asOf ? html`<p role="status">${say('seats.unknown')}</p>` : nothing}</main>`;
   }
+  page.changing = page.mine.find((each) => each.id === page.changing?.id);
   fitStart();
   const wish = wanted();
   const seats = areaSeats(wish);
   const isOld = page.live.isOld();
   const free = seats.filter((each) => each.fits && each.now.kind === 'free');
-  const isTaking = page.mine.some((each) => overlaps(each, wish.from, wish.until));
-  const chosen = seats.find((each) => each.seat.id === page.chosen);
-  const proposed = chosen ?? (isTaking || page.waiting.some((each) => each.held) ? undefined : best(free));
+  const found = propose(wish, seats, free);
+  const group = found ?? [];
+  leading = (group[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
   // A seat that is being reserved is taken a moment before it belongs to the user. No other one is proposed meanwhile.
-  lastSheet = page.isBusy ? lastSheet : proposed && !isOld ? sheet(proposed, wish, proposed === chosen) : nothing;
+  lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet() : group.length ? sheet(group, wish, seats) : nothing;
   return html`
     ${header(wish)}
     <main class=${isOld ? 'find old' : 'find'}>
-      <div class="own">${cards()}</div>
-      ${page.isList ? list(seats, proposed) : html`
-        <div class="map">
-          <div class="hall" @click=${choose}>${room(seats, proposed, planOf())}</div>
-          <div class="zoom">
-            <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
-            <button aria-label=${say('seats.further')} @click=${() => moves?.further()}>−</button>
-          </div>
-        </div>`}
-      ${isOld ? asOf(new Date(page.live.lostAt ?? 0)) : legend(wish, free.length, seats)}
-      ${seats.length && !free.length && !isTaking && !isOld ? noneFree(wish) : nothing}
+      <div class="own">${page.changing ? changing(page.changing) : cards()}</div>
+      ${page.isList ? list(seats, group) : html`
+        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, planOf())}</div></div>`}
+      <div class="under">
+        ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, free.length, seats)}
+        <div class="zoom">
+          <button aria-label=${say('seats.further')} @click=${() => moves?.further()}>−</button>
+          <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
+        </div>
+      </div>
+      ${isOld ? nothing : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+    : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats) : nothing}
       ${lastSheet}
     </main>`;
 }
-
-/** Replaces the numbers without a connection: seats that were free then may be taken now. @param {Date} lost */
-const asOf = (lost) => html`<div class="legend small">
-  <span role="status">${say('mine.as-of', { day: shortDay(lost), time: clock(lost) })}</span></div>`;
 
 const planOf = () => page.areas.find((each) => each.id === page.area)?.plan;
 
@@ -124,20 +135,36 @@ function cards() {
   const soon = new Date(libraryNow().getTime() + 3.6e6);
   return html`
     ${waits()}
-    ${page.mine.filter((each) => overlaps(each, libraryNow(), soon)).map(card)}
+    ${cardsOf(page.mine.filter((each) => overlaps(each, libraryNow(), soon)))}
     ${news.length ? noticeCard(news, seatAndArea, show) : nothing}`;
 }
+
+/** @param {import('./page.js').Reservation} old */
+const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
+  <section class="card changing" aria-label=${say('change.act')}>
+    <p class="grow">${say('change.title', { seat: seatName(seat), when: `${when(time(start))} – ${clock(time(end))}` })}</p>
+    <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
+  </section>`;
+
+/** Screen readers hear the number of free seats when the user chooses something, not whenever others come and go. */
+const announced = { choice: '', text: '' };
 
 /** @param {Wish} wish @param {number} free @param {Shown[]} seats */
 function legend({ from, until, closing }, free, seats) {
   const kinds = /** @type {const} */ (['short', 'taken', 'closed', 'yours']);
   const there = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
+  const text = isOpen ? count('seats.one-free', 'seats.many-free', free) : closedUntil(from, closing);
+  const choice = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
+  if (choice !== announced.choice) {
+    Object.assign(announced, { choice, text });
+  }
   return html`
+    <p class="unseen" role="status">${announced.text}</p>
     <div class="legend small">
-      <span role="status">${isOpen ? html`<i class="free"></i>${count('seats.one-free', 'seats.many-free', free)}`
-    : closedUntil(from, closing)}</span>
-      ${isOpen ? there.map((kind) => html`<span><i class=${kind}></i>${say(`seats.legend-${kind}`)}</span>`) : nothing}
+      <span>${isOpen ? html`<i class="free"></i>` : nothing}${text}</span>
+      ${isOpen ? there.map((kind) => html`
+        <span aria-hidden="true"><i class=${kind}></i>${say(`seats.legend-${kind}`)}</span>`) : nothing}
     </div>`;
 }
 
@@ -148,33 +175,11 @@ function closedUntil(from, closing) {
     : opens ? say('seats.opens', { day: day(opens), time: clock(opens) }) : say('seats.closed-long');
 }
 
-/** Offers an area with free seats, or the waitlist. @param {Wish} wish */
-function noneFree(wish) {
-  /** @type {Map<string, number>} */
-  const free = new Map();
-  for (const seat of page.live?.seats.values() ?? []) {
-    if (seat.area && seat.area !== page.area && standing(seat, wish, page.mine).kind === 'free') {
-      free.set(seat.area, (free.get(seat.area) ?? 0) + 1);
-    }
-  }
-  const [area, number] = [...free].sort((one, other) => other[1] - one[1])[0] ?? [];
-  const name = areaName(area);
-  const isOpen = wish.closing >= wish.until;
-  return html`
-    <div class="none">
-      ${area && name && number && isOpen ? html`<button @click=${() => watchArea(area)}>
-        ${count('seats.one-there', 'seats.many-there', number, { area: name })}</button>` : nothing}
-      ${isOpen && !page.waiting.length ? html`<button class="wait" @click=${() => wait(wish.from, wish.until)}>
-        ${say('seats.wait')}</button>` : nothing}
-    </div>`;
-}
-
 /** @type {Moves | undefined} */
 let moves;
 let arranged = '';
 
-/** @type {number | undefined} */
-let inSight;
+let inSight = '';
 
 /** Updates the plan after each drawing. */
 export function settle() {
@@ -183,10 +188,11 @@ export function settle() {
     moves = undefined;
     return;
   }
-  furnish(hall);
-  if (page.chosen !== inSight) {
-    inSight = page.chosen;
-    hall.querySelector(`[data-seat="${inSight}"]`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  const isNew = furnish(hall);
+  const choice = [page.chosen, page.together, page.visit].join();
+  if (isNew || choice !== inSight) {
+    inSight = choice;
+    moves?.reveal(hall.querySelector(`[data-seat="${leading}"]`));
   }
 }
 
@@ -195,7 +201,7 @@ function furnish(hall) {
   const plan = planOf();
   const place = [page.branch, page.area, page.live?.layout, plan?.shapes?.length].join();
   if (moves?.hall === hall && arranged === place) {
-    return;
+    return false;
   }
   moves = moves?.hall === hall ? moves : new Moves(hall);
   arranged = place;
@@ -203,5 +209,5 @@ function furnish(hall) {
   const size = arrange(floor, areaSeats(wanted()).map((each) => each.seat), plan);
   hall.parentElement?.classList.toggle('is-plan', size !== undefined);
   moves.show(size);
+  return true;
 }
-

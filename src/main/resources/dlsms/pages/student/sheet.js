@@ -2,39 +2,48 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { words } from '../room.js';
-import { overlaps } from '../standing.js';
-import { clock } from '../times.js';
+import { nameOf, overlaps } from '../standing.js';
+import { clock, time } from '../times.js';
 import { say } from '../words.js';
-import { moveTo, reserve, wait } from './act.js';
-import { dayBar } from './day.js';
+import { moveTo, reserveAll, wait } from './act.js';
 import { isFavourite, toggleFavourite } from './favourites.js';
 import { featureName } from './header.js';
+import { lazily } from './lazy.js';
 import { page, show } from './page.js';
 import { approvalHint, asksForPeople, peopleForm } from './party.js';
 import { featuresOf, titleOf } from './rooms.js';
+import { weekly, weeksWanted } from './several.js';
 import { when } from './span.js';
-import { endAt, isWorthIt, lengthName, lengths, rulesThen } from './wish.js';
+import { canHave, endAt, lengthName, lengths, rulesThen } from './wish.js';
 
+/** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('../room.js').Shown} Shown */
 /** @typedef {import('../standing.js').Wish} Wish */
 
 /** If no rule is set, a seat is released this long after the start. */
 const graceMinutes = 15;
 
-/** Whether the seat can be reserved, even if only for a shorter time. @param {Shown} shown @param {Wish} wish */
-export const canHave = ({ now }, wish) => (now.kind === 'free' || now.kind === 'short') && isWorthIt(wish, now);
+const bar = lazily(() => import('./day.js'));
+
+export const waysOut = lazily(() => import('./ways-out.js'));
 
 /**
- * @param {Shown} shown
+ * @param {Shown[]} group the chosen seat, and those that are reserved with it
  * @param {Wish} wish
- * @param {boolean} isOpen whether the user has chosen it: all details are shown then
+ * @param {Shown[]} area all its seats
  */
-export function sheet(shown, wish, isOpen) {
-  const { seat, now } = shown;
-  const title = titleOf(seat);
-  const about = [...featuresOf(seat).map(featureName), words(now)].join(' · ');
-  const isFree = canHave(shown, wish);
+export function sheet(group, wish, area) {
+  const [shown] = group;
+  const { seat } = shown;
+  const isOpen = seat.id === page.chosen; // all details are shown then
+  const { now } = group.reduce((one, other) => ((other.now.until ?? Infinity) < (one.now.until ?? Infinity) ? other : one));
+  const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
+  const title = group.length > 1 ? say('several.title', { seat: seats.map(nameOf).join(', ') }) : titleOf(seat);
+  const shared = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
+  const about = [...shared.map(featureName), words(now)].join(' · ');
+  const isFree = canHave({ now }, wish);
   const isTall = isOpen && asksForPeople(seat, rulesThen());
+  const isLost = !isFree ? now.kind !== 'yours' : now.kind === 'short' && page.notice;
   return html`
     <section class=${isTall ? 'sheet tall' : 'sheet'} aria-label=${title}>
       <div class="row">
@@ -45,13 +54,22 @@ export function sheet(shown, wish, isOpen) {
             @click=${() => { page.chosen = undefined; show(); }}>✕</button>`
     : html`<button class="quiet more" @click=${() => { page.chosen = seat.id; show(); }}>${say('seats.more')}</button>`}
       </div>
-      ${isOpen ? dayBar(seat, wish.from, isFree ? endAt(wish, now) : undefined) : nothing}
+      ${isOpen ? html`<div class="bar">
+        ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.until)}</div>` : nothing}
       ${isOpen && isFree ? lengthChips(wish, now) : nothing}
-      ${isFree ? reserveButton(shown, wish, isOpen) : isOpen && now.kind === 'taken' ? html`
+      ${isLost ? waysOut()?.neighbour(shown, wish, area) : nothing}
+      ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen) : now.kind === 'taken' ? html`
         <button class="wide wait" @click=${() => wait(wish.from, wish.until, seat.id)}>
           ${say('seats.wait-this')}</button>` : nothing}
     </section>`;
 }
+
+/** Takes the place of the sheet without a connection, because seats that were free then may be taken now. */
+export const waitingSheet = () => html`
+  <div class="sheet">
+    <button class="main wide" disabled aria-describedby="reserving-waits">${say('offline.reserve')}</button>
+    <p class="small" id="reserving-waits">${say('offline.waits')}</p>
+  </div>`;
 
 /** @param {number} seat */
 function star(seat) {
@@ -72,18 +90,29 @@ export function lengthChips(wish, now) {
     </div>`;
 }
 
+/** @param {import('./page.js').Reservation} old @param {Seat} seat @param {Date} from @param {Date} until */
+function changeButton(old, seat, from, until) {
+  const isSame = seat.id === old.seat_id && +from === +time(old.start_time) && +until === +time(old.end_time);
+  return isSame ? html`<p>${say('change.how')}</p>` : html`
+    <button class="main wide" @click=${() => moveTo(old, seat, { start_time: from, end_time: until })}>
+      ${say('change.to', { when: `${when(from)} – ${clock(until)}` })}</button>`;
+}
+
 /**
- * The button that reserves the seat. If the user has another seat then, it changes to this one.
+ * The button that reserves the seats. If the user has another seat then, it changes to this one.
  *
- * @param {Shown} shown @param {Wish} wish @param {boolean} isOpen whether there is room for the form for guests
+ * @param {Seat[]} seats @param {Date} from @param {Date} until
+ * @param {boolean} isOpen whether there is room for the form for guests
  */
-function reserveButton({ seat, now }, wish, isOpen) {
-  const { from } = wish;
-  const until = endAt(wish, now);
+function reserveButton(seats, from, until, isOpen) {
+  const [seat] = seats;
+  if (page.changing) {
+    return changeButton(page.changing, seat, from, until);
+  }
   const rules = rulesThen();
   const isShared = asksForPeople(seat, rules);
   const other = page.mine.find((each) => overlaps(each, from, until) && (!isShared || each.party));
-  if (other && !page.start) {
+  if (other && !page.start && seats.length === 1) {
     return html`<button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>`;
   }
   if (isShared && !isOpen) {
@@ -91,10 +120,15 @@ function reserveButton({ seat, now }, wish, isOpen) {
       ${say('party.begin')}</button>`;
   }
   const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
-  const text = say('seats.reserve', { when: `${when(from)} – ${clock(until)}` });
+  const text = page.start ? say('seats.reserve', { when: `${when(from)} – ${clock(until)}` })
+    : say('seats.reserve-now', { time: clock(until) });
+  const weeks = weeksWanted();
+  const send = (/** @type {import('./party.js').People | undefined} */ people) =>
+    reserveAll(weekly(seats, from, until), people);
   return html`
     ${approvalHint(rules)}
-    ${isShared ? peopleForm({ seat, rules }, text, (people) => reserve(seat, from, until, people))
-    : html`<button class="main wide" @click=${() => reserve(seat, from, until)}>${text}</button>`}
+    ${weeks > 1 ? html`<p class="weeks">${say('several.weeks', { count: weeks })}</p>` : nothing}
+    ${isShared ? peopleForm({ seat, rules }, text, send)
+    : html`<button class="main wide" @click=${() => send(undefined)}>${text}</button>`}
     <p class="small">${say('seats.check-in-by', { time: clock(by) })}</p>`;
 }

@@ -5,9 +5,12 @@ import { brand, links } from '../library.js';
 import { linkForm, needsLink, signInWays, signInWith, universityLinks } from '../session.js';
 import { language, languages, say, speak } from '../words.js';
 import { enter } from './data.js';
+import { lazily } from './lazy.js';
 import { attempt, page, show } from './page.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
+
+const welcome = lazily(() => import('./welcome.js'));
 
 /** @type {Way} */
 let way = 'password';
@@ -41,7 +44,8 @@ export function signIn(notice) {
   return html`
   <main class="sign-in">
     ${brand()}
-    <h1>${say('seats.title')}</h1>
+    <h1>${welcome()?.title() ?? say('seats.title')}</h1>
+    <p class="free-now">${welcome()?.freeInAll()}</p>
     ${notice}
     ${needsLink() ? linkForm(submit) : nothing}
     ${here?.university ? html`
@@ -50,6 +54,7 @@ export function signIn(notice) {
         <button class="quiet" @click=${() => { isOther = true; show(); }}>${say('enter.back')}</button>` : nothing}`
       : nothing}
     ${here?.passwords && (isOther || !here.university) ? withPassword(Boolean(here.registration)) : nothing}
+    ${welcome()?.freeByArea()}
     <p class="languages">${Object.entries(languages).map(([key, name]) => html`
       <button class="quiet" type="button" lang=${key} aria-pressed=${key === language}
         @click=${() => speak(/** @type {'en'} */ (key))}>${name}</button>`)}</p>

@@ -17,13 +17,11 @@ export const daysMax = 13;
 /** A start is offered if the library stays open for more than one interval, or for more than this. */
 const enoughMinutes = 60;
 
-/** @param {BookingRules} rules */
-function stepOf({ start_step_minutes: step = leastMinutes }) {
-  return Math.ceil(leastMinutes / step) * step;
-}
+/** The interval that is offered where a rule has this one. */
+export const stepOf = (step = leastMinutes) => Math.ceil(leastMinutes / step) * step;
 
-/** @param {string} day @param {number} step @returns {Date[]} */
-function ofDay(day, step) {
+/** Returns the steps of the clock on a day. @param {string} day @param {number} step @returns {Date[]} */
+export function ofDay(day, step) {
   const midnight = moment(day, '00:00').getTime();
   const isUsual = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
   const all = Array.from({ length: Math.ceil(dayMinutes / step) }, (_, at) => at * step);
@@ -43,11 +41,11 @@ function ofDay(day, step) {
  * @param {string} day @param {BookingRules} rules @param {Date} now
  */
 function allowed(day, rules, now) {
-  if (rules.only_for_now || day > daysAfter(date(now), Math.min(rules.ahead_days_max ?? daysMax, daysMax))) {
+  if (rules.only_for_now || day > daysAfter(date(now), rules.ahead_days_max ?? 366)) {
     return [];
   }
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
-  const all = rules.slots ? slotsOn(rules, day).map((each) => each.start) : ofDay(day, stepOf(rules));
+  const all = rules.slots ? slotsOn(rules, day).map((each) => each.start) : ofDay(day, stepOf(rules.start_step_minutes));
   return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
 }
 
@@ -66,7 +64,7 @@ export function starts(open, rules, now) {
     const [opens, closes] = [time(period.start_time), time(period.end_time)];
     for (const day of new Set([date(opens), date(new Date(closes.getTime() - 1))])) {
       const then = typeof rules === 'function' ? rules(day) : rules;
-      const last = closes.getTime() - Math.min(stepOf(then), enoughMinutes) * minute;
+      const last = closes.getTime() - Math.min(stepOf(then.start_step_minutes), enoughMinutes) * minute;
       const fits = allowed(day, then, now).filter((start) => start >= opens && start.getTime() < last);
       if (fits.length) {
         days.set(day, [...(days.get(day) ?? []), ...fits]);

@@ -4,8 +4,10 @@ import { html, nothing } from '../lib/lit-html.js';
 import { clock, libraryNow, time } from '../times.js';
 import { say } from '../words.js';
 import { reserve, waitNoLonger } from './act.js';
+import { waitsNote } from './card.js';
 import { rulesAt } from './data.js';
-import { areaName, page, seatName, show } from './page.js';
+import { lazily } from './lazy.js';
+import { page, seatName, whereIs } from './page.js';
 import { asksForPeople, peopleForm } from './party.js';
 import { left, when } from './span.js';
 import { fromNow, wanted } from './wish.js';
@@ -23,20 +25,13 @@ function inLine(entry) {
       <div class="grow"><h2>${say('waiting.place', { place: entry.place ?? 0 })}</h2>
         ${placeOf(entry)}
         <small>${wish ? say('waiting.for-time', wish) : say('waiting.then')}</small></div>
-      ${tellMe()}
-      <button @click=${() => waitNoLonger(entry)}>${say('waiting.stop')}</button>
+      ${phone()?.tellMe() ?? nothing}
+      <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.stop')}</button>
+      ${waitsNote()}
     </section>`;
 }
 
-/** @type {typeof import('./phone.js') | undefined} loaded when somebody waits, because the first page must be small */
-let phone;
-
-function tellMe() {
-  if (!phone) {
-    import('./phone.js').then((loaded) => { phone = loaded; show(); }, () => {}); // without a network it isn't needed
-  }
-  return phone?.tellMe() ?? nothing;
-}
+const phone = lazily(() => import('./phone.js'));
 
 /** Asks whether the user wants the seat that is held for them. @param {WaitlistEntry} entry */
 function offer(entry) {
@@ -55,18 +50,17 @@ function offer(entry) {
         <small>${say('waiting.answer-by', { time: clock(answerBy), left: left(answerBy) })}</small></div>
       ${asksForPeople(room, rules)
     ? peopleForm({ seat: room, rules }, say('waiting.take'), (people) => reserve({ id }, from, until, people))
-    : html`<button class="main" @click=${() => reserve({ id }, from, until)}>${say('waiting.take')}</button>`}
-      <button @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
+    : html`<button class="main" ?disabled=${!!page.asOf} @click=${() => reserve({ id }, from, until)}>
+        ${say('waiting.take')}</button>`}
+      <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
+      ${waitsNote()}
     </section>`;
 }
 
-/** The area, with the library if the page shows another one. @param {WaitlistEntry} entry */
-function placeOf(entry) {
-  const area = entry.area || page.live?.seats.get(entry.offered_seat_id ?? 0)?.area;
-  const isHere = entry.branch === page.branch;
-  const branch = page.branches.find((each) => each.id === entry.branch)?.name;
-  const names = [isHere ? undefined : branch, area && (isHere ? areaName(area) : area)].filter(Boolean);
-  return names.length ? html`<p>${names.join(' · ')}</p>` : nothing;
+/** @param {WaitlistEntry} entry */
+function placeOf({ branch, area, offered_seat_id: offered, seat_id: wanted }) {
+  const seat = page.live?.seats.get(offered || wanted);
+  return html`<p class="where">${whereIs({ branch: branch || seat?.branch, area: area || seat?.area })}</p>`;
 }
 
 /** The desired time, whichever time is chosen on the page. @param {WaitlistEntry} entry */

@@ -4,10 +4,10 @@ import { closes } from '../standing.js';
 import { clock, date, libraryNow, moment, time } from '../times.js';
 import { say } from '../words.js';
 import { keepDays, rulesOn } from './days.js';
-import { page } from './page.js';
-import { possibleEnds } from './slots.js';
+import { page, show } from './page.js';
+import { daysAfter, possibleEnds } from './slots.js';
 import { span } from './span.js';
-import { starts } from './starts.js';
+import { ofDay, starts, stepOf } from './starts.js';
 
 /** @typedef {import('../standing.js').Wish} Wish */
 /** @typedef {import('../standing.js').Standing} Standing */
@@ -34,15 +34,48 @@ function ends(from, rules = rulesThen()) {
 }
 
 /**
- * Returns the possible end that is nearest to the desired one. If there is none, the library will say why.
+ * Returns the ends that are offered, in order. They are round times wherever the rules allow that.
+ *
+ * @param {Date} from
+ */
+function goodEnds(from) {
+  const { slots, length_step_minutes: step = 1 } = rulesThen();
+  const isByClock = !slots && (step === 1 || from <= libraryNow());
+  const days = isByClock ? [date(from), daysAfter(date(from), 1)] : [];
+  const round = days.flatMap((day) => ofDay(day, stepOf(step))).map((end) => end.getTime())
+    .filter((end) => end >= from.getTime() + least() && end <= from.getTime() + most());
+  return round.length ? round : ends(from) ?? [];
+}
+
+/** The ends that are offered up to a limit. It is one of them if the rules allow every end. */
+function endsUpTo(/** @type {Date} */ from, /** @type {number} */ limit) {
+  const isEnd = limit >= from.getTime() + least() && limit <= from.getTime() + most() && !ends(from);
+  return [...goodEnds(from).filter((end) => (isEnd ? end < limit : end <= limit)), ...(isEnd ? [limit] : [])];
+}
+
+/**
+ * Returns the offered end that is nearest to the desired one. If none is possible, the library will say why.
  *
  * @param {Date} from @param {number} desired @param {Date} limit
  */
 function nearestEnd(from, desired, limit) {
-  const all = ends(from) ?? [];
-  const [first = desired] = all;
-  return new Date(all.filter((end) => end <= limit.getTime())
-    .reduce((one, other) => (Math.abs(other - desired) < Math.abs(one - desired) ? other : one), first));
+  const fitting = endsUpTo(from, limit.getTime());
+  const all = fitting.length ? fitting : goodEnds(from);
+  const off = (/** @type {number} */ end) => Math.abs(end - desired);
+  return new Date(all.reduce((one, other) => (off(other) < off(one) ? other : one), all[0] ?? desired));
+}
+
+/** The ends in the list. @param {Wish} wish */
+export function endsToChoose({ from, until, closing }) {
+  const all = endsUpTo(from, closing.getTime());
+  return all.length ? all.map((end) => new Date(end)) : [until];
+}
+
+/** @param {Date | undefined} start undefined: now */
+export function startAt(start) {
+  page.start = start;
+  page.chosen = undefined;
+  show();
 }
 
 /** The possible starts after now, by day. */
@@ -119,9 +152,8 @@ export function wanted() {
  */
 export function latest({ from, closing }, now) {
   const free = now.until ?? closing;
-  const limit = Math.min(free.getTime(), closing.getTime(), from.getTime() + most());
-  const all = ends(from);
-  return new Date(all?.length ? all.filter((end) => end <= limit).pop() ?? from : limit);
+  const limit = Math.min(free.getTime(), closing.getTime());
+  return new Date(endsUpTo(from, limit).pop() ?? (goodEnds(from).length ? from : Math.min(limit, from.getTime() + most())));
 }
 
 /**
@@ -148,13 +180,20 @@ export function someLengths({ from, closing }, count) {
   const hours = Array.from({ length: count }, (_, at) => from.getTime() + (at + 1) * 60 * minute);
   const all = rulesThen().slots ? (ends(from) ?? []).filter((end) => end <= closing.getTime()).slice(0, count)
     : hours.map((end) => nearestEnd(from, end, closing).getTime());
-  return [...new Set(all)].filter((end) => end - from.getTime() <= most())
-    .map((end) => ({ minutes: (end - from.getTime()) / minute, end: new Date(end) }));
+  return [...new Set(all)].filter((end) => end - from.getTime() <= most()).map((end) => lengthUntil(from, end));
+}
+
+/** An end that was rounded to a quarter of an hour still counts as whole hours. @returns {Length} */
+function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
+  const minutes = (end - from.getTime()) / minute;
+  const hours = Math.round(minutes / 60) * 60;
+  return { minutes: !page.start && Math.abs(minutes - hours) <= leastMinutes / 2 ? hours : minutes, end: new Date(end) };
 }
 
 /** Names a duration, or the end if that says more. @param {Length} length */
 export const lengthName = ({ minutes, end }) =>
-  (minutes && !rulesThen().slots ? span(minutes) : say('when.to', { time: clock(end) }));
+  (minutes && !rulesThen().slots && (page.start || minutes % 60 === 0)
+    ? span(minutes) : say('when.to', { time: clock(end) }));
 
 /**
  * Returns the possible durations.
@@ -167,10 +206,15 @@ export function lengths(wish, now) {
   const end = latest(wish, now);
   const isEndless = end.getTime() - wish.from.getTime() > longDay;
   const whole = someLengths(wish, isEndless ? 4 : 3).filter((each) => each.end < end);
-  const minutes = (end.getTime() - wish.from.getTime()) / minute;
+  const { minutes } = lengthUntil(wish.from, end.getTime());
   const isRest = minutes % 60 && !rulesThen().slots;
   return isEndless && whole.length ? whole : [...whole, { minutes: isRest ? 0 : minutes, end }];
 }
 
-/** Whether a seat that is free for a shorter time is worth having. @param {Wish} wish @param {Standing} now */
-export const isWorthIt = (wish, now) => latest(wish, now).getTime() - wish.from.getTime() >= least();
+/**
+ * Whether the seat can be reserved, even if only for a shorter time.
+ *
+ * @param {{now: Standing}} shown @param {Wish} wish
+ */
+export const canHave = ({ now }, wish) =>
+  (now.kind === 'free' || now.kind === 'short') && latest(wish, now).getTime() - wish.from.getTime() >= least();

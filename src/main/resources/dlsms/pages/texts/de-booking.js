@@ -84,4 +84,48 @@ export const texts = {
   'rule.presence-code': 'Zum Einchecken brauchen Sie den Code vom Bildschirm in diesem Bereich.',
   'rule.presence-desk': 'Sie checken an der Theke oder am Eingang ein.',
   'rule.presence-on-return': 'Nach einer Pause müssen Sie erneut zeigen, dass Sie da sind.',
+
+  // Seats for a group, and every week.
+  'several.seats': 'Anzahl der Plätze',
+  'several.alone': '1 Platz',
+  'several.together': '{count} zusammen',
+  'several.title': 'Plätze {seat}',
+  'several.until': 'Plätze {seat} · bis {time}',
+  'several.when': 'Plätze {seat} · {when}',
+  'several.none': 'Hier stehen keine {count} freien Plätze zusammen.',
+  'several.repeat': 'Wie oft',
+  'several.once': 'Nur dieses Mal',
+  'several.weeks': 'Jede Woche, {count}-mal',
+  'several.said': 'Sie haben {count} Reservierungen vorgenommen.',
+  'several.without': 'Ohne {day} reservieren',
+  'several.cancel': 'Alle {count} absagen',
+
+  // Changing a reservation, and taking an action back.
+  'change.act': 'Ändern',
+  'change.title': 'Sie ändern {seat}, {when}.',
+  'change.how': 'Wählen Sie eine andere Zeit, Dauer oder einen anderen Platz.',
+  'change.to': 'Ändern auf {when}',
+  'change.keep': 'So lassen',
+  'undo.title': 'Ihre letzte Aktion',
+  'undo.act': 'Rückgängig',
+  'undo.given-back': '{seat} zurückgegeben',
+  'undo.changed': 'Geändert auf {to}',
+  'undo.offered': 'Der Platz ist jemandem angeboten, der gewartet hat.',
+
+  // What is offered where nothing is free.
+  'out.beside': '{seat} daneben ist frei: reservieren',
+  'out.nearest': '{seat} ist als nächster frei: reservieren',
+  'out.shorter': '{seat} ist bis {time} frei',
+  'out.first-free': 'Der erste Platz wird um {time} frei.',
+  'out.from': '{day} ab {time}',
+
+  // Before signing in, and without a connection.
+  'welcome.title': 'Freie Plätze',
+  'welcome.sit': 'Anmelden und an {seat} Platz nehmen',
+  'welcome.one-free': '{count} Platz ist jetzt frei.',
+  'welcome.many-free': '{count} Plätze sind jetzt frei.',
+  'welcome.closed': 'Die Bibliothek ist jetzt geschlossen.',
+  'welcome.free-of': '{free} von {seats} frei',
+  'offline.reserve': 'Reservieren',
+  'offline.waits': 'Das geht wieder, sobald die Verbindung zurück ist.',
 };

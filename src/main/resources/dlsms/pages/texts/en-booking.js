@@ -1,4 +1,4 @@
-/** Texts for students about rooms, guests and booking rules. */
+/** Texts for students about rooms, guests, booking rules and changes. */
 export const texts = {
   // Notices about rooms and empty seats.
   'news.invited': '{name} invites you to room {seat}: {when}. Please answer under “My seats”.',
@@ -83,4 +83,48 @@ export const texts = {
   'rule.presence-code': 'To check in, you need the code on the screen in this area.',
   'rule.presence-desk': 'You check in at the library’s desk or at the gate.',
   'rule.presence-on-return': 'After a break you must show again that you are here.',
+
+  // Seats for a group, and every week.
+  'several.seats': 'Number of seats',
+  'several.alone': '1 seat',
+  'several.together': '{count} together',
+  'several.title': 'Seats {seat}',
+  'several.until': 'Seats {seat} · until {time}',
+  'several.when': 'Seats {seat} · {when}',
+  'several.none': 'No {count} free seats stand together here.',
+  'several.repeat': 'How often',
+  'several.once': 'Only this once',
+  'several.weeks': 'Every week, {count} times',
+  'several.said': 'You have made {count} reservations.',
+  'several.without': 'Reserve without {day}',
+  'several.cancel': 'Cancel all {count}',
+
+  // Changing a reservation, and taking an action back.
+  'change.act': 'Change',
+  'change.title': 'You are changing {seat}, {when}.',
+  'change.how': 'Choose another time, length or seat.',
+  'change.to': 'Change to {when}',
+  'change.keep': 'Keep it',
+  'undo.title': 'Your last action',
+  'undo.act': 'Undo',
+  'undo.given-back': '{seat} given back',
+  'undo.changed': 'Changed to {to}',
+  'undo.offered': 'The seat is offered to somebody who waited.',
+
+  // What is offered where nothing is free.
+  'out.beside': '{seat} beside it is free: reserve',
+  'out.nearest': '{seat} is the nearest free one: reserve',
+  'out.shorter': '{seat} is free until {time}',
+  'out.first-free': 'The first seat falls free at {time}.',
+  'out.from': '{day} from {time}',
+
+  // Before signing in, and without a connection.
+  'welcome.title': 'Free seats',
+  'welcome.sit': 'Sign in to sit at {seat}',
+  'welcome.one-free': '{count} seat is free now.',
+  'welcome.many-free': '{count} seats are free now.',
+  'welcome.closed': 'The library is closed now.',
+  'welcome.free-of': '{free} of {seats} free',
+  'offline.reserve': 'Reserve',
+  'offline.waits': 'This works again as soon as the connection is back.',
 };

@@ -83,4 +83,48 @@ export const texts = {
   'rule.presence-code': '签到时须使用本区域屏幕上的签到码。',
   'rule.presence-desk': '请在服务台或闸机签到。',
   'rule.presence-on-return': '暂离返回后须再次确认在馆。',
+
+  // Seats for a group, and every week.
+  'several.seats': '座位数',
+  'several.alone': '1 个座位',
+  'several.together': '{count} 个相邻',
+  'several.title': '座位 {seat}',
+  'several.until': '座位 {seat} · 至 {time}',
+  'several.when': '座位 {seat} · {when}',
+  'several.none': '这里没有 {count} 个相邻的空位。',
+  'several.repeat': '重复',
+  'several.once': '仅此一次',
+  'several.weeks': '每周一次，共 {count} 次',
+  'several.said': '您已完成 {count} 个预约。',
+  'several.without': '跳过 {day} 并预约',
+  'several.cancel': '取消全部 {count} 个预约',
+
+  // Changing a reservation, and taking an action back.
+  'change.act': '更改',
+  'change.title': '您正在更改 {seat}，{when}。',
+  'change.how': '请选择其他时间、时长或座位。',
+  'change.to': '改为 {when}',
+  'change.keep': '保持不变',
+  'undo.title': '您的上一步操作',
+  'undo.act': '撤销',
+  'undo.given-back': '已退还 {seat}',
+  'undo.changed': '已改为 {to}',
+  'undo.offered': '该座位已提供给等候的人。',
+
+  // What is offered where nothing is free.
+  'out.beside': '旁边的 {seat} 空闲：预约',
+  'out.nearest': '最近的空位是 {seat}：预约',
+  'out.shorter': '{seat} 空闲至 {time}',
+  'out.first-free': '最早的座位将于 {time} 空出。',
+  'out.from': '{day} {time} 起',
+
+  // Before signing in, and without a connection.
+  'welcome.title': '空闲座位',
+  'welcome.sit': '登录后在 {seat} 就座',
+  'welcome.one-free': '现在有 {count} 个空位。',
+  'welcome.many-free': '现在有 {count} 个空位。',
+  'welcome.closed': '图书馆现已闭馆。',
+  'welcome.free-of': '空闲 {free}／{seats}',
+  'offline.reserve': '预约',
+  'offline.waits': '连接恢复后即可继续操作。',
 };

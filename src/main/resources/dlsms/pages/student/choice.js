@@ -1,0 +1,86 @@
+/** Chooses the seats that the page proposes. */
+
+import { nearest, place } from '../room.js';
+import { isRoom } from '../standing.js';
+import { favourites, lastSeat } from './favourites.js';
+import { page } from './page.js';
+
+/** @typedef {import('../room.js').Shown} Shown */
+/** @typedef {import('./page.js').Seat} Seat */
+
+/** Seats are neighbours up to this multiple of the smallest distance in their area. No seat fits in between. */
+const reach = 1.95;
+
+/** Chooses a favourite, else the seat that is nearest to the one that the user had last. @param {Shown[]} free */
+export function best(free) {
+  const liked = favourites();
+  const last = page.live?.seats.get(lastSeat());
+  return free.find((each) => liked.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
+}
+
+/** Step-free desks and rooms stay for those who need them, unless nothing else is free. @param {Shown[]} free */
+function ordinary(free) {
+  const last = lastSeat();
+  const desks = free.filter(({ seat }) => !isRoom(seat));
+  const usual = desks.filter(({ seat }) => seat.id === last || !seat.features?.includes('accessible'));
+  return usual.length ? usual : desks.length ? desks : free;
+}
+
+/** @param {Seat} one @param {Seat} other */
+function distance(one, other) {
+  const [from, to] = [place(one), place(other)];
+  return (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y)
+    + Math.abs(other.id - one.id) / 1e6;
+}
+
+/** @param {Seat | undefined} seat @param {Shown[]} free @returns {Shown | undefined} */
+export function nearestTo(seat, free) {
+  const all = ordinary(free);
+  return seat && all.length
+    ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one)) : all[0];
+}
+
+/**
+ * Returns a test of whether two seats of an area are neighbours. Without a plan they follow each other in the list.
+ *
+ * @param {Shown[]} area all its seats
+ * @returns {(one: Seat, other: Seat) => boolean}
+ */
+export function neighbours(area) {
+  if (area.every(({ seat }) => seat.position)) {
+    const most = reach * nearest(area.map(({ seat }) => place(seat)));
+    return (one, other) => distance(one, other) <= most;
+  }
+  const numbers = new Map(area.map(({ seat }, at) => [seat.id, at]));
+  return (one, other) => Math.abs((numbers.get(one.id) ?? 0) - (numbers.get(other.id) ?? 0)) === 1;
+}
+
+/**
+ * Finds free desks that stand together, around the chosen one or else anywhere.
+ *
+ * @param {number} count
+ * @param {{area: Shown[], free: Shown[], chosen: Shown | undefined}} seats
+ * @returns {Shown[] | undefined} undefined: there are not enough
+ */
+export function together(count, { area, free, chosen }) {
+  const isBeside = neighbours(area);
+  const desks = free.filter(({ seat }) => !isRoom(seat));
+  const usual = ordinary(desks);
+  for (const among of [usual, desks]) {
+    for (const first of chosen ? desks.filter((each) => each === chosen) : [best(among) ?? [], ...among].flat()) {
+      const group = [first];
+      while (group.length < count) {
+        const next = nearestTo(first.seat,
+          among.filter((each) => !group.includes(each) && group.some(({ seat }) => isBeside(seat, each.seat))));
+        if (!next) {
+          break;
+        }
+        group.push(next);
+      }
+      if (group.length === count) {
+        return group;
+      }
+    }
+  }
+  return undefined;
+}
