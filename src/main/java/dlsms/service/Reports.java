@@ -9,17 +9,23 @@ import dlsms.seat.SeatSchedule;
 import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
 import dlsms.seat.Timetable;
+import dlsms.seat.User;
+import dlsms.seat.UserId;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
 /** How seats were used, from the state and the history on the disk. Any thread. */
 public final class Reports {
 
     /** Of one report. */
-    public static final int DAYS_MAX = 100;
+    public static final int DAYS_MAX = 366;
 
     /** Where the caller doesn't say which days: the last four weeks. */
     private static final int DAYS_USUAL = 28;
@@ -39,8 +45,24 @@ public final class Reports {
     /** Local days of the branch, both included. Absent: four weeks until today. */
     public record Days(Optional<LocalDate> first, Optional<LocalDate> last) {}
 
-    /** @param branch in its own spelling */
-    public record Report(String branch, LocalDate first, LocalDate last, List<BranchReport.Area> areas) {}
+    /**
+     * The figures of a branch for some days.
+     *
+     * @param branch in its own spelling
+     * @param isIncomplete reservations of these days may have been deleted, or were not read
+     */
+    public record Report(
+            String branch,
+            LocalDate first,
+            LocalDate last,
+            BranchReport figures,
+            List<Attendance.Group> groups,
+            boolean isIncomplete) {
+
+        public List<BranchReport.Area> areas() {
+            return figures.areas();
+        }
+    }
 
     public CompletableFuture<Result<Report>> of(Call call, String branch, Days days) {
         Instant now = gateway.now();
@@ -54,15 +76,24 @@ public final class Reports {
      *
      * @param branch absent: there is none
      * @param last the newest reservation's number
+     * @param retentionDays 0: history is kept for ever
      */
-    private record Moment(Optional<String> branch, Timetable seats, Calendars calendars, int last) {
+    private record Moment(
+            Optional<String> branch,
+            Timetable seats,
+            Calendars calendars,
+            int last,
+            List<User> users,
+            int retentionDays) {
 
         static Moment of(SeatState state, String typed) {
             return new Moment(
                     state.places().namedBranch(typed),
                     state.timetable(),
                     state.calendars(),
-                    state.lastIds().reservation());
+                    state.lastIds().reservation(),
+                    List.copyOf(state.users()),
+                    state.retention().days());
         }
 
         Result<Period> period(Days days, Instant now) {
@@ -97,8 +128,23 @@ public final class Reports {
         List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
         var report = new BranchReport(when, now, seats, period.moment().calendars()::at);
         schedules.forEach(each -> each.after(when.start(), Integer.MAX_VALUE).forEach(report::add));
-        PastReservations.since(gateway.machine(), when.start(), period.moment().last(), PAST_SEARCHED_MAX, report::add);
+        var read = new LongSummaryStatistics();
+        PastReservations.since(gateway.machine(), when.start(), period.moment().last(), PAST_SEARCHED_MAX, past -> {
+            read.accept(past.created().getEpochSecond());
+            report.add(past);
+        });
         notices.ofFreeSeats(gateway.appliedIndex(), when).forEach(report::addWait);
-        return new Report(period.branch(), period.first(), period.last(), report.areas());
+        int kept = period.moment().retentionDays();
+        boolean isDeleted = kept > 0 && when.start().isBefore(now.minus(Duration.ofDays(kept)));
+        boolean isUnread = read.getCount() >= PAST_SEARCHED_MAX
+                && read.getMin() > when.start().getEpochSecond();
+        return new Report(
+                period.branch(), period.first(), period.last(), report, groups(period, report), isDeleted || isUnread);
+    }
+
+    private static List<Attendance.Group> groups(Period period, BranchReport report) {
+        Map<UserId, String> groups = period.moment().users().stream()
+                .collect(Collectors.toMap(User::id, user -> user.standing().group()));
+        return report.attendance().groups(user -> groups.getOrDefault(user, ""));
     }
 }

@@ -3,14 +3,18 @@ package dlsms.v1;
 import com.google.api.HttpBody;
 import dlsms.grpc.Replies;
 import dlsms.seat.Proof;
+import dlsms.service.Attendance;
 import dlsms.service.ReportTables;
 import dlsms.service.Reports;
 import dlsms.service.Result;
 import dlsms.wire.v1.AreaReport;
 import dlsms.wire.v1.BranchReport;
+import dlsms.wire.v1.CheckInTrial;
+import dlsms.wire.v1.DayReport;
 import dlsms.wire.v1.ExportBranchReportRequest;
 import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.GetBranchReportRequest;
+import dlsms.wire.v1.GroupReport;
 import dlsms.wire.v1.HourReport;
 import dlsms.wire.v1.ReportServiceGrpc;
 import io.grpc.stub.StreamObserver;
@@ -54,12 +58,40 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
     }
 
     private static BranchReport message(Reports.Report report) {
-        return BranchReport.newBuilder()
+        var message = BranchReport.newBuilder()
                 .setBranch(report.branch())
                 .setFirstDay(report.first().toString())
                 .setLastDay(report.last().toString())
                 .addAllAreas(report.areas().stream().map(ReportApi::message).toList())
-                .build();
+                .setIncomplete(report.isIncomplete());
+        report.figures()
+                .days()
+                .forEach((day, minutes) -> message.addDays(DayReport.newBuilder()
+                        .setDay(day.toString())
+                        .setPastOpenMinutes(minutes.pastOpen())
+                        .setUsedMinutes(minutes.used())));
+        report.figures()
+                .inUse()
+                .peak()
+                .ifPresent(peak -> message.setPeakSeats(peak.seats()).setPeakTime(Convert.timestamp(peak.time())));
+        report.groups()
+                .forEach(group -> message.addGroups(GroupReport.newBuilder()
+                        .setGroup(group.name())
+                        .setUsed(group.counts().used())
+                        .setNoShows(group.counts().noShows())));
+        return with(message, report.figures().attendance()).build();
+    }
+
+    private static BranchReport.Builder with(BranchReport.Builder message, Attendance attendance) {
+        attendance
+                .trials()
+                .forEach(trial -> message.addCheckInTrials(CheckInTrial.newBuilder()
+                        .setMinutes(Math.toIntExact(trial.limit().toMinutes()))
+                        .setFreedMinutes(trial.freed().toMinutes())
+                        .setLateCheckIns(trial.late())));
+        return message.setPeople(attendance.people())
+                .setNoShowPeople(attendance.noShowPeople())
+                .setFrequentNoShowPeople(attendance.frequentNoShowPeople());
     }
 
     private static AreaReport message(dlsms.service.BranchReport.Area area) {
@@ -72,7 +104,11 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setCancelled(area.cancelled())
                 .setOpenMinutes(area.total().open())
                 .setReservedMinutes(area.total().reserved())
-                .setUsedMinutes(area.total().used());
+                .setUsedMinutes(area.total().used())
+                .setPastOpenMinutes(area.total().pastOpen())
+                .setNoShowMinutes(area.noShowTime().toMinutes())
+                .setNoShowBookedMinutes(area.noShowBookedTime().toMinutes());
+        area.reservedSeats().lengths().forEach(length -> message.addMinutesByReservedSeats(length.toMinutes()));
         message.setWaitersTold(area.told());
         Stream.of(Proof.values())
                 .filter(proof -> area.proven(proof) > 0)
@@ -83,6 +119,7 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                         .setWeekday(hour.day().getValue())
                         .setHour(hour.hour())
                         .setOpenMinutes(minutes.open())
+                        .setPastOpenMinutes(minutes.pastOpen())
                         .setReservedMinutes(minutes.reserved())
                         .setUsedMinutes(minutes.used())));
         return message.build();

@@ -89,7 +89,7 @@ class ReportsTest {
     @Test
     void aFileHasAllHoursOrAllAreas() {
         var day = LocalDate.of(2026, 12, 7);
-        var all = new Reports.Report("Main Library", day, day, report.areas());
+        var all = new Reports.Report("Main Library", day, day, report, List.of(), false);
         assertThat(lines(ReportTables.HOURS.file(all, false)))
                 .hasSize(5)
                 .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes");
@@ -123,6 +123,46 @@ class ReportsTest {
         }
         assertThat(report.areas().getFirst().told()).isEqualTo(3);
         assertThat(report.areas().getFirst().waited()).contains(Duration.ofMinutes(20));
+    }
+
+    @Test
+    void onlyOpeningHoursThatHavePassedCanHaveBeenUsed() {
+        var morning = new BranchReport(
+                new Slot(MIDNIGHT, hour(48)), hour(9).plusSeconds(1_800), List.of(seat(1, false)), seat -> CALENDAR);
+        morning.add(reservation(1, 8, 11, Status.CHECKED_IN, 0));
+        morning.add(reservation(2, 32, 33, Status.CONFIRMED, 0));
+        var area = morning.areas().getFirst();
+        assertThat(List.of(
+                        area.total().open(),
+                        area.total().pastOpen(),
+                        area.total().used()))
+                .containsExactly(480L, 90L, 90L);
+        assertThat(morning.days()).containsOnlyKeys(LocalDate.of(2026, 6, 29));
+        assertThat(area.reservedSeats().lengths()).containsExactly(Duration.ofMinutes(90));
+    }
+
+    @Test
+    void aSeatThatChangesHandsCountsOnce() {
+        var counts = new SeatCounts(new Slot(hour(8), hour(12)));
+        assertThat(counts.peak()).isEmpty();
+        counts.add(new Slot(hour(10), hour(14)));
+        counts.add(new Slot(hour(6), hour(10)));
+        counts.add(new Slot(hour(9), hour(10)));
+        counts.add(new Slot(hour(13), hour(14)));
+        assertThat(counts.peak()).contains(new SeatCounts.Peak(2, hour(9)));
+        assertThat(counts.lengths()).containsExactly(Duration.ofHours(3), Duration.ofHours(1));
+    }
+
+    @Test
+    void onlyTheGroupsWithTheMostNoShowsAreListed() {
+        var attendance = new Attendance();
+        for (int user = 1; user <= Attendance.GROUPS_MAX; user++) {
+            attendance.came(new UserId(user), Duration.ZERO);
+        }
+        attendance.stayedAway(new UserId(99), Duration.ofMinutes(15));
+        assertThat(attendance.groups(user -> "g" + user.value()))
+                .hasSize(Attendance.GROUPS_MAX)
+                .startsWith(new Attendance.Group("g99", new Attendance.Counts(0, 1)));
     }
 
     @Test

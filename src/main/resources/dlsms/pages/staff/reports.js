@@ -1,53 +1,137 @@
-/** Shows how the seats were used, by area and by weekday and hour. */
+/** Loads the reports of a period, and shows them as answers to questions, with the figures of each area below. */
 
-import { html, nothing, svg } from '../lib/lit-html.js';
+import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
-import { date } from '../times.js';
-import { byName, count, locale, say } from '../words.js';
-import { areaName, desk, look, path } from './desk.js';
+import { date, libraryNow } from '../times.js';
+import { byName, count, say } from '../words.js';
+import { areaName, desk, look, path, show } from './desk.js';
 import { value } from './parts.js';
+import { howFull, stayedAway, when, where } from './report-answers.js';
+import { changes, forgetTrial } from './report-changes.js';
+import { bar, heatMap } from './report-charts.js';
+import { dayCount, fullestFirst, percent, plus, share, totals, use, week } from './report-figures.js';
+import { picture } from './report-picture.js';
 import { proofs } from './reservation.js';
 import { weekdayName } from './weekdays.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
+/** @typedef {import('./report-figures.js').Report} Report */
 
-const dayMillis = 24 * 3_600_000;
+/**
+ * @typedef {object} Loaded the answers that have arrived for one library and period
+ * @property {Report} [report]
+ * @property {Report} [before] the report on as many days before the period
+ * @property {import('./report-answers.js').Place[]} [branches]
+ * @property {import('../library.js').Library} [library]
+ */
+
+const daysMax = 366;
+
+/** A browser reports years such as 0002 and 0020 while somebody types 2026. */
+const earliestDay = '2000-01-01';
 
 /** The report on a year of a large library takes long. */
 const patienceMillis = 60_000;
 
-const state = {
-  first: '',
-  last: '',
-  /** @type {Schemas['AreaReport'][] | undefined} */
-  areas: undefined,
-};
+const state = { first: '', last: '', loaded: /** @type {Loaded} */ ({}) };
 
-const query = () => `first_day=${state.first}&last_day=${state.last}`;
+const query = (first = state.first, last = state.last) => `first_day=${first}&last_day=${last}`;
 
-const refresh = () => look(async () => {
-  if (desk.branch) {
-    const { areas } = await ask(`${path(desk.branch)}/report?${query()}`, { millisMax: patienceMillis });
-    state.areas = areas.sort((/** @type {Schemas['AreaReport']} */ one, /** @type {Schemas['AreaReport']} */ other) =>
-      byName(areaName(one.area), areaName(other.area)));
+const isPeriod = () => state.first >= earliestDay && state.first <= state.last
+  && dayCount(state.first, state.last) <= daysMax;
+
+/** @param {string} branch @param {string} days @returns {Promise<Report>} */
+const load = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: patienceMillis });
+
+/** @param {{first?: string, last?: string}} days */
+function turnTo(days) {
+  const loaded = {};
+  Object.assign(state, days, { loaded });
+  forgetTrial();
+  if (desk.branch && isPeriod()) {
+    look(() => fill(loaded));
   }
-});
+  show();
+}
+
+/**
+ * Asks for one report after the other, because each reads the history. It stops when they are no longer wanted.
+ *
+ * @param {Loaded} loaded
+ */
+async function fill(loaded) {
+  const { branch } = desk;
+  const { first, last } = state;
+  const isWanted = () => loaded === state.loaded && desk.page === reports;
+  if (!isWanted()) {
+    return;
+  }
+  const [report, library] = await Promise.all([load(branch, query(first, last)), ask('/v1/library')]);
+  report.areas.sort((one, other) => byName(areaName(one.area), areaName(other.area)));
+  Object.assign(loaded, { report, library });
+  show();
+  if (!isWanted() || !hasHistory(report)) {
+    return;
+  }
+  loaded.before = await load(branch, query(plus(first, -dayCount(first, last)), plus(first, -1)));
+  show();
+  const branches = [];
+  for (const { id, name } of desk.branches) {
+    if (!isWanted()) {
+      return;
+    }
+    branches.push({ name: name || id, ...totals(id === branch ? report : await load(id, query(first, last))) });
+  }
+  loaded.branches = branches;
+}
+
+/** @param {Report} report */
+const hasHistory = (report) => report.areas.some((each) => each.used || each.no_shows);
+
+/** The periods that one press chooses. */
+function usualPeriods() {
+  const today = date(libraryNow());
+  const year = Number(today.slice(0, 4));
+  return [
+    { text: say('report.weeks', { count: 4 }), first: plus(today, -27), last: today },
+    { text: say('report.weeks', { count: 12 }), first: plus(today, -83), last: today },
+    { text: say('report.this-year'), first: `${year}-01-01`, last: today },
+    { text: say('report.last-year'), first: `${year - 1}-01-01`, last: `${year - 1}-12-31` },
+  ];
+}
 
 /** @type {import('./desk.js').Page} */
 export const reports = {
   enter() {
-    state.last = date(new Date());
-    state.first = date(new Date(Date.now() - 27 * dayMillis));
-    state.areas = undefined;
-    refresh();
+    const [{ first, last }] = usualPeriods();
+    turnTo({ first, last });
   },
   view: () => html`
     <div class="title"><h1>${say('staff.reports')}</h1>
       ${dayField('first', say('staff.from'))}${dayField('last', say('staff.until'))}
     </div>
-    <div class="tools">${files('AREAS')}${files('HOURS')}</div>
-    ${state.areas ? html`${summary(state.areas)}${proven(state.areas)}${state.areas.map(area)}` : nothing}`,
+    <div class="report">
+      <div class="tools no-print" role="group" aria-label=${say('report.period')}>
+        ${usualPeriods().map(({ text, first, last }) => html`
+          <button class="chip" aria-pressed=${first === state.first && last === state.last}
+            @click=${() => turnTo({ first, last })}>${text}</button>`)}</div>
+      ${!isPeriod() ? html`<p class="alert" role="alert">${say('report.bad-period', { max: daysMax })}</p>`
+        : state.loaded.report ? answers(state.loaded.report, state.loaded)
+          : desk.problem ? nothing : html`<p role="status">${say('report.loading')}</p>`}</div>`,
 };
+
+/** @param {Report} report @param {Loaded} loaded */
+const answers = (report, { before, branches = [], library = {} }) => html`
+  ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
+  ${hasHistory(report) ? html`
+    ${howFull(report, before)}${when(report)}${where(report, branches)}${stayedAway(report)}${changes(report)}
+    ${week(report.areas).length ? picture(report, library) : nothing}` : html`
+    <section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
+      <p>${say('report.nothing-yet')}</p></section>`}
+  <section class="all-figures"><h2>${say('report.all-figures')}</h2>
+    <div class="tools no-print">${files('AREAS')}${files('HOURS')}</div>
+    ${report.areas.length ? summary(report.areas) : nothing}${proven(report.areas)}
+    ${report.areas.filter((each) => each.used || each.waiters_told).map(area)}</section>`;
 
 /** @param {'HOURS' | 'AREAS'} table */
 const files = (table) => ['CSV', 'XLSX'].map((format) => html`
@@ -57,17 +141,8 @@ const files = (table) => ['CSV', 'XLSX'].map((format) => html`
 
 /** @param {'first' | 'last'} name @param {string} label */
 const dayField = (name, label) => html`
-  <label class="field">${label} <input type="date" .value=${state[name]} required
-    @change=${(/** @type {Event} */ event) => { state[name] = value(event); refresh(); }}></label>`;
-
-const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 });
-
-/**
- * The ratio of two numbers. Large numbers come as texts.
- *
- * @param {string | number | undefined} part @param {string | number | undefined} whole
- */
-const share = (part, whole) => (Number(whole) ? Number(part ?? 0) / Number(whole) : 0);
+  <label class="field">${label} <input type="date" name=${name} .value=${state[name]} min=${earliestDay} required
+    @change=${(/** @type {Event} */ event) => turnTo({ [name]: value(event) })}></label>`;
 
 /** @param {Schemas['AreaReport'][]} areas */
 const summary = (areas) => html`
@@ -79,7 +154,7 @@ const summary = (areas) => html`
       <th scope="col" class="number">${say('staff.given-back')}</th></tr></thead>
     <tbody>${areas.map((each) => html`<tr><th scope="row">${areaName(each.area)}</th>
       <td class="number">${each.seats}</td><td>${bar(share(each.reserved_minutes, each.open_minutes))}</td>
-      <td>${bar(share(each.used_minutes, each.open_minutes))}</td><td class="number">${each.reservations}</td>
+      <td>${bar(use(each))}</td><td class="number">${each.reservations}</td>
       <td class="number">${each.no_shows}</td><td class="number">${each.cancelled}</td></tr>`)}</tbody></table></div>`;
 
 /** @param {Schemas['AreaReport']} each */
@@ -95,43 +170,18 @@ const proven = (areas) => (areas.some(provenCount) ? html`
       ${proofs.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`)}</tbody>
   </table></div>` : nothing);
 
-/** @param {number} part */
-const bar = (part) => html`<span class="bar"><svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
-  <rect class="whole" width="100" height="10"></rect><rect width=${100 * Math.min(part, 1)} height="10"></rect></svg>
-  ${percent.format(part)}</span>`;
-
-/** Shows how an area was used in each hour that has any opening time. @param {Schemas['AreaReport']} each */
+/** Says when an area was fullest and who waited, and offers its hours. @param {Schemas['AreaReport']} each */
 function area(each) {
-  const hours = (each.hours ?? []).filter((one) => Number(one.open_minutes));
-  if (!hours.length) {
-    return nothing;
-  }
-  const first = Math.min(...hours.map((one) => one.hour ?? 0));
-  const last = Math.max(...hours.map((one) => one.hour ?? 0));
-  const [left, width, height] = [60, 36, 26];
-  const columns = Array.from({ length: last - first + 1 }, (_, at) => first + at);
-  const days = [1, 2, 3, 4, 5, 6, 7].filter((day) => hours.some((one) => one.weekday === day));
-  const busiest = hours.reduce((most, one) => (share(one.used_minutes, one.open_minutes)
-    > share(most.used_minutes, most.open_minutes) ? one : most));
-  const said = Number(busiest.used_minutes) ? say('staff.busiest', { day: weekdayName((busiest.weekday ?? 1) - 1),
-    hour: busiest.hour ?? 0, share: percent.format(share(busiest.used_minutes, busiest.open_minutes)) })
+  const hours = week([each]);
+  const [busiest] = fullestFirst(hours);
+  const isUsed = busiest && use(busiest) > 0;
+  const said = isUsed ? say('staff.busiest',
+    { day: weekdayName(busiest.weekday - 1), hour: busiest.hour, share: percent(use(busiest)) })
     : say('staff.not-used');
   return html`
-    <section class="card chart"><h2>${areaName(each.area)}</h2><p class="small">${said}
+    <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${said}
       ${each.waiters_told ? count('staff.waited-one', 'staff.waited-many', each.waiters_told,
         { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) }) : nothing}</p>
-      <div class="scrolls" tabindex="0" role="region"
-        aria-label="${areaName(each.area)}: ${say('staff.by-hour')}">
-      <svg role="img" aria-label="${areaName(each.area)}: ${said}" width=${left + columns.length * width}
-          height=${(days.length + 1) * height}>
-        ${columns.map((hour, at) => svg`<text x=${left + (at + 0.5) * width} y="16" class="hour">${hour}</text>`)}
-        ${days.map((day, row) => svg`<text x="0" y=${(row + 1) * height + 17}>${weekdayName(day - 1, 'short')}</text>
-          ${hours.filter((one) => one.weekday === day).map((one) => {
-            const used = share(one.used_minutes, one.open_minutes);
-            return svg`<g transform="translate(${left + ((one.hour ?? 0) - first) * width} ${(row + 1) * height})">
-              <rect width=${width - 2} height=${height - 2} rx="4" class="whole"></rect>
-              <rect width=${width - 2} height=${height - 2} rx="4" fill-opacity=${used * 0.45}></rect>
-              <text x=${width / 2 - 1} y="17" class="hour">${Math.round(used * 100) || ''}</text></g>`;
-          })}`)}
-      </svg></div></section>`;
+      ${isUsed ? html`<details><summary>${say('staff.by-hour')}</summary>
+        ${heatMap(`${areaName(each.area)}: ${say('staff.by-hour')}`, hours)}</details>` : nothing}</section>`;
 }

@@ -1,5 +1,6 @@
 import { texts as hall } from './de-hall.js';
+import { texts as reports } from './de-reports-staff.js';
 import { texts as staff } from './de-staff.js';
 import { texts as student } from './de.js';
 
-export const texts = { ...student, ...staff, ...hall };
+export const texts = { ...student, ...staff, ...reports, ...hall };

@@ -1,5 +1,6 @@
 import { texts as hall } from './en-hall.js';
+import { texts as reports } from './en-reports-staff.js';
 import { texts as staff } from './en-staff.js';
 import { texts as student } from './en.js';
 
-export const texts = { ...student, ...staff, ...hall };
+export const texts = { ...student, ...staff, ...reports, ...hall };
