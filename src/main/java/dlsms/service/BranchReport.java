@@ -297,7 +297,8 @@ public final class BranchReport {
         Instant until = slot.end().isBefore(when.end()) ? slot.end() : when.end();
         while (from.isBefore(until)) {
             LocalDateTime local = calendar.local(from);
-            Instant full = from.plusSeconds(3_600 - 60L * local.getMinute() - local.getSecond()).minusNanos(local.getNano());
+            Instant full = from.plusSeconds(3_600 - 60L * local.getMinute() - local.getSecond())
+                    .minusNanos(local.getNano());
             Instant next = full.isBefore(until) ? full : until;
             take.accept(local, Duration.between(from, next).toMinutes());
             from = next;

@@ -41,9 +41,10 @@ class StaffReportsTest {
         history.change("/v1/library", "{'name':'Arts & <Letters>','logo':'data:image/svg+xml;base64," + logo + "'}");
         browser = new Browser(folder.resolve("profile"), 1280, 820);
         StaffPagesTest.signIn(node, browser);
-        browser.set(".menu select.branch", "Lane");
-        browser.await("#content", ATTIC);
         browser.open(node.uri("/staff#reports"));
+        browser.find(".all-figures");
+        browser.set(".menu select.branch", "Lane");
+        browser.await(".all-figures", ATTIC);
     }
 
     @AfterAll
@@ -89,6 +90,9 @@ class StaffReportsTest {
                 .containsPattern("on Wednesday.* at (13:00|1:00 PM), people used 5 of 6 seats")
                 .contains("on only 1 of 6 open days");
         looksWell("answers");
+        browser.resize(640, 410); // The page has this size at 200 %.
+        assertThat(browser.isWiderThanWindow()).isFalse();
+        browser.resize(1280, 820);
     }
 
     /** Only the open hours of the days that have passed count, so a week that lies ahead changes nothing. */
@@ -159,13 +163,13 @@ class StaffReportsTest {
         var png = ImageIO.read(new ByteArrayInputStream(save("PNG", 2)));
         assertThat(List.of(png.getWidth(), png.getHeight())).containsExactly(3508, 2480);
         assertThat(png.getRGB(1_000, 10)).as("the line at the top").isEqualTo(0xff1d4f91);
-        assertThat(png.getRGB(3_236, 236)).as("the logo").isEqualTo(0xff0b7a5b);
+        assertThat(png.getRGB(3_160, 236)).as("the logo").isEqualTo(0xff0b7a5b);
     }
 
     private static byte[] save(String format, int button) throws IOException {
         String ending = "." + format.toLowerCase(Locale.ROOT);
-        browser.find("[data-question=picture] button:nth-of-type(" + button + ")")
-                .sendKeys(Keys.ENTER);
+        browser.ask("document.querySelector('[data-question=picture] button:nth-of-type(" + button + ")').focus()");
+        browser.enter();
         browser.awaitThat("return window.savedAs === 'Lane %s %s%s'"
                 .formatted(history.monday, history.monday.plusDays(6), ending));
         Object file = browser.run("return (await import('/staff/parts.js')).inBase64(saved)");
@@ -179,12 +183,23 @@ class StaffReportsTest {
         LocalDate last = history.monday.plusDays(6);
         choose(last.minusDays(365), last);
         browser.await("[data-question=full] dd", "92");
+        browser.await("[data-question=full] .small", "Use is recorded on only 7 of ");
         choose(last.minusDays(366), last);
         browser.await(".report .alert", "at most 366 days");
         assertThat(browser.barriers()).isEmpty();
         browser.find(".report .chip:last-of-type").sendKeys(Keys.ENTER);
         browser.await("[data-question=none]", "No seat was used in this period");
         looksWell("none");
+    }
+
+    @Test
+    void itWarnsOfHistoryThatIsNotKept() {
+        history.change("/v1/settings", "{'retention_days':800}");
+        choose(history.monday.minusDays(830), history.monday.minusDays(790));
+        browser.await(".incomplete", "The figures may be too low");
+        assertThat(browser.barriers()).isEmpty();
+        showTheSecondWeek();
+        assertThat(browser.texts(".incomplete")).isEmpty();
     }
 
     @Test

@@ -13,6 +13,7 @@ import { weekdayName } from './weekdays.js';
 
 /** @typedef {import('./report-figures.js').Report} Report */
 /** @typedef {import('./report-figures.js').Minutes & {name: string, seats: number}} Place */
+/** @typedef {{used: number, no_shows: number}} Due */
 
 /** The main figures of the page and of the picture. @param {Report} report @returns {[string, string][]} */
 export function mainFigures(report) {
@@ -47,15 +48,19 @@ export function howFull(report, before) {
         return [period(each), bar(use(all)), hours(all.used_minutes), hours(all.past_open_minutes),
           number(each.peak_seats)];
       }))}
-    <p class="small">${say('report.full-method')}
-      ${earlier ? gaps(earlier) : before ? say('report.nothing-before') : nothing}</p>`);
+    <p class="small">${say('report.full-method')} ${gaps(report, 'report.gaps')}
+      ${earlier ? gaps(earlier, 'report.gaps-before') : before ? say('report.nothing-before') : nothing}</p>`);
 }
 
-/** Warns if the period before has open days without use, as it has when a library is new. @param {Report} before */
-function gaps(before) {
-  const open = before.days.filter(wasOpen);
+/**
+ * Warns if a period has open days without use. They lower its share, and a library that is new here has many of them.
+ *
+ * @param {Report} report @param {'report.gaps' | 'report.gaps-before'} text
+ */
+export function gaps(report, text) {
+  const open = report.days.filter(wasOpen);
   const used = open.filter(use).length;
-  return used < open.length ? say('report.gaps-before', { used, open: open.length }) : nothing;
+  return used < open.length ? say(text, { used, open: open.length }) : '';
 }
 
 /** @param {Report} report */
@@ -109,12 +114,11 @@ export function stayedAway(report) {
   if (!all.no_shows) {
     return question('away', say('report.away-none'), nothing);
   }
-  const mostFirst = (/** @type {typeof all | Report['groups'][number]} */ one, /** @type {typeof one} */ other) =>
-    missed(other) - missed(one);
+  const mostFirst = (/** @type {Due} */ one, /** @type {Due} */ other) => missed(other) - missed(one);
   const areas = report.areas.filter((each) => each.used + each.no_shows).sort(mostFirst);
   const groups = report.groups.some((each) => each.group) ? [...report.groups].sort(mostFirst) : [];
   const most = Math.max(...[...areas, ...groups].map(missed));
-  /** @param {{used: number, no_shows: number}} each @returns {[import('./desk.js').Drawn, string, string]} */
+  /** @param {Due} each @returns {[import('./desk.js').Drawn, string, string]} */
   const cells = (each) =>
     [bar(missed(each), percent(missed(each)), most), number(each.no_shows), number(each.used + each.no_shows)];
   const columns = [say('report.missed-share'), say('report.missed'), say('report.due')];

@@ -51,7 +51,7 @@ export function weekGrid(week) {
   return { columns, rows };
 }
 
-/** A table of weekdays and hours in which fuller hours have a stronger colour. @param {string} title @param {Week} week */
+/** Draws a table of the week in which fuller hours have a stronger colour. @param {string} title @param {Week} week */
 export function heatMap(title, week) {
   const { columns, rows } = weekGrid(week);
   return html`
@@ -69,9 +69,11 @@ export function heatMap(title, week) {
 /** Returns the top of the scale, and the days that get a label, for a chart of days. @param {Days} days */
 export function dayScale(days) {
   const step = days.length <= 7 ? 2 : 7 * Math.ceil(days.length / 35);
+  const isLabelled = (/** @type {number} */ at) =>
+    (days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0); // A year shows every second month.
   return {
     top: Math.max(Math.ceil(Math.max(...days.map(use)) * 10), 1) / 10,
-    labelled: days.map((_, at) => at).filter((at) => at % step === 0 && at < days.length * 0.9),
+    labelled: days.map((_, at) => at).filter((at) => isLabelled(at) && at < days.length * 0.9),
   };
 }
 

@@ -36,7 +36,7 @@ export const totals = ({ areas }) => ({
   no_show_booked_minutes: sum(areas, (each) => each.no_show_booked_minutes),
 });
 
-/** The share of no-shows. Cancelled and future reservations don't count. @param {{used: number, no_shows: number}} of */
+/** The share of no-shows among the reservations that were due. @param {{used: number, no_shows: number}} of */
 export const missed = (of) => share(of.no_shows, of.used + of.no_shows);
 
 /** Adds up the areas for each hour of the week in which one of them was open. @param {Area[]} areas */

@@ -3,7 +3,7 @@
 import { html } from '../lib/lit-html.js';
 import { locale, say } from '../words.js';
 import { attempt, branchName, desk } from './desk.js';
-import { mainFigures, peak, rankedAreas } from './report-answers.js';
+import { gaps, mainFigures, peak, rankedAreas } from './report-answers.js';
 import { dayScale, question, weekGrid } from './report-charts.js';
 import { everyDay, percent, period, shortDayName, use, week } from './report-figures.js';
 import { weekdayName } from './weekdays.js';
@@ -132,14 +132,15 @@ const description = (report, library) => [`${names(library)}, ${period(report)}`
 /** @param {Report} report @param {Library} library */
 function drawing(report, library) {
   const colour = escaped(library.colour || usualColour);
-  const note = `${say('report.full-method')} ${report.incomplete ? say('report.incomplete') : ''}`;
+  const note = `${gaps(report, 'report.gaps')} ${report.incomplete ? say('report.incomplete') : ''}`.trim();
   return [
     '<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="297mm" height="210mm" '
       + `viewBox="0 0 ${width} ${height}" font-family="${font}" role="img" xml:lang="${escaped(locale)}">`,
     `<title>${escaped(description(report, library))}</title>`,
     `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
     ...head(report, library, colour), ...days(report, colour), ...hoursOfWeek(report, colour), ...areas(report, colour),
-    text(note.trim(), margin, 808, { size: 12, room: width - 2 * margin }),
+    text(say('report.full-method'), margin, 798, { size: 12, room: width - 2 * margin }),
+    text(note, margin, 815, { size: 12, room: width - 2 * margin }),
     '</svg>',
   ].join('\n');
 }

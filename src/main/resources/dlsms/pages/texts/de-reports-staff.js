@@ -24,6 +24,7 @@ export const texts = {
   'report.full-method': 'Ein Platz gilt vom Einchecken bis zum Ende der Reservierung als genutzt. Es zählt die '
     + 'vergangene Öffnungszeit nach den heute eingestellten Plätzen und Zeiten.',
   'report.nothing-before': 'Für den Zeitraum davor gibt es keine Vergleichszahlen.',
+  'report.gaps': 'Nur an {used} von {open} Öffnungstagen ist eine Nutzung verzeichnet.',
   'report.gaps-before': 'Im Zeitraum davor ist nur an {used} von {open} Öffnungstagen eine Nutzung verzeichnet.',
   'report.of-open': 'Auslastung der Öffnungszeit',
   'report.hours-used': 'Genutzte Platzstunden',

@@ -24,6 +24,7 @@ export const texts = {
   'report.full-method': 'A seat is in use from the check-in until the reservation ends. Open hours are those that '
     + 'have passed, by the seats and opening hours as they are set today.',
   'report.nothing-before': 'The period before has no figures to compare with.',
+  'report.gaps': 'Use is recorded on only {used} of {open} open days.',
   'report.gaps-before': 'In the period before, use is recorded on only {used} of {open} open days.',
   'report.of-open': 'Use of the opening hours',
   'report.hours-used': 'Seat hours used',

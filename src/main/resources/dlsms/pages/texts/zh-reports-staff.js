@@ -21,6 +21,7 @@ export const texts = {
   'report.peak': '峰值出现在{day} {time}，{seats} 个座位中有 {peak} 个在使用。',
   'report.full-method': '从签到至预约结束计为使用。开放时间只计已过去的部分，按当前设置的座位和开放时间计算。',
   'report.nothing-before': '上期没有可供比较的数据。',
+  'report.gaps': '{open} 个开放日中只有 {used} 天有使用记录。',
   'report.gaps-before': '上期 {open} 个开放日中只有 {used} 天有使用记录。',
   'report.of-open': '开放时间使用率',
   'report.hours-used': '已使用座位小时',
