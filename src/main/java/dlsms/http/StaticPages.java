@@ -20,6 +20,8 @@ final class StaticPages {
     private static final String FOLDER = "/dlsms/pages/";
     private static final Pattern PATH = Pattern.compile("/(?:[a-z0-9-]+/)?[a-z0-9-]+\\.[a-z]+");
 
+    private static final Pattern DOC_COMMENT = Pattern.compile("/\\*\\*\\s.*?\\*/", Pattern.DOTALL);
+
     /** Content types by file extension. */
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
@@ -102,9 +104,16 @@ final class StaticPages {
 
     private static EncodedMessage read(String file) {
         try (InputStream text = StaticPages.class.getResourceAsStream(FOLDER + file.substring(1))) {
-            return EncodedMessage.of(new String(text.readAllBytes(), StandardCharsets.UTF_8));
+            String source = new String(text.readAllBytes(), StandardCharsets.UTF_8);
+            boolean isOurScript = file.endsWith(".js") && !file.startsWith("/lib/");
+            return EncodedMessage.of(isOurScript ? withoutDocComments(source) : source);
         } catch (IOException e) {
             throw new UncheckedIOException(file + " can't be read", e);
         }
+    }
+
+    /** Types and their comments would be a fifth of what a slow phone loads. Each line keeps its number. */
+    private static String withoutDocComments(String script) {
+        return DOC_COMMENT.matcher(script).replaceAll(found -> found.group().replaceAll("[^\n]", ""));
     }
 }

@@ -2,7 +2,7 @@
 
 import { html, nothing, svg } from './lib/lit-html.js';
 import { isRoom, nameOf } from './standing.js';
-import { clock, zoneNow } from './times.js';
+import { clock, libraryNow, shortDay, zoneNow } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -28,9 +28,13 @@ const few = 12;
 /** The greatest width of a plan in pixels, so that two seats that almost cover each other don't stretch it further. */
 const widthMax = 4_000;
 
+/** A time that lies further ahead is written with its day. */
+const dayMillis = 86_400_000;
+
 /** Describes the state of a seat in words. @param {import('./standing.js').Standing} now */
 export function words({ kind, until }) {
-  const time = until ? clock(until) : '';
+  const isFar = until && until.getTime() - libraryNow().getTime() > dayMillis;
+  const time = !until ? '' : isFar ? `${shortDay(until)}, ${clock(until)}` : clock(until);
   switch (kind) {
     case 'free': return until ? say('seats.free-until', { time }) : say('seats.free');
     case 'short': return say('seats.short', { time });

@@ -91,7 +91,8 @@ class StudentAccessTest {
 
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16)));
         browser.resize(780, 360);
-        alice.open("/");
+        browser.press(".to-seats");
+        browser.awaitThat("return innerWidth === 780");
         reserveAndCancel("sideways");
     }
 
@@ -117,12 +118,9 @@ class StudentAccessTest {
 
     private void check(String picture) {
         alice.check(picture);
-        assertThat(
-                        (List<?>)
-                                browser.ask(
-                                        "return [...document.querySelectorAll('.page, main, .sheet, .card, nav a, button')]"
-                                                + ".filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.outerHTML)"))
-                .as("what is cut off: " + picture)
+        String cutOff = "return [...document.querySelectorAll('.page, main, .sheet, .card, nav a, button')]"
+                + ".filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.outerHTML)";
+        assertThat((List<?>) browser.ask(cutOff)).as("what is cut off: " + picture)
                 .isEmpty();
     }
 

@@ -132,7 +132,9 @@ class StudentChangesTest {
         assertThat(held()).containsExactly(held(A1 + 20, at(day, 11), at(day, 14)));
 
         browser.pressText("Change");
+        browser.find(".asks");
         browser.press(".when");
+        browser.awaitNo(".asks");
         pressSeat(A1 + 1);
         browser.await(".sheet h2", "Seat A2");
         browser.press(".sheet .main");

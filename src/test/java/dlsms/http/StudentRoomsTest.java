@@ -147,6 +147,8 @@ class StudentRoomsTest {
         browser.press("[name=day] option[value='" + day + "']");
         browser.awaitThat(STARTS.formatted(3));
         browser.press("[name=start] option:first-child");
+        browser.press(".when");
+        browser.awaitNo(".asks");
         browser.press("li[data-seat='41'] button");
         browser.press(".sheet .lengths button:nth-child(2):last-child");
         alice.check("slots");
@@ -168,6 +170,8 @@ class StudentRoomsTest {
         browser.press("[name=end] option:nth-child(2)");
         Instant end =
                 Instant.ofEpochMilli(Long.parseLong(browser.find("[name=end]").getDomProperty("value")));
+        browser.press(".when");
+        browser.awaitNo(".asks");
         browser.press("li[data-seat='41'] button");
         browser.press(".sheet .main");
         browser.press(".options");

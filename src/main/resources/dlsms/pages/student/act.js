@@ -8,7 +8,7 @@ import { refreshMine, refreshPlace } from './data.js';
 import { rememberSeat } from './favourites.js';
 import { attempt, go, page, seatName, seatNames } from './page.js';
 import { withProof } from './proof.js';
-import { when } from './span.js';
+import { period } from './span.js';
 import { fromNow } from './wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
@@ -119,7 +119,7 @@ export const moveTo = (old, seat, period) => proven(async (code) => {
   const before = period && { start_time: time(old.start_time), end_time: time(old.end_time) };
   const name = seatName(seat.id);
   page.undo = {
-    text: say('undo.changed', { to: period ? `${name}, ${when(from)} – ${clock(until)}` : name }),
+    text: say('undo.changed', { to: period ? `${name}, ${period(from, until)}` : name }),
     freed: [old],
     act: () => moveTo(moved, { id: old.seat_id }, before),
   };

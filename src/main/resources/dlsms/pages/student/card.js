@@ -13,7 +13,7 @@ import { rulesAt, watchSeat } from './data.js';
 import { go, page, seatNames, show, whereIs } from './page.js';
 import { isPending, partyOf } from './party.js';
 import { minutesMore } from './slots.js';
-import { left, span, when } from './span.js';
+import { left, period, span, when } from './span.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['SeatAction']} SeatAction */
@@ -110,10 +110,11 @@ function choices(group) {
   const finish = { text: say('mine.end'), isLast: true, act: () => giveBack(group) };
   if (reservation.status !== 'CHECKED_IN') {
     const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
-    const edit = { text: say('change.act'), act: () => beginChange(reservation) };
+    const edit = group.length > 1 ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
+      : { text: say('change.act'), act: () => beginChange(reservation) };
     const cancelAll = { text: say('several.cancel', { count: series.length }), act: () => giveBack(series) };
     return [
-      ...(canCheckIn && !isPending(reservation) ? [checkIn] : []), ...(hasBegun || group.length > 1 ? [] : [edit]),
+      ...(canCheckIn && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
       { ...extend, isLast: true }, { ...finish, text: say('mine.cancel') },
       ...(series.length > group.length ? [cancelAll] : []),
     ];
@@ -160,13 +161,15 @@ export function card(reservation) {
   const kind = group.length > 1 ? 'several' : isRoom(page.live?.seats.get(reservation.seat_id)) ? 'room' : 'mine';
   const [next, ...others] = choices(group);
   const isOpen = open.id === reservation.id && !page.asOf;
+  const isLocated = page.desk || (page.tab === 'seats' && reservation.area === page.area)
+    || (group.length > 1 && !hasBegun); // the card of such a group has it among its choices
   const passed = libraryNow().getTime() - start.getTime();
   const progress = Math.min(Math.max(passed / (end.getTime() - start.getTime()), 0), 1);
   return html`
-    <section class="card mine" aria-label=${say('mine.card', { seat })}>
+    <section class="card mine" aria-label=${say('mine.card', { seat: hasBegun ? seat : `${seat}, ${when(start)}` })}>
       <div class="grow">
         <h2>${hasBegun ? say(`${kind}.until`, { seat, time: clock(end) })
-    : say(`${kind}.when`, { seat, when: `${when(start)} – ${clock(end)}` })}</h2>
+    : say(`${kind}.when`, { seat, when: period(start, end) })}</h2>
         <p class="where">${whereIs(reservation)}</p>
         ${reservation.reported_empty ? html`<p class="asks" role="alert">${say('empty.asks')}</p>` : nothing}
         <small>${deadline(reservation)}</small>
@@ -176,7 +179,7 @@ export function card(reservation) {
         ${next.text}</button>
       <button class="options" aria-expanded=${isOpen} ?disabled=${!!page.asOf} @click=${() => toggle(reservation)}>
         ${say('mine.options')}</button>
-      ${page.asOf || page.desk || (page.tab === 'seats' && reservation.area === page.area) ? nothing : html`
+      ${page.asOf || isLocated ? nothing : html`
         <button class="quiet locate" @click=${() => showOnPlan(reservation)}>${say('mine.on-plan')}</button>`}
       ${waitsNote()}
       ${hasBegun ? html`<progress value=${progress} aria-hidden="true"></progress>` : nothing}

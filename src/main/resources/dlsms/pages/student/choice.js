@@ -56,7 +56,7 @@ export function neighbours(area) {
 }
 
 /**
- * Finds free desks that stand together, around the chosen one or else anywhere.
+ * Finds free desks that stand together, as near as possible to the chosen one or the best one.
  *
  * @param {number} count
  * @param {{area: Shown[], free: Shown[], chosen: Shown | undefined}} seats
@@ -65,9 +65,10 @@ export function neighbours(area) {
 export function together(count, { area, free, chosen }) {
   const isBeside = neighbours(area);
   const desks = free.filter(({ seat }) => !isRoom(seat));
-  const usual = ordinary(desks);
-  for (const among of [usual, desks]) {
-    for (const first of chosen ? desks.filter((each) => each === chosen) : [best(among) ?? [], ...among].flat()) {
+  for (const among of [ordinary(desks), desks]) {
+    const around = chosen ?? best(among);
+    const off = (/** @type {Shown} */ { seat }) => (around ? distance(around.seat, seat) : 0);
+    for (const first of [...new Set([around ?? [], ...among].flat())].sort((one, other) => off(one) - off(other))) {
       const group = [first];
       while (group.length < count) {
         const next = nearestTo(first.seat,

@@ -102,7 +102,10 @@ async function refreshNotices() {
   if (newest !== undefined && newest !== last) { // staff may have closed what the page shows
     refreshPlace();
     const news = unseen(notices).filter((each) => !page.told.some(({ id }) => id === each.id));
-    page.heard = news.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ') || page.heard;
+    if (news.length) {
+      page.heard = news.map((each) => sentence(each, seatAndArea(each.seat_id))).join(' ');
+      page.said = ''; // it may no longer be true
+    }
   }
   newest = last;
   page.told = notices;

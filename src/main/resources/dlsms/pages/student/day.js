@@ -87,7 +87,7 @@ export function dayBar(seat, from, until) {
   const { start, end } = day;
   const x = (/** @type {number} */ at) => Math.min(Math.max((100 * (at - start)) / (end - start), 0), 100);
   const part = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
-    svg`<rect class=${kind} x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
+    svg`<rect class=${kind} rx="6" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
   const taken = (seat ? takenOf(seat) : []).filter((each) => each.start < end && each.end > start);
   const times = taken.map((each) => `${clock(new Date(Math.max(each.start, start)))} – `
     + clock(new Date(Math.min(each.end, end)))).join(', ');
@@ -99,8 +99,8 @@ export function dayBar(seat, from, until) {
         @pointermove=${drag} @pointerup=${drag} @lostpointercapture=${drop}>
       ${part('open', start, end)}
       ${libraryNow().getTime() > start ? part('over', start, libraryNow().getTime()) : nothing}
-      ${taken.map((each) => part('taken', each.start, each.end))}
       ${part('chosen', from.getTime(), until.getTime())}
+      ${taken.map((each) => part('taken', each.start, each.end))}
       ${ticks(day).map((at) => svg`<text x=${`${x(at)}%`} y="96%">${hourOf(new Date(at))}</text>`)}
     </svg>`;
 }

@@ -2,12 +2,12 @@
 
 import { ask } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { clock, time } from '../times.js';
+import { time } from '../times.js';
 import { say } from '../words.js';
 import { act } from './act.js';
 import { getAreas } from './data.js';
 import { page, show, whereIs } from './page.js';
-import { when } from './span.js';
+import { period, when } from './span.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 
@@ -52,7 +52,7 @@ function card(invitation) {
   const from = say('invitation.title', { name: invitation.user_name ?? '' });
   const title = say('room.when', {
     seat: invitation.seat_label || String(invitation.seat_id),
-    when: `${when(time(invitation.start_time))} – ${clock(time(invitation.end_time))}`,
+    when: period(time(invitation.start_time), time(invitation.end_time)),
   });
   return html`
     <section class="card invitation" aria-label=${`${from}: ${title}`}>

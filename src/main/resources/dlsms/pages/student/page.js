@@ -147,6 +147,7 @@ export async function attempt(work) {
   page.isBusy = true;
   page.notice = '';
   page.said = '';
+  page.heard = '';
   page.wayOut = undefined;
   show();
   try {
@@ -184,6 +185,7 @@ export function signedOut() {
 function leave() {
   page.visit += 1;
   page.wayOut = undefined;
+  document.querySelector('.page')?.scrollTo(0, 0); // with large text it scrolls as a whole
   if (page.changing) {
     Object.assign(page, { changing: undefined, start: undefined, minutes: usualMinutes, isAsking: false });
   }

@@ -16,7 +16,7 @@ import { go, page, seatAndArea, seatName, show } from './page.js';
 import { sizeWanted } from './rooms.js';
 import { seatsWanted } from './several.js';
 import { sheet, waitingSheet, waysOut } from './sheet.js';
-import { when } from './span.js';
+import { period } from './span.js';
 import { waits } from './waits.js';
 import { fitStart, wanted } from './wish.js';
 
@@ -57,6 +57,7 @@ function choose(event) {
   if (item?.dataset.seat) {
     const seat = Number(item.dataset.seat);
     page.chosen = page.chosen === seat ? undefined : seat;
+    page.isAsking = false; // the sheet needs its room
     show();
   }
 }
@@ -121,7 +122,7 @@ export function seatsTab() {
           <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
         </div>
       </div>
-      ${isOld ? nothing : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+      ${isOld || group.length ? nothing : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
     : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats) : nothing}
       ${lastSheet}
     </main>`;
@@ -140,9 +141,11 @@ function cards() {
 }
 
 /** @param {import('./page.js').Reservation} old */
-const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
+const changing = (old) => html`
   <section class="card changing" aria-label=${say('change.act')}>
-    <p class="grow">${say('change.title', { seat: seatName(seat), when: `${when(time(start))} – ${clock(time(end))}` })}</p>
+    <p class="grow">
+      ${say('change.title', { seat: seatName(old.seat_id), when: period(time(old.start_time), time(old.end_time)) })}
+    </p>
     <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
   </section>`;
 
@@ -156,9 +159,8 @@ function legend({ from, until, closing }, free, seats) {
   const isOpen = closing >= until;
   const text = isOpen ? count('seats.one-free', 'seats.many-free', free) : closedUntil(from, closing);
   const choice = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
-  if (choice !== announced.choice) {
-    Object.assign(announced, { choice, text });
-  }
+  const isNews = announced.choice && (choice !== announced.choice || text === announced.text);
+  Object.assign(announced, { choice, text: isNews ? text : '' });
   return html`
     <p class="unseen" role="status">${announced.text}</p>
     <div class="legend small">

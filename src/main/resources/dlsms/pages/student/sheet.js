@@ -13,7 +13,7 @@ import { page, show } from './page.js';
 import { approvalHint, asksForPeople, peopleForm } from './party.js';
 import { featuresOf, titleOf } from './rooms.js';
 import { weekly, weeksWanted } from './several.js';
-import { when } from './span.js';
+import { period } from './span.js';
 import { canHave, endAt, lengthName, lengths, rulesThen } from './wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
@@ -27,6 +27,9 @@ const bar = lazily(() => import('./day.js'));
 
 export const waysOut = lazily(() => import('./ways-out.js'));
 
+/** @param {Shown} shown */
+const freeUntil = ({ now }) => now.until?.getTime() ?? Infinity;
+
 /**
  * @param {Shown[]} group the chosen seat, and those that are reserved with it
  * @param {Wish} wish
@@ -36,7 +39,7 @@ export function sheet(group, wish, area) {
   const [shown] = group;
   const { seat } = shown;
   const isOpen = seat.id === page.chosen; // all details are shown then
-  const { now } = group.reduce((one, other) => ((other.now.until ?? Infinity) < (one.now.until ?? Infinity) ? other : one));
+  const { now } = group.reduce((one, other) => (freeUntil(other) < freeUntil(one) ? other : one));
   const seats = group.map((each) => each.seat).sort((one, other) => one.id - other.id);
   const title = group.length > 1 ? say('several.title', { seat: seats.map(nameOf).join(', ') }) : titleOf(seat);
   const shared = featuresOf(seat).filter((feature) => seats.every((each) => each.features.includes(feature)));
@@ -95,7 +98,7 @@ function changeButton(old, seat, from, until) {
   const isSame = seat.id === old.seat_id && +from === +time(old.start_time) && +until === +time(old.end_time);
   return isSame ? html`<p>${say('change.how')}</p>` : html`
     <button class="main wide" @click=${() => moveTo(old, seat, { start_time: from, end_time: until })}>
-      ${say('change.to', { when: `${when(from)} – ${clock(until)}` })}</button>`;
+      ${say('change.to', { when: period(from, until) })}</button>`;
 }
 
 /**
@@ -120,7 +123,7 @@ function reserveButton(seats, from, until, isOpen) {
       ${say('party.begin')}</button>`;
   }
   const by = new Date(from.getTime() + (rules.check_in_late_minutes || graceMinutes) * 60_000);
-  const text = page.start ? say('seats.reserve', { when: `${when(from)} – ${clock(until)}` })
+  const text = page.start ? say('seats.reserve', { when: period(from, until) })
     : say('seats.reserve-now', { time: clock(until) });
   const weeks = weeksWanted();
   const send = (/** @type {import('./party.js').People | undefined} */ people) =>

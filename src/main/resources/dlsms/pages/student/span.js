@@ -18,6 +18,9 @@ export function span(minutes) {
 export const when = (moment) =>
   (date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`);
 
+/** @param {Date} from @param {Date} until */
+export const period = (from, until) => `${when(from)} – ${clock(until)}`;
+
 /** The time that remains until then. @param {Date} moment */
 export function left(moment) {
   const minutes = Math.floor((moment.getTime() - libraryNow().getTime()) / minute);

@@ -45,7 +45,8 @@ function allowed(day, rules, now) {
     return [];
   }
   const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
-  const all = rules.slots ? slotsOn(rules, day).map((each) => each.start) : ofDay(day, stepOf(rules.start_step_minutes));
+  const all = rules.slots ? slotsOn(rules, day).map((each) => each.start)
+    : ofDay(day, stepOf(rules.start_step_minutes));
   return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
 }
 

@@ -9,7 +9,7 @@ import { rulesAt } from './data.js';
 import { lazily } from './lazy.js';
 import { page, seatName, whereIs } from './page.js';
 import { asksForPeople, peopleForm } from './party.js';
-import { left, when } from './span.js';
+import { left, period, when } from './span.js';
 import { fromNow, wanted } from './wish.js';
 
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
@@ -44,7 +44,7 @@ function offer(entry) {
   return html`
     <section class="card offer" aria-label=${say('waiting.offer-title')}>
       <div class="grow"><h2>${from > libraryNow()
-    ? say('waiting.offer-later', { seat, when: `${when(from)} – ${clock(until)}` })
+    ? say('waiting.offer-later', { seat, when: period(from, until) })
     : say('waiting.offer', { seat, time: clock(until) })}</h2>
         ${placeOf(entry)}
         <small>${say('waiting.answer-by', { time: clock(answerBy), left: left(answerBy) })}</small></div>

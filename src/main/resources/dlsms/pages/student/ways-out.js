@@ -21,7 +21,7 @@ function choose({ seat }) {
   show();
 }
 
-/** Offers the free seat that is nearest to a taken one. @param {Shown} taken @param {Wish} wish @param {Shown[]} area */
+/** Offers the free seat nearest to a taken one. @param {Shown} taken @param {Wish} wish @param {Shown[]} area */
 export function neighbour({ seat }, wish, area) {
   const next = nearestTo(seat, area.filter((each) =>
     each.fits && each.now.kind === 'free' && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)));

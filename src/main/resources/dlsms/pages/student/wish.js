@@ -153,7 +153,8 @@ export function wanted() {
 export function latest({ from, closing }, now) {
   const free = now.until ?? closing;
   const limit = Math.min(free.getTime(), closing.getTime());
-  return new Date(endsUpTo(from, limit).pop() ?? (goodEnds(from).length ? from : Math.min(limit, from.getTime() + most())));
+  const otherwise = goodEnds(from).length ? from : Math.min(limit, from.getTime() + most());
+  return new Date(endsUpTo(from, limit).pop() ?? otherwise);
 }
 
 /**
@@ -187,7 +188,8 @@ export function someLengths({ from, closing }, count) {
 function lengthUntil(/** @type {Date} */ from, /** @type {number} */ end) {
   const minutes = (end - from.getTime()) / minute;
   const hours = Math.round(minutes / 60) * 60;
-  return { minutes: !page.start && Math.abs(minutes - hours) <= leastMinutes / 2 ? hours : minutes, end: new Date(end) };
+  const isRounded = !page.start && Math.abs(minutes - hours) <= leastMinutes / 2;
+  return { minutes: isRounded ? hours : minutes, end: new Date(end) };
 }
 
 /** Names a duration, or the end if that says more. @param {Length} length */
