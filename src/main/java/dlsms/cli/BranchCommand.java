@@ -75,6 +75,15 @@ final class BranchCommand {
         @Option(names = "--name", paramLabel = "TEXT", description = "the new name; '' for the first one")
         private String name;
 
+        @Option(names = "--name-en", paramLabel = "TEXT", description = "the name in English; '' for the usual one")
+        private String english;
+
+        @Option(names = "--name-de", paramLabel = "TEXT", description = "the name in German; '' for the usual one")
+        private String german;
+
+        @Option(names = "--name-zh", paramLabel = "TEXT", description = "the name in Chinese; '' for the usual one")
+        private String chinese;
+
         @Option(names = "--contact", paramLabel = "TEXT", description = "whom to ask there")
         private String contact;
 
@@ -102,6 +111,9 @@ final class BranchCommand {
         var request = UpdateBranchRequest.newBuilder().setBranch(branch);
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
+        Optional.ofNullable(details.english).ifPresent(request::setNameEn);
+        Optional.ofNullable(details.german).ifPresent(request::setNameDe);
+        Optional.ofNullable(details.chinese).ifPresent(request::setNameZh);
         return client.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
     }
 
@@ -110,6 +122,9 @@ final class BranchCommand {
         Optional.ofNullable(details.name).ifPresent(request::setName);
         Optional.ofNullable(details.contact).ifPresent(request::setContact);
         Optional.ofNullable(details.floor).ifPresent(request::setFloor);
+        Optional.ofNullable(details.english).ifPresent(request::setNameEn);
+        Optional.ofNullable(details.german).ifPresent(request::setNameDe);
+        Optional.ofNullable(details.chinese).ifPresent(request::setNameZh);
         return client.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
     }
 }

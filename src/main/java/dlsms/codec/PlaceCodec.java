@@ -3,6 +3,7 @@ package dlsms.codec;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
 import dlsms.seat.LibraryDetail;
+import dlsms.seat.LocalName;
 import dlsms.seat.Micros;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlanShape;
@@ -78,6 +79,7 @@ final class PlaceCodec {
                 .setContact(details.contact())
                 .setPlan(encode(details.plan()));
         details.library().forEach((detail, value) -> record.putLibrary(detail.name(), value));
+        NamedFieldCodec.write(details.localNames(), record);
         details.screensOff().ifPresent(off -> {
             record.setScreensOffSince(Micros.of(off.since()));
             off.until().map(Micros::of).ifPresent(record::setScreensOffUntil);
@@ -96,7 +98,8 @@ final class PlaceCodec {
                 library(record.getLibraryMap()),
                 ValueCodec.optional(record.hasScreensOffSince(), record.getScreensOffSince())
                         .map(since -> new PlaceDetails.ScreensOff(
-                                since, ValueCodec.optional(record.hasScreensOffUntil(), record.getScreensOffUntil()))));
+                                since, ValueCodec.optional(record.hasScreensOffUntil(), record.getScreensOffUntil()))),
+                NamedFieldCodec.read(LocalName.values(), record));
     }
 
     /** @throws CorruptDataException where a detail is none that is known */
@@ -146,6 +149,7 @@ final class PlaceCodec {
         command.change().contact().ifPresent(encoded::setContact);
         command.change().plan().map(PlaceCodec::encode).ifPresent(encoded::setPlan);
         command.change().library().forEach((detail, value) -> encoded.putLibrary(detail.name(), value));
+        NamedFieldCodec.write(command.change().localNames(), encoded);
         return encoded.build();
     }
 
@@ -155,7 +159,8 @@ final class PlaceCodec {
                 Optional.of(command.getFloor()).filter(any -> command.hasFloor()),
                 Optional.of(command.getContact()).filter(any -> command.hasContact()),
                 Optional.of(command.getPlan()).filter(any -> command.hasPlan()).map(PlaceCodec::decode),
-                library(command.getLibraryMap()));
+                library(command.getLibraryMap()),
+                NamedFieldCodec.read(LocalName.values(), command));
         return new SeatCommand.ChangePlace(new Scope(command.getBranch(), command.getArea()), change);
     }
 }

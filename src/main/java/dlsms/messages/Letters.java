@@ -3,6 +3,7 @@ package dlsms.messages;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.PlaceDetails;
+import dlsms.seat.ProfileField;
 import dlsms.seat.QueuedMessage;
 import dlsms.seat.Scope;
 import dlsms.seat.Seat;
@@ -66,19 +67,20 @@ final class Letters {
                 message.id(),
                 notice,
                 user.withPassword(""),
-                seat.map(this::place),
+                seat.map(each -> place(each, user)),
                 library,
                 site.isEmpty() ? List.of() : links.apply(user, notice));
         return new Addressed(message, letter, Addresses.of(user, message));
     }
 
-    private Letter.SeatLocation place(Seat seat) {
+    private Letter.SeatLocation place(Seat seat, User reader) {
+        String language = reader.standing().profile().get(ProfileField.LANGUAGE);
         Scope area = Scope.of(seat);
         return new Letter.SeatLocation(
                 seat.shown(),
-                state.places().shown(area),
+                state.places().detailsOf(area).shown(language),
                 details(area).map(PlaceDetails::floor).orElse(""),
-                state.places().shown(new Scope(seat.branch(), "")));
+                state.places().detailsOf(new Scope(seat.branch(), "")).shown(language));
     }
 
     private Optional<PlaceDetails> details(Scope place) {

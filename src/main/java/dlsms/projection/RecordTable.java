@@ -8,6 +8,7 @@ import dlsms.hours.ZoneOffsets;
 import dlsms.seat.AccountFlag;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
+import dlsms.seat.LocalName;
 import dlsms.seat.Offer;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.Party;
@@ -177,6 +178,9 @@ final class RecordTable {
                     text("branch", RecordTable::branch),
                     text("area", RecordTable::area),
                     text("name", PlaceDetails::name),
+                    text("name_en", place -> place.localNames().getOrDefault(LocalName.EN, "")),
+                    text("name_de", place -> place.localNames().getOrDefault(LocalName.DE, "")),
+                    text("name_zh", place -> place.localNames().getOrDefault(LocalName.ZH, "")),
                     text("floor", PlaceDetails::floor),
                     text("contact", PlaceDetails::contact),
                     text(

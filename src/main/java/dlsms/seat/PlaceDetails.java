@@ -17,6 +17,7 @@ import java.util.TreeMap;
  * @param plan what is drawn on an area's plan, besides its seats
  * @param library only of the whole library
  * @param screensOff the latest time in which an area needed no code, because its screens were off
+ * @param localNames replace {@code name} for the readers of their languages
  */
 public record PlaceDetails(
         int number,
@@ -26,17 +27,31 @@ public record PlaceDetails(
         String contact,
         List<PlanShape> plan,
         SortedMap<LibraryDetail, String> library,
-        Optional<ScreensOff> screensOff)
+        Optional<ScreensOff> screensOff,
+        SortedMap<LocalName, String> localNames)
         implements PlaceRecord {
 
     public PlaceDetails {
         plan = List.copyOf(plan);
         library = Collections.unmodifiableSortedMap(new TreeMap<>(library));
+        localNames = Collections.unmodifiableSortedMap(new TreeMap<>(localNames));
     }
 
     /** Nothing is said yet. */
     public static PlaceDetails none(int number, Scope scope) {
-        return new PlaceDetails(number, scope, "", "", "", List.of(), Collections.emptySortedMap(), Optional.empty());
+        return new PlaceDetails(
+                number, scope, "", "", "", List.of(), new TreeMap<>(), Optional.empty(), new TreeMap<>());
+    }
+
+    /** Returns the name for readers whose language has none of its own: the one that staff have set, or the id. */
+    public String shown() {
+        String id = scope.area().isEmpty() ? scope.branch() : scope.area();
+        return name.isEmpty() ? id : name;
+    }
+
+    /** Returns the name for a reader of a language such as {@code de}. */
+    public String shown(String language) {
+        return localNames.getOrDefault(LocalName.forReaderOf(language), shown());
     }
 
     /** @param until absent: they are still off */
@@ -53,23 +68,26 @@ public record PlaceDetails(
     }
 
     public PlaceDetails with(ScreensOff off) {
-        return new PlaceDetails(number, scope, name, floor, contact, plan, library, Optional.of(off));
+        return new PlaceDetails(number, scope, name, floor, contact, plan, library, Optional.of(off), localNames);
     }
 
     /**
      * A change of these details. What is absent stays as it is.
      *
      * @param library new values; an empty one removes the detail
+     * @param localNames new names; an empty one removes the name
      */
     public record Change(
             Optional<String> name,
             Optional<String> floor,
             Optional<String> contact,
             Optional<List<PlanShape>> plan,
-            SortedMap<LibraryDetail, String> library) {
+            SortedMap<LibraryDetail, String> library,
+            SortedMap<LocalName, String> localNames) {
 
         public Change {
             library = Collections.unmodifiableSortedMap(new TreeMap<>(library));
+            localNames = Collections.unmodifiableSortedMap(new TreeMap<>(localNames));
         }
 
         /** One of a branch or an area. */
@@ -78,13 +96,15 @@ public record PlaceDetails(
                 Optional<String> floor,
                 Optional<String> contact,
                 Optional<List<PlanShape>> plan) {
-            this(name, floor, contact, plan, Collections.emptySortedMap());
+            this(name, floor, contact, plan, Collections.emptySortedMap(), Collections.emptySortedMap());
+        }
+
+        /** Returns a change that also sets these names. */
+        public Change with(SortedMap<LocalName, String> names) {
+            return new Change(name, floor, contact, plan, library, names);
         }
 
         public PlaceDetails of(PlaceDetails before) {
-            var set = new TreeMap<>(before.library());
-            set.putAll(library);
-            set.values().removeIf(String::isEmpty);
             return new PlaceDetails(
                     before.number(),
                     before.scope(),
@@ -92,8 +112,16 @@ public record PlaceDetails(
                     floor.orElse(before.floor()),
                     contact.orElse(before.contact()),
                     plan.orElse(before.plan()),
-                    set,
-                    before.screensOff());
+                    merged(before.library(), library),
+                    before.screensOff(),
+                    merged(before.localNames(), localNames));
+        }
+
+        private static <K> SortedMap<K, String> merged(SortedMap<K, String> before, SortedMap<K, String> changes) {
+            var set = new TreeMap<>(before);
+            set.putAll(changes);
+            set.values().removeIf(String::isEmpty);
+            return set;
         }
     }
 
@@ -103,6 +131,7 @@ public record PlaceDetails(
                 && contact.isEmpty()
                 && plan.isEmpty()
                 && library.isEmpty()
-                && screensOff.isEmpty();
+                && screensOff.isEmpty()
+                && localNames.isEmpty();
     }
 }

@@ -56,12 +56,9 @@ public final class PlaceNames {
         return branches.find(typed).isPresent();
     }
 
-    /** The name of a branch or an area as people see it: the one that staff have set, or else the id. */
-    public String shown(Scope place) {
-        return details.get(place)
-                .map(PlaceDetails::name)
-                .filter(name -> !name.isEmpty())
-                .orElse(place.area().isEmpty() ? place.branch() : place.area());
+    /** Returns the details of a place, which are empty if staff have set none. They know the place's names. */
+    public PlaceDetails detailsOf(Scope place) {
+        return details.get(place).orElseGet(() -> PlaceDetails.none(0, place));
     }
 
     /** The branch that is meant, in its own spelling. Empty: there is none, or it has no name. */

@@ -374,10 +374,10 @@ public sealed interface SeatCommand {
     /** Changes what is said of a branch or an area. */
     record ChangePlace(Scope scope, PlaceDetails.Change change) implements SinceOne, ForStaff {
 
-        /** Of the whole library nothing could be said before. */
+        /** Level 1 knows neither details of the whole library nor names in other languages. */
         @Override
         public Level since() {
-            return scope.branch().isEmpty() ? Level.TWO : Level.ONE;
+            return scope.branch().isEmpty() || !change.localNames().isEmpty() ? Level.TWO : Level.ONE;
         }
     }
 

@@ -186,6 +186,7 @@ final class StateHash {
         hash.add(set.name()).add(set.floor()).add(set.contact());
         set.plan().forEach(shape -> hash.add(shape.toString()));
         set.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
+        set.localNames().forEach((language, name) -> hash.add(language.field()).add(name));
         set.screensOff().ifPresent(off -> {
             hash.add(Micros.of(off.since()));
             add(off.until());

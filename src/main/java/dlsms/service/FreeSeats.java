@@ -29,7 +29,7 @@ public final class FreeSeats {
     }
 
     /** A branch with its areas, or an area. @param seats those that are not closed */
-    public record Place(String id, String name, int seats, int free, boolean open, List<Place> areas) {}
+    public record Place(String id, PlaceDetails details, int seats, int free, boolean open, List<Place> areas) {}
 
     private record Count(Slot valid, CompletableFuture<Result<List<Place>>> branches) {}
 
@@ -66,7 +66,7 @@ public final class FreeSeats {
                     ? (int) seats.stream().filter(each -> !each.isTaken(at)).count()
                     : 0;
             byBranch.computeIfAbsent(area.branch(), any -> new ArrayList<>())
-                    .add(new Place(area.area(), name(moment, area, area.area()), seats.size(), free, open, List.of()));
+                    .add(new Place(area.area(), details(moment, area), seats.size(), free, open, List.of()));
         });
         return byBranch.entrySet().stream()
                 .map(branch -> branch(moment, branch.getKey(), branch.getValue()))
@@ -76,18 +76,14 @@ public final class FreeSeats {
     private static Place branch(Moment moment, String id, List<Place> areas) {
         return new Place(
                 id,
-                name(moment, new Scope(id, ""), id),
+                details(moment, new Scope(id, "")),
                 areas.stream().mapToInt(Place::seats).sum(),
                 areas.stream().mapToInt(Place::free).sum(),
                 areas.stream().anyMatch(Place::open),
                 List.copyOf(areas));
     }
 
-    private static String name(Moment moment, Scope place, String id) {
-        return moment.details()
-                .get(place)
-                .map(PlaceDetails::name)
-                .filter(name -> !name.isEmpty())
-                .orElse(id);
+    private static PlaceDetails details(Moment moment, Scope place) {
+        return moment.details().get(place).orElseGet(() -> PlaceDetails.none(0, place));
     }
 }

@@ -3,6 +3,7 @@ package dlsms.service;
 import dlsms.auth.ActionLink;
 import dlsms.auth.ActionLinks;
 import dlsms.gate.CallerAddress;
+import dlsms.seat.PlaceDetails;
 import dlsms.seat.Refusal;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Scope;
@@ -34,13 +35,13 @@ public final class LinkedActions {
     }
 
     /** The names of a seat and where it is, as people see them. */
-    public record LinkedSeat(String seat, String area, String branch) {
+    public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch) {
 
         static LinkedSeat of(SeatState state, Seat seat) {
             return new LinkedSeat(
                     seat.shown(),
-                    state.places().shown(Scope.of(seat)),
-                    state.places().shown(new Scope(seat.branch(), "")));
+                    state.places().detailsOf(Scope.of(seat)),
+                    state.places().detailsOf(new Scope(seat.branch(), "")));
         }
     }
 

@@ -24,12 +24,12 @@ public final class PersonalCalendars {
             new Reservations.Wanted(Set.of(Reservation.Status.CONFIRMED, Reservation.Status.CHECKED_IN), true);
 
     /** @param seat with the seat's name */
-    private record Texts(String name, String seat) {}
+    private record Texts(String language, String name, String seat) {}
 
     private static final Map<String, Texts> TEXTS = Map.of(
-            "en", new Texts("Library seats", "Seat %s"),
-            "de", new Texts("Plätze in der Bibliothek", "Platz %s"),
-            "zh", new Texts("图书馆座位", "座位 %s"));
+            "en", new Texts("en", "Library seats", "Seat %s"),
+            "de", new Texts("de", "Plätze in der Bibliothek", "Platz %s"),
+            "zh", new Texts("zh", "图书馆座位", "座位 %s"));
 
     private final Gateway gateway;
     private final Places places;
@@ -84,7 +84,7 @@ public final class PersonalCalendars {
             Reservations.Detail detail, Map<Scope, PlaceDetails> places, Texts texts, Instant now) {
         Reservation reservation = detail.reservation();
         Seat seat = detail.seat();
-        String area = name(places, Scope.of(seat), seat.area());
+        String area = name(places, Scope.of(seat), texts);
         var origin = ReservationDetails.Origin.of(reservation);
         return new CalendarFile.Event(
                 CalendarFile.idOfReservation(origin.id().value()),
@@ -92,13 +92,10 @@ public final class PersonalCalendars {
                 reservation.slot().start(),
                 reservation.slot().end(),
                 texts.seat().formatted(seat.shown()) + (area.isEmpty() ? "" : " · " + area),
-                name(places, new Scope(seat.branch(), ""), seat.branch()));
+                name(places, new Scope(seat.branch(), ""), texts));
     }
 
-    private static String name(Map<Scope, PlaceDetails> places, Scope place, String id) {
-        return Optional.ofNullable(places.get(place))
-                .map(PlaceDetails::name)
-                .filter(name -> !name.isEmpty())
-                .orElse(id);
+    private static String name(Map<Scope, PlaceDetails> places, Scope place, Texts texts) {
+        return places.getOrDefault(place, PlaceDetails.none(0, place)).shown(texts.language());
     }
 }

@@ -1,6 +1,7 @@
 package dlsms.service;
 
 import dlsms.seat.LibraryDetail;
+import dlsms.seat.LocalName;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlanShape;
 import dlsms.seat.Refusal;
@@ -70,6 +71,20 @@ public final class Places {
                 .findFirst();
     }
 
+    private static Optional<Failure> wrongName(Map<LocalName, String> names) {
+        return names.entrySet().stream()
+                .flatMap(each -> Inputs.text(TextRule.BRANCH, each.getValue()).stream()
+                        .map(failure -> about(each.getKey(), failure)))
+                .findFirst();
+    }
+
+    /** The rule for names knows only the field {@code branch}, but the caller must learn which name is wrong. */
+    private static Failure about(LocalName name, Failure failure) {
+        return failure instanceof Failure.Invalid(Failure.Flaw flaw, String field, String text, OptionalLong max)
+                ? new Failure.Invalid(flaw, name.field(), text.replace(field, name.field()), max)
+                : failure;
+    }
+
     /** Changes what is said of a branch or an area. */
     public CompletableFuture<Result<PlaceDetails>> change(Call call, Scope scope, PlaceDetails.Change change) {
         if (scope.branch().isEmpty()) {
@@ -79,6 +94,7 @@ public final class Places {
         return Inputs.check(
                         Inputs.place(scope),
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
+                        wrongName(change.localNames()),
                         change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
                         change.plan().flatMap(Places::wrong))

@@ -1,6 +1,8 @@
 package dlsms.v1;
 
+import com.google.protobuf.Message;
 import dlsms.codec.NamedFieldCodec;
+import dlsms.seat.LocalName;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.SeatChange;
 import dlsms.seat.SeatDetails;
@@ -29,18 +31,27 @@ final class ChangeMessages {
 
     static PlaceDetails.Change change(UpdateBranchRequest request) {
         return new PlaceDetails.Change(
-                Optional.of(request.getName()).filter(any -> request.hasName()),
-                Optional.empty(),
-                Optional.of(request.getContact()).filter(any -> request.hasContact()),
-                Optional.empty());
+                        Optional.of(request.getName()).filter(any -> request.hasName()),
+                        Optional.empty(),
+                        Optional.of(request.getContact()).filter(any -> request.hasContact()),
+                        Optional.empty())
+                .with(localNames(request));
     }
 
     static PlaceDetails.Change change(UpdateAreaRequest request) {
         return new PlaceDetails.Change(
-                Optional.of(request.getName()).filter(any -> request.hasName()),
-                Optional.of(request.getFloor()).filter(any -> request.hasFloor()),
-                Optional.of(request.getContact()).filter(any -> request.hasContact()),
-                Optional.of(PlanMessages.plan(request.getPlan())).filter(any -> request.hasPlan()));
+                        Optional.of(request.getName()).filter(any -> request.hasName()),
+                        Optional.of(request.getFloor()).filter(any -> request.hasFloor()),
+                        Optional.of(request.getContact()).filter(any -> request.hasContact()),
+                        Optional.of(PlanMessages.plan(request.getPlan())).filter(any -> request.hasPlan()))
+                .with(localNames(request));
+    }
+
+    /** A name of nothing but spaces counts as empty, because nobody could read it. */
+    private static SortedMap<LocalName, String> localNames(Message request) {
+        SortedMap<LocalName, String> names = NamedFieldCodec.read(LocalName.values(), request);
+        names.replaceAll((language, name) -> name.strip());
+        return names;
     }
 
     static Result<SeatChange> change(UpdateSeatRequest request) {

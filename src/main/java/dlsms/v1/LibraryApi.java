@@ -10,6 +10,7 @@ import dlsms.wire.v1.Library;
 import dlsms.wire.v1.LibraryServiceGrpc;
 import dlsms.wire.v1.UpdateLibraryRequest;
 import io.grpc.stub.StreamObserver;
+import java.util.Collections;
 import java.util.Optional;
 
 /** dlsms.v1.LibraryService. */
@@ -41,7 +42,8 @@ final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase {
                 Optional.empty(),
                 Optional.of(request.getContact()).filter(any -> request.hasContact()),
                 Optional.empty(),
-                NamedFieldCodec.read(LibraryDetail.values(), request));
+                NamedFieldCodec.read(LibraryDetail.values(), request),
+                Collections.emptySortedMap());
     }
 
     private static Library library(PlaceDetails details) {

@@ -193,8 +193,11 @@ final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase {
                         .setText(problem.text())
                         .putAllDetails(problem.isoDetails()));
         linked.place()
-                .ifPresent(place ->
-                        message.setSeat(place.seat()).setArea(place.area()).setBranch(place.branch()));
+                .ifPresent(place -> message.setSeat(place.seat())
+                        .setArea(place.area().shown())
+                        .setBranch(place.branch().shown())
+                        .putAllAreaNames(SeatMessages.localNames(place.area()))
+                        .putAllBranchNames(SeatMessages.localNames(place.branch())));
         linked.slot()
                 .ifPresent(slot -> message.setStartTime(Convert.timestamp(slot.start()))
                         .setEndTime(Convert.timestamp(slot.end())));

@@ -3,6 +3,7 @@ package dlsms.v1;
 import dlsms.account.Access;
 import dlsms.account.ApiKeys;
 import dlsms.auth.DeviceKeys;
+import dlsms.codec.NamedFieldCodec;
 import dlsms.grpc.CallContext;
 import dlsms.grpc.Replies;
 import dlsms.seat.Scope;
@@ -189,15 +190,18 @@ final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
     }
 
     private static List<FreePlace> messages(List<dlsms.service.FreeSeats.Place> places) {
-        return places.stream()
-                .map(place -> FreePlace.newBuilder()
-                        .setId(place.id())
-                        .setName(place.name())
-                        .setSeats(place.seats())
-                        .setFree(place.free())
-                        .setOpen(place.open())
-                        .addAllAreas(messages(place.areas()))
-                        .build())
-                .toList();
+        return places.stream().map(PresenceApi::freePlace).toList();
+    }
+
+    private static FreePlace freePlace(dlsms.service.FreeSeats.Place place) {
+        var message = FreePlace.newBuilder()
+                .setId(place.id())
+                .setName(place.details().shown())
+                .setSeats(place.seats())
+                .setFree(place.free())
+                .setOpen(place.open())
+                .addAllAreas(messages(place.areas()));
+        NamedFieldCodec.write(place.details().localNames(), message);
+        return message.build();
     }
 }

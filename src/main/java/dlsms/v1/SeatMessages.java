@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Places as messages. The first name of a branch or an area is its id. */
@@ -110,13 +111,18 @@ final class SeatMessages {
                 .setSeatCount(branch.seats())
                 .putFeatureCounts(POWER, branch.withPower())
                 .putFeatureCounts(MONITOR, branch.withMonitor());
-        Optional.ofNullable(details.get(new Scope(branch.name(), "")))
-                .ifPresent(known -> message.setName(name(known, branch.name())).setContact(known.contact()));
+        Optional.ofNullable(details.get(new Scope(branch.name(), ""))).ifPresent(known -> {
+            message.setName(known.shown()).setContact(known.contact());
+            NamedFieldCodec.write(known.localNames(), message);
+        });
         return message.build();
     }
 
-    private static String name(PlaceDetails known, String id) {
-        return known.name().isEmpty() ? id : known.name();
+    /** Returns the names of a place by the codes of their languages. */
+    static Map<String, String> localNames(PlaceDetails place) {
+        var names = new TreeMap<String, String>();
+        place.localNames().forEach((local, name) -> names.put(local.language(), name));
+        return names;
     }
 
     static Area area(Scope area, long seats, Map<Scope, PlaceDetails> details) {
@@ -126,7 +132,8 @@ final class SeatMessages {
                 .setBranch(area.branch())
                 .setSeatCount((int) seats);
         Optional.ofNullable(details.get(area)).ifPresent(known -> {
-            message.setName(name(known, area.area())).setFloor(known.floor()).setContact(known.contact());
+            message.setName(known.shown()).setFloor(known.floor()).setContact(known.contact());
+            NamedFieldCodec.write(known.localNames(), message);
             if (!known.plan().isEmpty()) {
                 message.setPlan(PlanMessages.message(known.plan()));
             }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.rules.SeatChanges;
 import dlsms.seat.Level;
+import dlsms.seat.LocalName;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlanShape;
 import dlsms.seat.ReservationId;
@@ -18,7 +19,9 @@ import dlsms.storage.SeatStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,7 +134,8 @@ class ProjectorTest {
         site.library.apply(new SeatCommand.ChangePlace(
                 new Scope("Main", "Zone"),
                 new PlaceDetails.Change(
-                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(List.of(table)))));
+                                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(List.of(table)))
+                        .with(new TreeMap<>(Map.of(LocalName.ZH, "静区")))));
         site.start("n1");
         site.caughtUp();
 
@@ -140,7 +144,7 @@ class ProjectorTest {
         assertThat(site.rows("SELECT id FROM waitlist WHERE desired_until IS NOT NULL"))
                 .containsExactly("1");
         assertThat(site.rows("SELECT id FROM waitlist WHERE area = 'Zone'")).containsExactly("2");
-        assertThat(site.rows("SELECT area, plan FROM places")).containsExactly("Zone|TABLE 1,2 3x4 T");
+        assertThat(site.rows("SELECT area, plan, name_zh FROM places")).containsExactly("Zone|TABLE 1,2 3x4 T|静区");
         site.isRight();
     }
 

@@ -3,6 +3,7 @@ package dlsms.rules;
 import dlsms.seat.Actor;
 import dlsms.seat.Level;
 import dlsms.seat.LibraryDetail;
+import dlsms.seat.LocalName;
 import dlsms.seat.Outcome;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.Refusal;
@@ -45,12 +46,14 @@ final class NaivePlaces {
                 command.change().floor().orElse(old.floor()),
                 command.change().contact().orElse(old.contact()),
                 command.change().plan().orElse(old.plan()),
-                merged(old.library(), command.change().library()),
-                old.screensOff());
+                merged(LibraryDetail.values(), old.library(), command.change().library()),
+                old.screensOff(),
+                merged(LocalName.values(), old.localNames(), command.change().localNames()));
         all.remove(old);
         if (!(changed.name() + changed.floor() + changed.contact()).isEmpty()
                 || !changed.plan().isEmpty()
-                || !changed.library().isEmpty()) {
+                || !changed.library().isEmpty()
+                || !changed.localNames().isEmpty()) {
             all.add(changed);
         }
         return new Outcome.Changed(changed);
@@ -94,10 +97,9 @@ final class NaivePlaces {
         return place.equals(area) || place.equals(new Scope(area.branch(), ""));
     }
 
-    private static SortedMap<LibraryDetail, String> merged(
-            SortedMap<LibraryDetail, String> old, SortedMap<LibraryDetail, String> change) {
-        var merged = new TreeMap<LibraryDetail, String>();
-        for (LibraryDetail detail : LibraryDetail.values()) {
+    private static <K> SortedMap<K, String> merged(K[] all, SortedMap<K, String> old, SortedMap<K, String> change) {
+        var merged = new TreeMap<K, String>();
+        for (K detail : all) {
             String value = change.getOrDefault(detail, old.getOrDefault(detail, ""));
             if (!value.isEmpty()) {
                 merged.put(detail, value);

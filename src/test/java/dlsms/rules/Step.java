@@ -7,6 +7,7 @@ import dlsms.seat.AccountFlag;
 import dlsms.seat.Actor;
 import dlsms.seat.ExternalIdentity;
 import dlsms.seat.Level;
+import dlsms.seat.LocalName;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlanShape;
 import dlsms.seat.ProfileField;
@@ -241,12 +242,14 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
 
     private PlaceDetails.Change place() {
         return new PlaceDetails.Change(
-                Optional.of(length % 2 == 0 ? "" : "New " + user),
-                Optional.empty(),
-                from > 0 ? Optional.of("desk") : Optional.empty(),
-                from > 1
-                        ? Optional.of(List.of(new PlanShape(PlanShape.Kind.TABLE, from, length, 100, 50, "Table")))
-                        : Optional.empty());
+                        Optional.of(length % 2 == 0 ? "" : "New " + user),
+                        Optional.empty(),
+                        from > 0 ? Optional.of("desk") : Optional.empty(),
+                        from > 1
+                                ? Optional.of(
+                                        List.of(new PlanShape(PlanShape.Kind.TABLE, from, length, 100, 50, "Table")))
+                                : Optional.empty())
+                .with(new TreeMap<>(length % 3 == 0 ? Map.of(LocalName.DE, from > 0 ? "Neu" : "") : Map.of()));
     }
 
     /** The same seat once more later, or another one. */

@@ -225,7 +225,15 @@ class FolderVerificationTest {
                 new BookingRules(1, Scope.ALL, new TreeMap<>()),
                 new OpeningHours(1, Scope.ALL, Optional.empty(), new Hours(new TreeMap<>(), new TreeMap<>())),
                 new PlaceDetails(
-                        1, new Scope("Main", ""), "New", "", "", List.of(), new TreeMap<>(), Optional.empty()));
+                        1,
+                        new Scope("Main", ""),
+                        "New",
+                        "",
+                        "",
+                        List.of(),
+                        new TreeMap<>(),
+                        Optional.empty(),
+                        new TreeMap<>()));
         assertThat(records.stream().map(RecordKind::of))
                 .as("one of each that lies beside the single records")
                 .containsAll(RecordKind.ALL.stream()
