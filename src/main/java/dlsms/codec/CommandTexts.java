@@ -120,7 +120,7 @@ final class CommandTexts {
             case SeatCommand.StepAway(ReservationId id) -> "leave the seat of reservation " + id + " for a while";
             case SeatCommand.End(ReservationId id) -> "end reservation " + id;
             case SeatCommand.ChangeSeat change ->
-                "change seat " + change.seat() + ": " + line(change.change().toString());
+                "change seat " + change.seat() + ": " + line(ChangeTexts.of(change.change()));
             case SeatCommand.SetPassword(UserId user, String hidden) -> "set the password of user " + user;
             case SeatCommand.EraseUser(UserId user) -> "erase user " + user;
             case SeatCommand.SinceTwo newer -> describe(newer);
@@ -133,12 +133,11 @@ final class CommandTexts {
             case SeatCommand.ImportUsers users -> "import " + users.users().size() + " users";
             case SeatCommand.ImportSeats seats -> "import " + seats.seats().size() + " seats";
             case SeatCommand.ChangePlace change ->
-                "change " + line(change.scope().branch()) + ": "
-                        + line(change.change().toString());
+                "change the details" + place(change.scope()) + ": " + line(ChangeTexts.of(change.change()));
             case SeatCommand.SetBookingRules rules ->
                 "set the rules for booking" + place(rules.scope()) + ": " + rules.values() + terms(rules.terms());
             case SeatCommand.ChangeUser change ->
-                "change user " + change.user() + ": " + line(change.change().toString());
+                "change user " + change.user() + ": " + line(ChangeTexts.of(change.change()));
             case SeatCommand.SetOpeningHours hours -> describe(hours);
             case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> "renew the time zone " + line(zone.zone());
         };
@@ -189,9 +188,7 @@ final class CommandTexts {
                 + hours.usual()
                         .map(usual -> ": " + line(usual.week().toString()))
                         .orElse("")
-                + (hours.special().isEmpty()
-                        ? ""
-                        : ", special days " + line(hours.special().toString()))
+                + (hours.special().isEmpty() ? "" : ", special days " + line(ChangeTexts.ofDays(hours.special())))
                 + (hours.usualAgain().isEmpty()
                         ? ""
                         : ", usual days " + line(hours.usualAgain().toString()));

@@ -4,7 +4,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -13,6 +16,7 @@ import java.util.stream.Collectors;
  * @param user the number of who did it; 0: no user
  * @param before as JSON
  * @param after as JSON
+ * @param otherSeat the seat of the other row of a move, which has one row for each seat; 0 for other events
  */
 public record AuditEntry(
         AuditQuery.LogPosition place,
@@ -22,7 +26,79 @@ public record AuditEntry(
         String event,
         Optional<String> before,
         Optional<String> after,
-        String reason) {
+        String reason,
+        int otherSeat) {
+
+    /** The fields of an account that say who somebody is. */
+    private static final List<String> PERSONAL = List.of("student_id", "name", "card", "email");
+
+    /** Returns the number of the record that has changed. */
+    public Optional<Integer> record() {
+        return number(latest(), "id");
+    }
+
+    /** Returns the number of the user whose account, reservation or waitlist entry has changed. */
+    public Optional<Integer> person() {
+        JsonObject record = latest();
+        return number(record, isAccount(record) ? "id" : "user_id");
+    }
+
+    /** Returns the seat that the event is about; for a move it is the new one. */
+    public Optional<Integer> seat() {
+        if (otherSeat != 0 && before.isPresent()) {
+            return Optional.of(otherSeat);
+        }
+        JsonObject record = latest();
+        return number(record, record.has("has_power") ? "id" : "freed_seat_id")
+                .or(() -> number(record, "offered_seat_id"))
+                .or(() -> before.flatMap(old -> number(json(old), "offered_seat_id")))
+                .or(() -> number(record, "seat_id"));
+    }
+
+    /** Returns the seat that somebody had before a move. */
+    public Optional<Integer> previousSeat() {
+        if (otherSeat == 0) {
+            return Optional.empty();
+        }
+        return before.isPresent() ? number(latest(), "seat_id") : Optional.of(otherSeat);
+    }
+
+    /** Returns the entry as it is in PostgreSQL once the erasure of these users has arrived there. */
+    public AuditEntry without(Set<Integer> erased) {
+        boolean isAboutErased = person().filter(erased::contains).isPresent();
+        UnaryOperator<String> cleaned = isAboutErased ? AuditEntry::impersonal : UnaryOperator.identity();
+        return new AuditEntry(
+                place,
+                at,
+                user,
+                erased.contains(user) ? "" : actor,
+                event,
+                before.map(cleaned),
+                after.map(cleaned),
+                isAboutErased ? "" : reason,
+                otherSeat);
+    }
+
+    private static String impersonal(String record) {
+        JsonObject json = json(record);
+        PERSONAL.forEach(json::remove);
+        return json.toString();
+    }
+
+    private JsonObject latest() {
+        return after.or(() -> before).map(AuditEntry::json).orElseGet(JsonObject::new);
+    }
+
+    // An erased account has lost its student ID, but every account has this field.
+    private static boolean isAccount(JsonObject record) {
+        return record.has("staff");
+    }
+
+    private static Optional<Integer> number(JsonObject record, String field) {
+        return Optional.ofNullable(record.get(field))
+                .filter(JsonElement::isJsonPrimitive)
+                .map(JsonElement::getAsInt);
+    }
 
     /** The fields that have changed, or all fields of a new record. */
     public String text() {

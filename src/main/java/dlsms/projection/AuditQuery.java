@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param until not this moment itself
  * @param user who did it, or whom it concerns; empty: anybody
+ * @param seat the number of the seat that it is about; empty: any event
  * @param words all of them stand in the row, in any letter case
  * @param before only rows that are older than this one
  * @param rowsMax so many of the newest
@@ -17,6 +18,7 @@ public record AuditQuery(
         Instant from,
         Instant until,
         Optional<Integer> user,
+        Optional<Integer> seat,
         List<String> words,
         Optional<LogPosition> before,
         int rowsMax) {

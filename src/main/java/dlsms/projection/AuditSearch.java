@@ -9,12 +9,21 @@ import org.jdbi.v3.core.Handle;
 final class AuditSearch {
 
     private static final String ROWS = """
-            SELECT log_index, ordinal, at, actor_user_id, actor, event, before, after, reason
-            FROM projection.audit_log
+            SELECT log_index, ordinal, at, actor_user_id, actor, event, before, after, reason,
+                CASE WHEN event = 'Moved' THEN (
+                    SELECT (other.after->>'seat_id')::integer FROM projection.audit_log other
+                    WHERE other.cluster = log.cluster AND other.log_index = log.log_index AND other.event = log.event
+                        AND other.ordinal = log.ordinal + CASE WHEN log.before IS NULL THEN -1 ELSE 1 END
+                ) END AS other_seat_id
+            FROM projection.audit_log log
             WHERE cluster = (SELECT cluster FROM projection.position) AND at >= :from AND at < :until
                 AND (log_index, ordinal) < (:index, :ordinal)
-                AND (:user = 0 OR actor_user_id = :user OR (after->>'user_id')::integer = :user
-                    OR jsonb_exists(after, 'student_id') AND (after->>'id')::integer = :user)
+                AND (:user = 0 OR actor_user_id = :user OR (coalesce(after, before)->>'user_id')::integer = :user
+                    OR jsonb_exists(after, 'staff') AND (after->>'id')::integer = :user)
+                AND (:seat = 0 OR :seat IN ((coalesce(after, before)->>'seat_id')::integer,
+                        (after->>'offered_seat_id')::integer, (before->>'offered_seat_id')::integer,
+                        (after->>'freed_seat_id')::integer)
+                    OR jsonb_exists(after, 'has_power') AND (after->>'id')::integer = :seat)
                 AND concat_ws(' ', actor, event, before, after, reason) ILIKE ALL (:words)
             ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
 
@@ -28,6 +37,7 @@ final class AuditSearch {
                 .bind("index", before.index())
                 .bind("ordinal", before.ordinal())
                 .bind("user", query.user().orElse(0))
+                .bind("seat", query.seat().orElse(0))
                 .bindArray(
                         "words",
                         String.class,
@@ -41,7 +51,8 @@ final class AuditSearch {
                         row.getString("event"),
                         Optional.ofNullable(row.getString("before")),
                         Optional.ofNullable(row.getString("after")),
-                        row.getString("reason")))
+                        row.getString("reason"),
+                        row.getInt("other_seat_id")))
                 .list();
     }
 

@@ -32,7 +32,8 @@ final class HistoryWriter {
     /** Only records of users have a student id. */
     private static final String FORGET = """
             UPDATE projection.audit_log
-            SET before = before - '{student_id,name,card}'::text[], after = after - '{student_id,name,card}'::text[]
+            SET before = before - '{student_id,name,card,email}'::text[],
+                after = after - '{student_id,name,card,email}'::text[]
             WHERE cluster = :cluster AND (after->>'id')::integer = :user AND jsonb_exists(after, 'student_id')""";
 
     private static final String FORGET_ACTOR =

@@ -5,10 +5,12 @@ import dlsms.node.IoThread;
 import dlsms.node.LogStore;
 import dlsms.node.NodePorts;
 import dlsms.node.Peers;
+import dlsms.projection.OutboxSearch;
 import dlsms.seat.Cluster;
 import dlsms.seat.Policy;
 import dlsms.statemachine.SeatMachine;
 import dlsms.storage.Backup;
+import dlsms.storage.Outbox;
 import dlsms.storage.RocksDatabase;
 import dlsms.storage.RocksLogStore;
 import dlsms.storage.SeatStore;
@@ -31,6 +33,11 @@ record NodeStorage(RocksDatabase database, RocksLogStore log, SeatMachine machin
             database.close();
             throw e;
         }
+    }
+
+    /** The newest events, for a node without PostgreSQL. */
+    OutboxSearch events() {
+        return new OutboxSearch(new Outbox(database()));
     }
 
     @Override

@@ -113,7 +113,7 @@ public final class Server implements AutoCloseable {
         logging.join();
         var messages = parts.own(Messaging.start(config.outside(), gateway, store, metrics.registry()));
         var useCases = useCases(gateway, store, cache, messages);
-        var upkeep = Upkeep.of(gateway, new LogTail(store.log()), projection, messages.queues());
+        var upkeep = Upkeep.of(gateway, new LogTail(store.log()), store.events(), projection, messages.queues());
         var access = access(gateway, tokens, passwords, new ClusterWrongPasswords(loop, links));
         var api = api(useCases, upkeep, backups, access, metrics);
 

@@ -57,8 +57,13 @@ public final class Projections {
         });
     }
 
+    /** Whether the node was started with PostgreSQL. */
+    boolean hasDatabase() {
+        return projection.isPresent();
+    }
+
     /** Entries of the audit log. */
-    public CompletableFuture<Result<List<AuditEntry>>> audit(AuditQuery query) {
+    CompletableFuture<Result<List<AuditEntry>>> audit(AuditQuery query) {
         return with(known -> known.audit(query));
     }
 

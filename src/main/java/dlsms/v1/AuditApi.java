@@ -3,15 +3,19 @@ package dlsms.v1;
 import com.google.protobuf.Timestamp;
 import dlsms.account.Accounts;
 import dlsms.grpc.Replies;
+import dlsms.projection.AuditEntry;
 import dlsms.projection.AuditQuery;
 import dlsms.projection.AuditQuery.LogPosition;
+import dlsms.seat.SeatId;
 import dlsms.seat.UserId;
 import dlsms.service.Result;
-import dlsms.upkeep.Projections;
-import dlsms.wire.v1.AuditEntry;
+import dlsms.upkeep.AuditLog;
+import dlsms.upkeep.SeatStays;
 import dlsms.wire.v1.AuditServiceGrpc;
 import dlsms.wire.v1.ListAuditEntriesRequest;
 import dlsms.wire.v1.ListAuditEntriesResponse;
+import dlsms.wire.v1.ListSeatStaysRequest;
+import dlsms.wire.v1.ListSeatStaysResponse;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,12 +34,14 @@ final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     /** To look through years takes PostgreSQL long: whoever wants that says so. */
     private static final Duration TIME_USUAL = Duration.ofDays(7);
 
-    private final Projections projections;
+    private final AuditLog log;
+    private final SeatStays stays;
     private final Accounts accounts;
     private final Supplier<Instant> now;
 
-    AuditApi(Projections projections, Accounts accounts, Supplier<Instant> now) {
-        this.projections = projections;
+    AuditApi(AuditLog log, SeatStays stays, Accounts accounts, Supplier<Instant> now) {
+        this.log = log;
+        this.stays = stays;
         this.accounts = accounts;
         this.now = now;
     }
@@ -47,9 +53,18 @@ final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
                 incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
                         .then(page -> user(request.getUser(), reference -> accounts.resolve(incoming.read(), reference))
                                 .thenCompose(result -> result.then(user -> query(request, page, user)
-                                        .then(projections::audit)
+                                        .then(query -> log.search(incoming.read(), query))
                                         .thenApply(found -> found.map(entries -> answer(page, entries)))))),
                 response -> response);
+    }
+
+    @Override
+    public void listSeatStays(ListSeatStaysRequest request, StreamObserver<ListSeatStaysResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Convert.ordered(request.getStartTime(), request.getEndTime())
+                        .then(period -> stays.of(incoming.read(), new SeatId(request.getSeatId()), period)),
+                AuditMessages::stays);
     }
 
     private interface Resolver {
@@ -67,37 +82,25 @@ final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     private Result<AuditQuery> query(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
         List<String> words = Stream.of(request.getQuery().strip().split("\\s+")).toList();
         Optional<LogPosition> before = LogPosition.parse(page.after());
+        Optional<Integer> seat = Optional.of(request.getSeatId()).filter(id -> id != 0);
         if (before.isEmpty() && !page.after().isEmpty()) {
             return Page.badToken();
         }
         return moment("end_time", request.hasEndTime(), request.getEndTime(), now.get())
                 .flatMap(until -> moment(
                                 "start_time", request.hasStartTime(), request.getStartTime(), until.minus(TIME_USUAL))
-                        .map(from -> new AuditQuery(from, until, user, words, before, page.size() + 1)));
+                        .map(from -> new AuditQuery(from, until, user, seat, words, before, page.size() + 1)));
     }
 
     private static Result<Instant> moment(String field, boolean isGiven, Timestamp time, Instant usual) {
         return isGiven ? Convert.instant(field, time) : Result.ok(usual);
     }
 
-    private static ListAuditEntriesResponse answer(Page page, List<dlsms.projection.AuditEntry> found) {
-        return ListAuditEntriesResponse.newBuilder()
-                .addAllEntries(page.of(found).stream().map(AuditApi::entry).toList())
-                .setNextPageToken(page.next(found, dlsms.projection.AuditEntry::place))
-                .build();
-    }
-
-    private static AuditEntry entry(dlsms.projection.AuditEntry entry) {
-        return AuditEntry.newBuilder()
-                .setIndex(entry.place().index())
-                .setCreateTime(Convert.timestamp(entry.at()))
-                .setActor(entry.actor())
-                .setActorId(entry.user())
-                .setEvent(entry.event())
-                .setText(entry.text())
-                .setReason(entry.reason())
-                .setBefore(entry.before().orElse(""))
-                .setAfter(entry.after().orElse(""))
-                .build();
+    private static ListAuditEntriesResponse answer(Page page, AuditLog.Found found) {
+        var response =
+                ListAuditEntriesResponse.newBuilder().setNextPageToken(page.next(found.entries(), AuditEntry::place));
+        page.of(found.entries()).forEach(entry -> response.addEntries(AuditMessages.entry(entry, found)));
+        found.keptSince().map(Convert::timestamp).ifPresent(response::setKeptSince);
+        return response.build();
     }
 }

@@ -32,7 +32,7 @@ public final class V1 {
                 new OpeningHoursApi(useCases.openingSettings()),
                 new ImportApi(new Imports(useCases.gateway()), new HoursImports(useCases.gateway())),
                 new ReportApi(useCases.reports()),
-                new AuditApi(upkeep.projections(), access.accounts(), useCases.gateway()::now),
+                new AuditApi(upkeep.audit(), upkeep.stays(), access.accounts(), useCases.gateway()::now),
                 new OperatorApi(upkeep, backups, access.tokens().prints()));
     }
 }

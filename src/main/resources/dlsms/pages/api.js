@@ -3,6 +3,7 @@
 import { sentence } from './refusals.js';
 import { write } from './taps.js';
 import { setClock } from './times.js';
+import { language } from './words.js';
 
 /** The error of a request that was refused or not answered. Its message is a sentence for people. */
 export class Problem extends Error {
@@ -91,7 +92,7 @@ async function repeat(path, request, millisMax) {
         setClock(response.headers.get('Date'));
         const answer = await response.json();
         if (response.ok) {
-          return answer;
+          return useLocalNames(answer);
         }
         if (response.status !== 503 || attempt === attempts) {
           throw new Problem(response.status, answer);
@@ -106,6 +107,21 @@ async function repeat(path, request, millisMax) {
   } finally {
     clearTimeout(timer);
   }
+}
+
+/**
+ * Gives the branches and areas in an answer their names in the reader's language. Forms find the name that the API has
+ * sent in `usual_name`.
+ *
+ * @param {any} answer
+ */
+function useLocalNames(answer) {
+  for (const place of answer.branches ?? answer.areas ?? []) {
+    if (place.name) {
+      Object.assign(useLocalNames(place), { usual_name: place.name, name: place[`name_${language}`] || place.name });
+    }
+  }
+  return answer;
 }
 
 /** Returns a key that no other request has. Browsers offer `randomUUID` only to pages served over HTTPS. */

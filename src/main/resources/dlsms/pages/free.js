@@ -43,7 +43,8 @@
   }
 
   /** @param {FreePlace} place */
-  function line({ name, open, free = 0, seats = 0 }) {
+  function line({ open, free = 0, seats = 0, ...place }) {
+    const name = place[/** @type {'name_en'} */ (`name_${language}`)] || place.name;
     const count = document.createElement('strong');
     count.textContent = open ? texts.free.replace('{free}', `${free}`).replace('{seats}', `${seats}`) : texts.closed;
     return item(open ? (free ? 'open' : 'full') : 'closed', `${name}: `, count);

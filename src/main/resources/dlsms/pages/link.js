@@ -9,7 +9,7 @@ import { brand, links, loadLibrary } from './library.js';
 import { sentence } from './refusals.js';
 import { when } from './student/span.js';
 import { clock, time } from './times.js';
-import { say } from './words.js';
+import { language, say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */
 
@@ -78,7 +78,8 @@ function shown({ action, state, reason, text, details, ...seat }) {
   /** @type {import('./words.js').Values} */
   const values = seat.start_time
     ? { from: when(time(seat.start_time)), until: clock(time(seat.end_time)) } : {};
-  const place = [seat.branch, seat.area].filter(Boolean).join(' · ');
+  const place = [seat.branch_names?.[language] ?? seat.branch, seat.area_names?.[language] ?? seat.area]
+    .filter(Boolean).join(' · ');
   return html`
     ${place ? html`<small>${place}</small>` : nothing}
     ${seat.seat ? html`<h1>${seat.seat}</h1>` : title()}

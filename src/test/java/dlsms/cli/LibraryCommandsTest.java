@@ -116,10 +116,22 @@ class LibraryCommandsTest {
 
         JsonObject moved = json("seat", "change", "9", "--area", "Attic").getAsJsonObject();
         assertThat(moved.get("area").getAsString()).isEqualTo("Attic");
+        assertThat(node.type("log", "tail", "-n", "200").out())
+                .contains("change seat 9: area Attic")
+                .doesNotContain("Optional", "Change[");
+    }
 
+    @Test
+    void aBranchIsNamed() {
         json("branch", "change", "Main Library", "--name", "Old Library", "--contact", "Desk 1");
         assertThat(node.type("branch", "list").out()).contains("Main Library", "Old Library", "Desk 1");
-        json("branch", "change", "Main Library", "--name", "", "--contact", "");
+        assertThat(json("branch", "change", "Main Library", "--name-de", "Altbau")
+                        .toString())
+                .contains("\"name_de\":\"Altbau\"");
+        assertThat(node.type("log", "tail", "-n", "200").out())
+                .contains("change the details in Main Library: name_de Altbau")
+                .doesNotContain("Optional", "Change[");
+        json("branch", "change", "Main Library", "--name", "", "--name-de", "", "--contact", "");
     }
 
     @Test

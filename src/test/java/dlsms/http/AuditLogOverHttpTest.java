@@ -93,6 +93,12 @@ class AuditLogOverHttpTest {
                 .hasSize(1);
     }
 
+    @Test
+    void seatsMovesAndErasedPeopleAreToldAsWithoutPostgres() {
+        change("{\"blocked\":false}");
+        new SeatHistory(node, new LaneLibrary(node)::staff).isToldByTheApi();
+    }
+
     /** It names everybody. */
     @Test
     void othersAreNotLetIn() {
@@ -105,18 +111,18 @@ class AuditLogOverHttpTest {
         try (var browser = new Browser(folder, 1280, 820)) {
             StaffPagesTest.signIn(node, browser);
             browser.open(node.uri("/staff#log"));
-            browser.press("#content summary");
             // A search that has more pages leaves nothing behind for the next one.
-            browser.press("#content form button");
-            browser.find(".log tbody tr:nth-child(200)");
+            browser.await("#log-summary", "The newest ");
+            browser.pressText("Show more");
+            browser.await(".happened li", "The servers were set up");
             browser.fill("#content input[name=query]", "card LOST");
             browser.fill("#content input[name=who]", "S2021001");
             browser.press("#content form button");
-            browser.await(".log tbody tr:only-child", "somebody: UserChanged, id 1, blocked: false → true, Card lost");
+            browser.await(".happened li:only-child", "somebody blocked Alice Johnson: Card lost");
             browser.picture(StaffPagesTest.PICTURES.resolve("staff-log-search.png"));
             assertThat(browser.barriers()).isEmpty();
-            browser.pressText("Look again");
-            browser.find(".log tbody tr:nth-child(20)");
+            browser.pressText("Show all");
+            browser.await("#log-summary", "The newest ");
         }
     }
 }

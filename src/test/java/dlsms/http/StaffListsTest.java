@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
 
 /** Who waits, what was used and what happened; and the same pages in other languages. */
 @EnabledIf("dlsms.http.Browser#isThere")
@@ -64,8 +65,9 @@ class StaffListsTest {
     @Test
     void whatHappenedCanBeSearched() {
         browser.open(node.uri("/staff#log"));
-        browser.fill("#content input[type=search]", "librarian register");
-        browser.await(".log tbody tr:only-child", "Lena Librarian");
+        browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
+        browser.await("#log-summary", "1 event ·");
+        browser.await(".happened li:only-child", "Lena Librarian");
     }
 
     /** Spreadsheets open it in every country, and keep the zeros of an ID. */
@@ -87,8 +89,9 @@ class StaffListsTest {
     @Test
     void theLogCanBeSaved() {
         browser.open(node.uri("/staff#log"));
-        browser.fill("#content input[type=search]", "librarian register");
-        browser.await(".log tbody tr:only-child", "Lena Librarian");
+        browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
+        browser.await("#log-summary", "1 event ·");
+        browser.await(".happened li:only-child", "Lena Librarian");
         browser.ask("window.saved = []; const make = URL.createObjectURL;"
                 + "URL.createObjectURL = blob => { blob.text().then(text => saved.push(text)); return make(blob); }");
         browser.pressText("Save as a file");

@@ -7,16 +7,21 @@ import dlsms.hours.OpenSpan;
 import dlsms.hours.SpecialDay;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
+import dlsms.seat.LocalName;
 import dlsms.seat.MessageProgress;
 import dlsms.seat.MessageQueue;
 import dlsms.seat.Outcome;
 import dlsms.seat.PersonalNotice;
+import dlsms.seat.PlaceDetails;
+import dlsms.seat.ProfileField;
 import dlsms.seat.Reservation;
 import dlsms.seat.Scope;
+import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.Slot;
 import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
+import dlsms.service.Call;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -54,6 +59,23 @@ class TrueMessagesTest extends WithCourier {
         switchOn();
         does(student(ANN), new SeatCommand.Cancel(taken.reservation().id()));
         awaitLetters(PersonalNotice.Kind.SEAT_FREE);
+    }
+
+    @Test
+    void placesHaveTheirNamesInTheReadersLanguage() {
+        Seat seat = Dispatch.value(node.gateway
+                .read(
+                        Call.bySystem("", Duration.ofSeconds(20)),
+                        state -> state.seat(SEAT).orElseThrow())
+                .join());
+        var names = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
+                .with(new TreeMap<>(Map.of(LocalName.DE, "Lesesaal", LocalName.ZH, "阅览室")));
+        does(Actor.SYSTEM, new SeatCommand.ChangePlace(Scope.of(seat), names));
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.ChangeUser(BEN, UserChange.NONE.with(ProfileField.LANGUAGE, Optional.of("de-AT"))));
+        offerToBen();
+        assertThat(MessageText.of(mail.letters.getFirst()).details().getFirst()).contains("Lesesaal", seat.branch());
     }
 
     @Test

@@ -89,7 +89,7 @@ class AuditLogTest {
     }
 
     private List<String> found(Optional<Integer> user, String... words) {
-        var query = new AuditQuery(Library.START, LATER, user, List.of(words), Optional.empty(), 100);
+        var query = new AuditQuery(Library.START, LATER, user, Optional.empty(), List.of(words), Optional.empty(), 100);
         return projection.audit(query).stream()
                 .map(each -> each.event() + ": " + each.text())
                 .toList();
@@ -117,15 +117,17 @@ class AuditLogTest {
 
     @Test
     void pagesFollowEachOther() {
-        var all = projection.audit(
-                new AuditQuery(Library.START, LATER, Optional.empty(), List.of(), Optional.empty(), 100));
+        var all = projection.audit(new AuditQuery(
+                Library.START, LATER, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), 100));
         Optional<AuditQuery.LogPosition> at = Optional.empty();
         for (AuditEntry each : all) {
-            var next = projection.audit(new AuditQuery(Library.START, LATER, Optional.empty(), List.of(), at, 1));
+            var next = projection.audit(
+                    new AuditQuery(Library.START, LATER, Optional.empty(), Optional.empty(), List.of(), at, 1));
             assertThat(next).containsExactly(each);
             at = AuditQuery.LogPosition.parse(each.place().toString());
         }
-        assertThat(projection.audit(new AuditQuery(LATER, LATER.plusSeconds(1), Optional.empty(), List.of(), at, 1)))
+        assertThat(projection.audit(new AuditQuery(
+                        LATER, LATER.plusSeconds(1), Optional.empty(), Optional.empty(), List.of(), at, 1)))
                 .isEmpty();
     }
 }

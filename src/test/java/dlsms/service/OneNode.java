@@ -17,6 +17,7 @@ import dlsms.node.NodeSettings;
 import dlsms.node.Peers;
 import dlsms.node.ProposalOutcome;
 import dlsms.node.SlowLog;
+import dlsms.projection.OutboxSearch;
 import dlsms.projection.PostgresUrl;
 import dlsms.projection.Projection;
 import dlsms.projection.ProjectionLimits;
@@ -121,7 +122,11 @@ public final class OneNode implements AutoCloseable {
         projection = place.postgres().map(this::projection);
         useCases = UseCases.of(gateway, cache, notices, Optional.of(this::sendCode), Optional.of(notifications));
         upkeep = Upkeep.of(
-                gateway, new LogTail(log), projection, new MessageQueues(gateway, personalNotices(), Optional.empty()));
+                gateway,
+                new LogTail(log),
+                new OutboxSearch(new Outbox(database)),
+                projection,
+                new MessageQueues(gateway, personalNotices(), Optional.empty()));
         imports = new Imports(gateway);
         hoursImports = new HoursImports(gateway);
         sweeper = new ExpiryScheduler(gateway);

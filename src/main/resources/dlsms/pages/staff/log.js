@@ -1,110 +1,230 @@
-/** Shows the newest entries of the cluster's log in words, and the older ones that PostgreSQL has kept. */
+/** Shows what happened in sentences, and finds it by person, seat and day. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
-import { clock, moment, shortDay, time } from '../times.js';
-import { plain, say } from '../words.js';
-import { attempt, desk, look, show } from './desk.js';
-import { field, fields, save, value } from './parts.js';
+import { clock, date, day, libraryNow, moment, time, timeOfDay } from '../times.js';
+import { count, plain, say } from '../words.js';
+import { areaName, attempt, desk, isOperator, look, path, seatName, seats } from './desk.js';
+import { tell } from './happened.js';
+import { field, fields, findPeople, save } from './parts.js';
+import { serverLog } from './server-log.js';
 
-const [few, many] = [200, 1000];
+/** @typedef {import('./desk.js').Schemas['AuditEntry']} Entry */
+/** @typedef {import('./happened.js').Told & {entry: Entry}} Line */
+/** @typedef {{id: number, text: string}} Choice */
 
-/** @typedef {{index?: string, create_time?: string, text?: string}} Entry */
+const pageSize = 200;
+
+/** More entries would make the page slow; a narrower search finds the others. */
+const entriesMax = 5_000;
+
+/** A search without a day goes back so far. */
+const usualDays = 31;
+const dayMillis = 86_400_000;
 
 const state = {
-  /** @type {Entry[]} the newest first */
-  entries: [],
-  size: few,
-  words: '',
-  isKnown: false,
-  /** The parameters of the current search; empty: there is none. */
-  search: '',
-  /** The token of the next page of results. */
+  /** What was typed into the form. @type {Record<string, string>} */
+  typed: {},
+  /** The person and seat that the search is about. @type {{user?: Choice, seat_id?: Choice}} */
+  chosen: {},
+  /** The people or seats that fit what was typed. @type {{of: 'user' | 'seat_id', all: Choice[]} | undefined} */
+  choices: undefined,
+  /** Why nothing was searched. */
+  hint: '',
+  /** The parameters of the current search. */
+  search: new URLSearchParams(),
+  /** @type {Line[] | undefined} the newest first */
+  lines: undefined,
   next: '',
+  keptSince: '',
+  /** The areas of the branches that entries have named. @type {Map<string, {id?: string, name?: string}[]>} */
+  areas: new Map(),
 };
 
-const refresh = () => look(async () => {
-  state.entries = (await ask(`/v1/node/log?page_size=${state.size}`)).entries.reverse();
-  Object.assign(state, { isKnown: true, search: '', next: '' });
-});
+/** @type {import('./happened.js').PlaceName} */
+const placeName = (branch, area) => [
+  area && (state.areas.get(branch)?.find((each) => each.id === area)?.name ?? area),
+  desk.branches.find((each) => each.id === branch)?.name ?? branch,
+].filter(Boolean).join(' · ');
 
-/** @param {import('./desk.js').Schemas['AuditEntry']} each @returns {Entry} */
-const inWords = (each) => ({
-  index: each.index,
-  create_time: each.create_time,
-  text: [`${each.actor}: ${each.event}`, each.text, each.reason].filter(Boolean).join(', '),
-});
-
-/** @param {SubmitEvent} event */
-function search(event) {
-  const { query, who, first, last } = fields(event);
-  const wanted = new URLSearchParams({ page_size: String(few), query, user: who && `student:${who}` });
-  if (first) {
-    wanted.set('start_time', moment(first, '00:00').toISOString());
-  }
-  if (last) {
-    wanted.set('end_time', moment(last, '24:00').toISOString());
-  }
-  return attempt(async () => {
-    Object.assign(state, { words: '', search: String(wanted), entries: [], next: '' });
-    await further();
-  });
+/** @param {Entry[]} entries */
+function loadAreas(entries) {
+  const named = new Set(entries
+    .map((each) => each.seat?.branch ?? JSON.parse(each.after || each.before || '{}').branch));
+  return Promise.all(desk.branches.map(({ id = '' }) => id).filter((id) => named.has(id) && !state.areas.has(id))
+    .map(async (id) => state.areas.set(id, (await ask(`${path(id)}/areas`)).areas)));
 }
 
-async function further() {
-  const page = await ask(`/v1/auditEntries?${state.search}&page_token=${state.next}`, { millisMax: 60_000 });
-  state.entries = [...state.entries, ...page.entries.map(inWords)];
-  state.next = page.next_page_token;
+/** A move has an entry for each seat, and one sentence says both. @param {Entry} one @param {Entry} [other] */
+const isSameMove = (one, other) => Boolean(one.previous_seat) && one.index === other?.index && Boolean(one.before)
+  && !other?.before && one.previous_seat?.id === other?.previous_seat?.id && one.person?.id === other?.person?.id;
+
+/** @param {Line[]} shown the lines that stay */
+async function load(shown) {
+  const { search } = state;
+  const token = shown.length ? state.next : '';
+  const page = await ask(`/v1/auditEntries?${search}&page_token=${token}`, { millisMax: 60_000 });
+  /** @type {Entry[]} */
+  const entries = page.entries;
+  await loadAreas(entries);
+  if (search === state.search) {
+    const fresh = entries.filter((each, at) => !isSameMove(each, entries[at - 1] ?? shown[shown.length - 1]?.entry));
+    state.lines = [...shown, ...fresh.map((entry) => ({ entry, ...tell(entry, placeName) }))];
+    Object.assign(state, { next: page.next_page_token, keptSince: page.kept_since ?? '' });
+  }
 }
 
-const lookBack = () => html`
-  <details ?open=${Boolean(state.search)}><summary>${say('staff.log-back')}</summary>
-    <form class="row look-back" @submit=${search}>
-      ${field(say('staff.log-find'), 'query')}
-      ${field(say('staff.id'), 'who', '', { max: 64 })}
-      ${field(say('staff.from'), 'first', '', { type: 'date' })}
-      ${field(say('staff.last-day'), 'last', '', { type: 'date' })}
-      <button class="main">${say('staff.log-search')}</button></form></details>`;
+/** @param {string} typed @returns {Promise<Choice[]>} */
+async function peopleCalled(typed) {
+  const found = await findPeople(typed);
+  const exact = found.filter((each) => [each.student_id, each.card].some((id) => plain(id ?? '') === plain(typed)));
+  return (exact.length ? exact : found)
+    .map((each) => ({ id: each.id ?? 0, text: `${each.name} (${each.student_id})` }));
+}
 
-/** @param {Entry[]} those */
-const table = (those) => [['index', 'time', 'text'],
-  ...those.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? ''])];
+/** @param {string} typed @returns {Choice[]} */
+const seatsCalled = (typed) => seats().filter((seat) => plain(seatName(seat)) === plain(typed))
+  .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
 
-function more() {
-  const isMore = state.search ? state.next : state.size === few && state.entries.length === few;
-  return isMore ? html`<p><button @click=${() => {
-    if (state.search) {
-      return attempt(further);
+/** Searches, unless what was typed fits nobody and no seat, or several. */
+async function search() {
+  const { typed, chosen } = state;
+  Object.assign(state, { choices: undefined, hint: '', search: new URLSearchParams() });
+  for (const [of, text] of /** @type {const} */ ([['user', typed.who], ['seat_id', typed.seat]])) {
+    if (text && !chosen[of]) {
+      const all = of === 'user' ? await peopleCalled(text) : seatsCalled(text);
+      if (all.length !== 1) {
+        const none = say(of === 'user' ? 'log.no-person' : 'log.no-seat', { text, branch: placeName(desk.branch) });
+        Object.assign(state, { lines: undefined, choices: { of, all }, hint: all.length ? say('log.which') : none });
+        return;
+      }
+      chosen[of] = all[0];
     }
-    state.size = many;
-    return refresh();
-  }}>${say('staff.more')}</button></p>` : nothing;
+  }
+  const end = typed.last || typed.first ? moment(typed.last || typed.first, '24:00') : undefined;
+  const start = typed.first ? moment(typed.first, '00:00')
+    : new Date((end ?? libraryNow()).getTime() - usualDays * dayMillis);
+  if (end && end <= start) {
+    Object.assign(state, { lines: undefined, hint: say('log.days-reversed') });
+    return;
+  }
+  state.search = new URLSearchParams({
+    page_size: String(pageSize), query: typed.query ?? '', user: String(chosen.user?.id ?? ''),
+    seat_id: String(chosen.seat_id?.id ?? 0), start_time: start.toISOString(),
+    end_time: (end ?? new Date(libraryNow().getTime() + dayMillis)).toISOString(),
+  });
+  await load([]);
 }
+
+/** @param {Record<string, string>} typed */
+function searchFor(typed) {
+  Object.assign(state, { typed, chosen: {} });
+  return search();
+}
+
+const searchForm = () => html`
+  <form class="card log-search" role="search" @reset=${() => attempt(() => searchFor({}))}
+      @submit=${(/** @type {SubmitEvent} */ event) => {
+    const typed = fields(event);
+    return attempt(() => searchFor(typed));
+  }}>
+    ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
+    ${field(say('staff.seat'), 'seat', '', { max: 20, hint: 'A5' })}
+    ${field(say('staff.day'), 'first', '', { type: 'date' })}
+    ${field(say('log.last-day'), 'last', '', { type: 'date' })}
+    ${field(say('log.words'), 'query')}
+    <div class="row"><button class="main">${say('staff.log-search')}</button>
+      <button type="reset" class="quiet">${say('log.show-all')}</button></div></form>`;
+
+/** Says what was searched and how much was found. */
+function summary() {
+  const { lines, chosen, typed } = state;
+  if (!lines) {
+    return state.hint;
+  }
+  const found = state.next ? say('log.newest', { count: lines.length })
+    : lines.length ? count('log.found-one', 'log.found-many', lines.length) : say('log.none');
+  const days = [typed.first, typed.last].filter(Boolean).map((each) => day(moment(each, '12:00'))).join(' – ');
+  const before = typed.last ? say('log.days-until', { count: usualDays, day: days })
+    : say('log.last-days', { count: usualDays });
+  return [found, chosen.user?.text, chosen.seat_id?.text, typed.first ? days : before].filter(Boolean).join(' · ');
+}
+
+/** @param {{of: 'user' | 'seat_id', all: Choice[]}} choices */
+const choiceButtons = ({ of, all }) => html`<div class="tools log-choices">${all.map((each) => html`
+  <button @click=${() => attempt(() => {
+    state.chosen[of] = each;
+    document.getElementById('log-summary')?.focus(); // the button is about to go
+    return search();
+  })}>${each.text}</button>`)}</div>`;
+
+/** The colours of the dots. They only help the eye, because the sentence says the same. */
+const tones = {
+  came: /^(CheckedIn|SatDown|CameBack|GivenAgain|Approved)$/,
+  booked: /^(Reserved|Moved|Extended|Shortened|OfferTaken|WaiterNotified)$/,
+  missed: /^(NoShow|NoShowCounted|StayedAway|NotConfirmed|NotApproved|ApprovalRefused|ReportedEmpty|Gap)$/,
+};
+
+/** @param {Line} line */
+const row = ({ entry, parts, where, details }) => html`
+  <li class=${Object.entries(tones).find(([, events]) => events.test(entry.event ?? ''))?.[0] ?? ''}>
+    <time datetime=${entry.create_time}>${clock(time(entry.create_time))}</time>
+    <div><p>${parts.map(({ text, isName }) => (isName ? html`<b><bdi>${text}</bdi></b>` : text))}
+      ${where ? html`<small>${where}</small>` : nothing}</p>
+      ${details.map((each) => html`<small>${each}</small>`)}</div></li>`;
+
+/** @param {Line[]} lines */
+function byDay(lines) {
+  /** @type {Map<string, Line[]>} */
+  const days = new Map();
+  for (const line of lines) {
+    const key = date(time(line.entry.create_time));
+    days.set(key, days.get(key) ?? []).get(key)?.push(line);
+  }
+  return [...days.values()].map((those) => html`
+    <section class="card happened"><h2>${day(time(those[0].entry.create_time))}</h2>
+      <ol>${those.map(row)}</ol></section>`);
+}
+
+/** The lines are drawn anew only when they have changed, not with each change of a seat. */
+let drawn = { lines: /** @type {Line[]} */ ([]), days: byDay([]) };
+
+/** @param {Line[]} lines */
+function list(lines) {
+  drawn = drawn.lines === lines ? drawn : { lines, days: byDay(lines) };
+  const isCut = state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
+  return html`${drawn.days}
+    ${isCut ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
+    ${!state.next ? nothing : lines.length < entriesMax
+      ? html`<p><button @click=${() => attempt(() => load(lines))}>${say('staff.more')}</button></p>`
+      : html`<p class="lead">${say('log.too-many')}</p>`}`;
+}
+
+const table = () => [
+  [say('staff.day'), say('staff.time'), say('staff.what'), say('log.details'), say('staff.entry')],
+  ...(state.lines ?? []).map(({ entry, parts, where, details }) => [
+    date(time(entry.create_time)), timeOfDay(time(entry.create_time)), parts.map((each) => each.text).join(''),
+    [where, ...details].filter(Boolean).join(' · '), entry.index ?? '']),
+];
 
 /** @type {import('./desk.js').Page} */
 export const log = {
   enter() {
-    state.size = few;
-    refresh();
+    if (isOperator(desk.user)) {
+      serverLog.enter?.();
+      return;
+    }
+    // Another branch has other seats, but the form stays. A form that is drawn anew is empty.
+    const typed = document.querySelector('.log-search') ? state.typed : {};
+    Object.assign(state, { lines: undefined, hint: '', areas: new Map() });
+    look(() => searchFor(typed));
   },
-  view() {
-    const words = plain(state.words).split(' ');
-    const found = state.entries.filter((each) => words.every((word) => plain(each.text ?? '').includes(word)));
-    return html`
-      <div class="title"><h1>${say('staff.log')}</h1>
-        <button @click=${() => save('log.csv', table(found))}>${say('staff.save-codes')}</button>
-        <button @click=${refresh}>${say('staff.look-again')}</button></div>
-      <p class="lead">${say('staff.log-how')}</p>
-      <p><input type="search" class="search" aria-label=${say('staff.log-find')} placeholder=${say('staff.log-find')}
-        .value=${state.words} @input=${(/** @type {Event} */ event) => { state.words = value(event); show(); }}></p>
-      ${desk.user?.role === 'STAFF' ? lookBack() : nothing}
-      ${state.isKnown ? html`
-        <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.log')}><table class="table log">
-          <thead><tr><th scope="col">${say('staff.time')}</th><th scope="col">${say('staff.what')}</th>
-            <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
-          <tbody>${found.map((each) => html`<tr>
-            <td>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</td><td>${each.text}</td>
-            <td class="number">${each.index}</td></tr>`)}</tbody></table></div>
-        ${more()}` : nothing}`;
-  },
+  view: () => (isOperator(desk.user) ? serverLog.view() : html`
+    <div class="title"><h1>${say('staff.log')}</h1>
+      <button @click=${() => save('log.csv', table())}>${say('staff.save-codes')}</button>
+      <button @click=${() => look(search)}>${say('staff.look-again')}</button></div>
+    ${searchForm()}
+    <p id="log-summary" role="status" tabindex="-1">${summary()}</p>
+    ${state.choices?.all.length ? choiceButtons(state.choices) : nothing}
+    ${state.lines ? list(state.lines) : nothing}`),
 };

@@ -39,7 +39,7 @@ const usual = ['minutes_min', 'minutes_max', 'start_step_minutes', 'day_minutes_
   'meal_away_minutes', 'meal_from', 'meal_until', 'no_shows_max', 'no_show_days', 'pause_days', 'hold_minutes',
   'offer_minutes'];
 
-const ofDay = ['ahead_from', 'meal_from', 'meal_until'];
+export const ofDay = ['ahead_from', 'meal_from', 'meal_until'];
 const flags = ['only_for_now', 'reservation_needed', 'sitting_down_is_free', 'late_return_counts',
   'presence_on_return'];
 

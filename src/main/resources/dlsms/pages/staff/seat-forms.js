@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { date, libraryNow, moment, time, timeOfDay } from '../times.js';
-import { count, say } from '../words.js';
+import { count, languages, say } from '../words.js';
 import {
   all, areaName, attempt, choose, close, desk, open, path, refreshAreas, refreshBranches, seatName, show,
 } from './desk.js';
@@ -36,7 +36,20 @@ const fieldOfAreas = (/** @type {string} */ area) => html`
   <datalist id="areas">${desk.areas.map((each) => html`<option value=${each.name || each.id}></option>`)}</datalist>`;
 
 /** Returns the id of an area: people type names, but the API needs ids. @param {string} name */
-const areaId = (name) => desk.areas.find((each) => each.name === name)?.id ?? name;
+const areaId = (name) => (desk.areas.find((each) => each.name === name)
+  ?? desk.areas.find((each) => usualName(each) === name))?.id ?? name;
+
+/** The name for readers whose language has none of its own. @param {{name?: string, usual_name?: string}} [place] */
+const usualName = (place) => place?.usual_name ?? place?.name;
+
+/** @param {{name_en?: string, name_de?: string, name_zh?: string}} [place] */
+const localNames = (place) => html`
+  <fieldset class="local-names"><legend>${say('names.title')}</legend>
+    <p class="small">${say('names.how')}</p>
+    ${Object.entries(languages).map(([code, title]) => html`
+      <label class="field" lang=${code}>${title}
+        <input name="name_${code}" maxlength="100" autocomplete="off"
+          .value=${place?.[/** @type {'name_en'} */ (`name_${code}`)] ?? ''}></label>`)}</fieldset>`;
 
 /** @param {string} area its id; empty: to be named @param {boolean} [isNewBranch] */
 export const addSeats = (area, isNewBranch = false) => open(() => form(
@@ -190,16 +203,27 @@ export const retireSeats = (those, done) => attempt(async () => {
   }));
 });
 
+/**
+ * Leaves out the names in each language that have not changed, because a cluster refuses them during an upgrade.
+ *
+ * @param {Record<string, string>} values
+ * @param {Record<string, unknown>} [place]
+ */
+const withNewNames = (values, place) => Object.fromEntries(Object.entries(values)
+  .filter(([name, text]) => !name.startsWith('name_') || text !== (place?.[name] ?? '')));
+
 /** @param {string} id */
 export function editArea(id) {
   const area = desk.areas.find((each) => each.id === id);
   open(() => form(say('staff.edit-area'), html`
-    ${field(say('staff.area-name'), 'name', areaName(id), { isNeeded: true, max: 100, focus: true })}
+    ${field(say('staff.area-name'), 'name', usualName(area), { isNeeded: true, max: 100, focus: true })}
+    ${localNames(area)}
     ${field(say('staff.floor'), 'floor', area?.floor, { max: 50 })}
     ${field(say('staff.contact'), 'contact', area?.contact)}`, {
     text: say('staff.save'),
     send: async (values) => {
-      await ask(`${path(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body: values });
+      const body = withNewNames(values, area);
+      await ask(`${path(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
       await refreshAreas();
       close();
     },
@@ -209,11 +233,12 @@ export function editArea(id) {
 export function editBranch() {
   const branch = desk.branches.find((each) => each.id === desk.branch);
   open(() => form(say('staff.edit-branch'), html`
-    ${field(say('staff.branch-name'), 'name', branch?.name, { isNeeded: true, max: 100, focus: true })}
+    ${field(say('staff.branch-name'), 'name', usualName(branch), { isNeeded: true, max: 100, focus: true })}
+    ${localNames(branch)}
     ${field(say('staff.contact'), 'contact', branch?.contact)}`, {
     text: say('staff.save'),
     send: async (values) => {
-      await ask(path(desk.branch), { verb: 'PATCH', body: values });
+      await ask(path(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
       await refreshBranches();
       close();
     },

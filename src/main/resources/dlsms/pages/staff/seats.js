@@ -9,6 +9,7 @@ import { floorName } from './floors.js';
 import { addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats } from './seat-forms.js';
 import { areaName, desk, seatName, seats, show } from './desk.js';
 import { openPlan, planEditor } from './plan.js';
+import { whoSatHere } from './stays.js';
 import { importTable } from './tables.js';
 import { watchTold, whoWasTold } from './told.js';
 
@@ -108,6 +109,7 @@ function actions() {
     <section class="actions row" aria-label=${say('staff.chosen')}>
       <b class="grow">${count('staff.seat-one', 'staff.seat-many', those.length)}:
         ${those.slice(0, 5).map(seatName).join(', ')}${those.length > 5 ? ' …' : ''}</b>
+      ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
       <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>
       <button @click=${() => closeSeats(those, done)}>${say('staff.close-seats')}</button>
       ${isAnyShut ? html`<button @click=${() => openSeats(those, done)}>${say('staff.open-seats')}</button>` : nothing}

@@ -1,6 +1,7 @@
 import { texts as hall } from './de-hall.js';
+import { texts as history } from './de-history-staff.js';
 import { texts as reports } from './de-reports-staff.js';
 import { texts as staff } from './de-staff.js';
 import { texts as student } from './de.js';
 
-export const texts = { ...student, ...staff, ...reports, ...hall };
+export const texts = { ...student, ...staff, ...hall, ...history, ...reports };

@@ -188,7 +188,6 @@ export const texts = {
   'staff.log': 'Was geschah',
   'staff.look-again': 'Neu laden',
   'staff.log-how': 'Alles, was etwas geändert hat, das Neueste zuerst, so wie die Server es notiert haben.',
-  'staff.log-back': 'Alles durchsuchen, was aufbewahrt wurde',
   'staff.log-search': 'Suchen',
   'staff.log-find': 'Wörter, die vorkommen',
   'staff.entry': 'Eintrag',

@@ -183,7 +183,6 @@ export const texts = {
   'staff.log': 'What happened',
   'staff.look-again': 'Look again',
   'staff.log-how': 'Everything that changed something, the newest first, as the servers wrote it down.',
-  'staff.log-back': 'Search everything that was kept',
   'staff.log-search': 'Search',
   'staff.log-find': 'Words to look for',
   'staff.entry': 'Entry',

@@ -1,6 +1,7 @@
 import { texts as hall } from './zh-hall.js';
+import { texts as history } from './zh-history-staff.js';
 import { texts as reports } from './zh-reports-staff.js';
 import { texts as staff } from './zh-staff.js';
 import { texts as student } from './zh.js';
 
-export const texts = { ...student, ...staff, ...reports, ...hall };
+export const texts = { ...student, ...staff, ...hall, ...history, ...reports };

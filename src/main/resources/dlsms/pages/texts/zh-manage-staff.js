@@ -177,7 +177,6 @@ export const texts = {
   'staff.log': '操作记录',
   'staff.look-again': '刷新',
   'staff.log-how': '所有更改记录，最新的在前，由服务器原样记录。',
-  'staff.log-back': '搜索全部保留的记录',
   'staff.log-search': '搜索',
   'staff.log-find': '搜索关键词',
   'staff.entry': '序号',

@@ -1,0 +1,181 @@
+package dlsms.projection;
+
+import dlsms.codec.OutboxEntry;
+import dlsms.seat.Cause;
+import dlsms.seat.Offer;
+import dlsms.seat.PlaceRecord;
+import dlsms.seat.Reservation;
+import dlsms.seat.Seat;
+import dlsms.seat.SeatEvent;
+import dlsms.seat.SeatId;
+import dlsms.seat.User;
+import dlsms.seat.WaitlistEntry;
+import dlsms.storage.Outbox;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Searches the node's own outbox as if it were the audit log, where there is no PostgreSQL. It reads the disk. */
+public final class OutboxSearch {
+
+    /** The disk is read in pieces of this many entries, the newest piece first. */
+    private static final int PIECE_ENTRIES = 500;
+
+    private final Outbox outbox;
+
+    public OutboxSearch(Outbox outbox) {
+        this.outbox = outbox;
+    }
+
+    /** Returns the time of the oldest event; empty if none was dropped. */
+    public Optional<Instant> keptSince() {
+        long dropped = outbox.completeAfter();
+        return dropped == 0 ? Optional.empty() : first(dropped).map(OutboxEntry::stamp);
+    }
+
+    /**
+     * Returns the matching events, the newest first.
+     *
+     * @param applied the newest entry of the node's state
+     * @param erased the users whose names are neither searched nor returned
+     */
+    public List<AuditEntry> find(AuditQuery query, long applied, Set<Integer> erased) {
+        long dropped = outbox.completeAfter();
+        long newest = Math.min(
+                applied, query.before().map(AuditQuery.LogPosition::index).orElse(applied));
+        var found = new ArrayList<AuditEntry>();
+        for (long last = lastBefore(query.until(), dropped, newest); last > dropped; last -= PIECE_ENTRIES) {
+            for (OutboxEntry entry : piece(last).reversed()) {
+                if (entry.stamp().isBefore(query.from())) {
+                    return found;
+                }
+                found.addAll(matches(entry, query, erased).reversed());
+                if (found.size() >= query.rowsMax()) {
+                    return found.subList(0, query.rowsMax());
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Finds the last index before a time by bisection, because stamps rise with the index. */
+    private long lastBefore(Instant time, long oldest, long newest) {
+        long low = oldest;
+        long high = newest;
+        while (low < high) {
+            long middle = low + (high - low) / 2;
+            if (first(middle).filter(next -> next.stamp().isBefore(time)).isPresent()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return high;
+    }
+
+    private Optional<OutboxEntry> first(long after) {
+        return outbox.after(after, 1, Long.MAX_VALUE).entries().stream().findFirst();
+    }
+
+    private List<OutboxEntry> piece(long last) {
+        return outbox.after(Math.max(0, last - PIECE_ENTRIES), PIECE_ENTRIES, Long.MAX_VALUE).entries().stream()
+                .filter(entry -> entry.position().index() <= last)
+                .toList();
+    }
+
+    private static List<AuditEntry> matches(OutboxEntry entry, AuditQuery query, Set<Integer> erased) {
+        // What staff wrote about an erased person stands at all events of the entry.
+        boolean isAboutErased =
+                entry.events().stream().flatMap(OutboxSearch::users).anyMatch(erased::contains);
+        String reason = isAboutErased ? "" : entry.actor().reason();
+        int end = query.before()
+                .filter(place -> place.index() == entry.position().index())
+                .map(place -> Math.min(place.ordinal(), entry.events().size()))
+                .orElse(entry.events().size());
+        return IntStream.range(0, end)
+                .filter(ordinal -> isWanted(entry, entry.events().get(ordinal), query))
+                .mapToObj(ordinal -> row(entry, ordinal, reason).without(erased))
+                .filter(row -> hasAll(row, query.words()))
+                .toList();
+    }
+
+    private static boolean isWanted(OutboxEntry entry, SeatEvent event, AuditQuery query) {
+        int actor = entry.actor().user().value();
+        return entry.stamp().isBefore(query.until())
+                && query.user()
+                        .map(user -> user == actor || users(event).anyMatch(user::equals))
+                        .orElse(true)
+                && query.seat()
+                        .map(seat -> seats(event).anyMatch(each -> each.value() == seat))
+                        .orElse(true);
+    }
+
+    private static Stream<Integer> users(SeatEvent event) {
+        return event.changed().stream().flatMap(changed -> switch (changed.record()) {
+            case User user -> Stream.of(user.number());
+            case Reservation reservation -> Stream.of(reservation.user().value());
+            case WaitlistEntry entry -> Stream.of(entry.user().value());
+            case Seat seat -> Stream.empty();
+            case PlaceRecord place -> Stream.empty();
+        });
+    }
+
+    private static Stream<SeatId> seats(SeatEvent event) {
+        if (event instanceof SeatEvent.WaiterNotified notified) {
+            return Stream.of(notified.seat());
+        }
+        return event.changed().stream()
+                .flatMap(changed -> Stream.concat(changed.before().stream(), changed.after().stream()))
+                .flatMap(record -> switch (record) {
+                    case Seat seat -> Stream.of(seat.id());
+                    case Reservation reservation -> Stream.of(reservation.seat());
+                    case WaitlistEntry entry ->
+                        Stream.concat(entry.seat().stream(), entry.offer().map(Offer::seat).stream());
+                    case User user -> Stream.empty();
+                    case PlaceRecord place -> Stream.empty();
+                });
+    }
+
+    private static AuditEntry row(OutboxEntry entry, int ordinal, String reason) {
+        EventText text = EventText.of(entry.events().get(ordinal));
+        return new AuditEntry(
+                new AuditQuery.LogPosition(entry.position().index(), ordinal),
+                entry.stamp(),
+                entry.actor().user().value(),
+                entry.actor().name(),
+                text.name(),
+                text.before(),
+                text.after(),
+                reason,
+                otherSeat(entry.events(), ordinal));
+    }
+
+    /** A move is two events in a row: the old reservation ends, and the new one is added. */
+    private static int otherSeat(List<SeatEvent> events, int ordinal) {
+        return events.get(ordinal)
+                .changed()
+                .filter(changed -> changed.cause() == Cause.MOVED)
+                .map(changed -> ordinal + (changed.before().isPresent() ? 1 : -1))
+                .filter(other -> other >= 0 && other < events.size())
+                .flatMap(other -> seats(events.get(other)).findFirst())
+                .map(SeatId::value)
+                .orElse(0);
+    }
+
+    private static boolean hasAll(AuditEntry row, List<String> words) {
+        String text = String.join(
+                        " ",
+                        row.actor(),
+                        row.event(),
+                        row.before().orElse(""),
+                        row.after().orElse(""),
+                        row.reason())
+                .toLowerCase(Locale.ROOT);
+        return words.stream().allMatch(word -> text.contains(word.toLowerCase(Locale.ROOT)));
+    }
+}

@@ -1,0 +1,99 @@
+package dlsms.upkeep;
+
+import dlsms.projection.AuditEntry;
+import dlsms.projection.AuditQuery;
+import dlsms.projection.OutboxSearch;
+import dlsms.seat.Seat;
+import dlsms.seat.SeatId;
+import dlsms.seat.SeatState;
+import dlsms.seat.StateRecord;
+import dlsms.seat.User;
+import dlsms.seat.UserId;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells what happened, from PostgreSQL or else from the node's outbox, with the present names. Any thread. */
+public final class AuditLog {
+
+    private final Gateway gateway;
+    private final Projections projections;
+    private final OutboxSearch outbox;
+
+    AuditLog(Gateway gateway, Projections projections, OutboxSearch outbox) {
+        this.gateway = gateway;
+        this.projections = projections;
+        this.outbox = outbox;
+    }
+
+    /**
+     * The entries that were found, with the people and seats that they name, by number.
+     *
+     * @param keptSince present if older events were dropped
+     */
+    public record Found(
+            List<AuditEntry> entries, Map<Integer, User> users, Map<Integer, Seat> seats, Optional<Instant> keptSince) {
+
+        static final Found NOTHING = new Found(List.of(), Map.of(), Map.of(), Optional.empty());
+    }
+
+    /** The names come from this node's state, so the search works without a majority too. */
+    public CompletableFuture<Result<Found>> search(Call call, AuditQuery query) {
+        Call here = call.here(0);
+        return gateway.read(here, AuditLog::erased)
+                .thenCompose(result -> result.then(erased -> entries(query, erased)))
+                .thenCompose(result -> result.then(entries -> named(here, entries)));
+    }
+
+    private static Set<Integer> erased(SeatState state) {
+        return state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
+    }
+
+    private CompletableFuture<Result<List<AuditEntry>>> entries(AuditQuery query, Set<Integer> erased) {
+        if (!projections.hasDatabase()) {
+            return gateway.aside(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), erased)));
+        }
+        // PostgreSQL may not have heard of an erasure yet.
+        return projections
+                .audit(query)
+                .thenApply(result -> result.map(
+                        rows -> rows.stream().map(row -> row.without(erased)).toList()));
+    }
+
+    /** What the entries name. Their JSON is read before the loop's thread is asked for the records. */
+    private record Mentioned(List<UserId> users, List<SeatId> seats, Optional<Instant> keptSince) {}
+
+    private CompletableFuture<Result<Found>> named(Call call, List<AuditEntry> entries) {
+        return gateway.aside(() -> mentioned(entries))
+                .thenCompose(mentioned -> gateway.read(
+                        call,
+                        state -> new Found(
+                                entries,
+                                byNumber(mentioned.users().stream().map(state::user)),
+                                byNumber(mentioned.seats().stream().map(state::seat)),
+                                mentioned.keptSince())));
+    }
+
+    private Mentioned mentioned(List<AuditEntry> entries) {
+        Stream<Integer> users = entries.stream().flatMap(entry -> entry.person().stream());
+        Stream<Integer> seats =
+                entries.stream().flatMap(entry -> Stream.concat(entry.seat().stream(), entry.previousSeat().stream()));
+        return new Mentioned(
+                users.distinct().map(UserId::new).toList(),
+                seats.distinct().map(SeatId::new).toList(),
+                projections.hasDatabase() ? Optional.empty() : outbox.keptSince());
+    }
+
+    private static <R extends StateRecord> Map<Integer, R> byNumber(Stream<Optional<R>> records) {
+        return records.flatMap(Optional::stream).collect(Collectors.toMap(StateRecord::number, Function.identity()));
+    }
+}
