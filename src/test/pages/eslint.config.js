@@ -8,7 +8,7 @@ const optional = {
   allowFunctions: ['color-mix'],
   allowProperties: [
     'accent-color', 'appearance', 'color-scheme', 'contain-intrinsic-size', 'content-visibility', 'field-sizing', 'mask',
-    'outline', 'overscroll-behavior', 'scrollbar-gutter', 'scrollbar-width', 'user-select',
+    'forced-color-adjust', 'hyphens', 'outline', 'overscroll-behavior', 'scrollbar-gutter', 'scrollbar-width', 'user-select',
   ],
   allowPropertyValues: { overflow: ['clip'], 'overflow-wrap': ['anywhere'] },
   allowSelectors: ['backdrop', 'dir', 'focus-visible', 'has'],

@@ -12,6 +12,8 @@ import { nextFree, summary } from './free.js';
 
 /** @typedef {(area: string) => string} Address of an area's plan */
 
+/** @typedef {{now: Date, known: Date}} Times with the moment to which the figures belong */
+
 /** More cards at once would be too small. */
 const cardsMax = 9;
 
@@ -24,33 +26,33 @@ const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', '
  * @param {Area[]} areas
  * @param {Seat[]} seats of the branch
  * @param {Hours} hours
- * @param {Date} now
+ * @param {Times} times
  * @param {Address} address
  */
-export function areaCards(areas, seats, hours, now, address) {
+export function areaCards(areas, seats, hours, times, address) {
   const isWall = matchMedia('(min-width: 700px) and (min-height: 500px)').matches;
   const turns = isWall ? Math.ceil(areas.length / cardsMax) : 1;
   const size = Math.ceil(areas.length / turns);
-  const turn = Math.floor(now.getTime() / turnMillis) % turns;
+  const turn = Math.floor(times.now.getTime() / turnMillis) % turns;
   const shown = areas.slice(turn * size, (turn + 1) * size);
   const columns = Math.ceil(Math.sqrt(shown.length));
   return html`
     <main class="areas columns-${columns}">
-      ${shown.map((area) => card(area, seats.filter((seat) => seat.area === area.id), hours, now, address))}
+      ${shown.map((area) => card(area, seats.filter((seat) => seat.area === area.id), hours, times, address))}
     </main>
     ${turns > 1 ? html`<aside class="turn">${turn + 1} / ${turns}</aside>` : nothing}`;
 }
 
-/** @param {Area} area @param {Seat[]} seats @param {Hours} hours @param {Date} now @param {Address} address */
-function card(area, seats, hours, now, address) {
+/** @param {Area} area @param {Seat[]} seats @param {Hours} hours @param {Times} times @param {Address} address */
+function card(area, seats, hours, { now, known }, address) {
   const id = area.id ?? '';
   const closes = hours.closes(id, now);
-  const { free, kind, all } = summary(seats, now, Boolean(closes));
+  const { free, kind, all } = summary(seats, known, Boolean(closes));
   const says = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
   return html`
     <section class="area ${kind}" aria-label=${area.name ?? ''}>
       <div><h2><a href=${address(id)}>${area.name}</a></h2>
-        <p>${[floorName(area.floor), about(kind, seats, hours, now, closes)].filter(Boolean).join(' · ')}</p></div>
+        <p>${[floorName(area.floor), about(kind, seats, hours, known, closes)].filter(Boolean).join(' · ')}</p></div>
       <strong>${says}</strong>
       <progress aria-hidden="true" max=${Math.max(all, 1)} value=${kind === 'closed' ? 0 : all - free}></progress>
     </section>`;

@@ -4,19 +4,10 @@ import { ask, Problem } from '../api.js';
 import { html, nothing, render } from '../lib/lit-html.js';
 import { nameOf } from '../standing.js';
 import { say } from '../words.js';
+import { addressField, printedAddress, slipWarning } from './address.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {{id: string, name: string}} Place */
-
-/**
- * The printed codes stay on the desks for years. Their address must be the one that people open, not the one by which
- * the printing computer reaches the server.
- */
-const lastAddress = 'dlsms.codes-address';
-const localHosts = ['localhost', '127.0.0.1', '[::1]'];
-
-/** With a longer host name, no phone reads the code from a chair. */
-const hostMax = 150;
 
 const root = /** @type {HTMLElement} */ (document.getElementById('codes'));
 const wanted = new URLSearchParams(location.search);
@@ -30,21 +21,10 @@ const page = {
   seats: [],
   branch: wanted.get('branch') ?? '',
   area: wanted.get('area') ?? '',
-  address: localStorage.getItem(lastAddress) ?? location.origin,
   notice: '',
   isKnown: false,
   isSignedOut: false,
 };
-
-/** Returns the origin of a website's address, without a path. @param {string} typed @returns {string | undefined} */
-function origin(typed) {
-  try {
-    const url = new URL(typed);
-    return /^https?:$/.test(url.protocol) && url.host.length <= hostMax ? url.origin : undefined;
-  } catch {
-    return undefined;
-  }
-}
 
 async function look() {
   try {
@@ -68,7 +48,7 @@ async function look() {
 
 function show() {
   document.title = say('codes-title');
-  const address = origin(page.address);
+  const address = printedAddress()?.origin;
   render(html`<main>
     <h1>${say('codes-title')}</h1>
     ${page.notice ? html`<p class="alert" role="alert">${page.notice}
@@ -80,7 +60,6 @@ function show() {
 
 /** @param {string | undefined} address */
 function choices(address) {
-  const isLocal = address && localHosts.includes(new URL(address).hostname);
   return html`
     <p>${say('codes-hint')}</p>
     <form @submit=${(/** @type {SubmitEvent} */ event) => event.preventDefault()}>
@@ -88,10 +67,7 @@ function choices(address) {
       <label>${say('codes-area')}
         ${choice([{ id: '', name: say('codes-all') }, ...page.areas], page.area,
     (id) => choose(page.branch, id))}</label>
-      <label class="address">${say('codes-address')}
-        <input type="url" name="address" .value=${page.address} aria-invalid=${!address} @change=${typed}></label>
-      ${isLocal || !address ? html`<p class="alert address" role="alert">
-        ${say(address ? 'codes-local' : 'codes-bad-address')}</p>` : nothing}
+      ${addressField(show)}
       <button class="main" type="button" ?disabled=${!address || !page.seats.length} @click=${() => print()}>
         ${say('codes-print')}</button>
     </form>`;
@@ -111,20 +87,13 @@ function choose(branch, area) {
   look();
 }
 
-/** @param {Event} event */
-function typed(event) {
-  page.address = /** @type {HTMLInputElement} */ (event.target).value.trim();
-  localStorage.setItem(lastAddress, page.address);
-  show();
-}
-
 /** @param {Seat} seat @param {string} address */
 function code(seat, address) {
   const label = nameOf(seat);
   const picture = `/code.svg?${new URLSearchParams({ address: `${address}/s/${seat.id}` })}`;
   return html`
     <li data-seat=${seat.id}><strong>${label}</strong><img src=${picture} alt=${say('codes-seat', { label })}>
-      <small>${say('codes-scan')}</small>
+      <small>${say('codes-scan')}</small>${slipWarning()}
       <small>${page.areas.find((each) => each.id === seat.area)?.name ?? seat.area}</small></li>`;
 }
 

@@ -1,72 +1,83 @@
 /**
- * Draws the plan of an area as one picture that fits the screen. A free seat has a frame, and a taken one has a bar
+ * Draws the plan of an area as one picture that fills the screen. A free seat has a frame, and a taken one has a bar
  * across.
  */
 
 import { html, nothing, svg } from '../lib/lit-html.js';
-import { nearest, place } from '../room.js';
 import { nameOf } from '../standing.js';
 import { say } from '../words.js';
 import { isFree, summary } from './free.js';
+import { apart } from './layout.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
-/** @typedef {{x: number, y: number}} Point */
+/** @typedef {import('./layout.js').Layout} Layout */
 
-/**
- * If staff have not set the positions, the seats are drawn in rows. This is their ratio of width to height, about that
- * of a screen.
- */
-const rowShare = 1.8;
-
-/**
- * The distance between the centres of the two nearest seats, in units of the picture. Browsers draw no tiny letters.
- */
-const apart = 100;
 const edge = 7;
 
-/** A longer name is drawn narrower. */
-const nameCharsMax = 4;
+/** A letter is about this wide, as a share of its height. Chinese ones are as wide as high. */
+const letterShare = 0.68;
 
-/** @param {Seat[]} seats @param {Date} now @param {boolean} isOpen */
-export function planOf(seats, now, isOpen) {
-  const { free, kind } = summary(seats, now, isOpen);
-  const places = layout([...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0)));
-  const width = Math.max(...places.map(({ at }) => at.x), 0) + apart;
-  const height = Math.max(...places.map(({ at }) => at.y), 0) + apart;
+/** The width that the name of a seat may have, and the largest height of its letters. */
+const nameWidth = 76;
+const letterMax = 36;
+
+/** A longer name with several words has two lines. */
+const lineCharsMax = 6;
+
+/** @param {Layout} layout @param {Date} now @param {boolean} isOpen */
+export function planOf({ places, shapes, width, height }, now, isOpen) {
+  const { free, kind, all } = summary(places.map(({ seat }) => seat), now, isOpen);
   const figure = kind === 'closed' ? say('hall-closed') : kind === 'full' ? say('hall-full') : String(free);
+  const letters = Math.max(30, Math.max(width, height) / 60);
   return html`
     <main class="floor">
       <p class="area ${kind}"><strong>${figure}</strong>
-        ${kind === 'closed' ? nothing : say('hall-of', { all: seats.length })}
-        <span class="key free">${say('hall-is-free')}</span><span class="key taken">${say('hall-is-taken')}</span></p>
-      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', { free, all: seats.length })}>
-        ${places.map(({ seat, at }) => drawn(seat, at, isOpen && isFree(seat, now)))}</svg>
+        ${kind === 'closed' || kind === 'full' ? nothing : html`<span>${say('hall-of', { all })}</span>`}
+        <span class="keys"><span class="key free">${say('hall-is-free')}</span>
+          <span class="key taken">${say('hall-is-taken')}</span></span></p>
+      <svg viewBox="0 0 ${width} ${height}" role="img" aria-label=${say('hall-plan', { free, all })}>
+        ${shapes.map(outline)}
+        ${places.map(({ seat, x, y }) => drawn(seat, x, y, isOpen && isFree(seat, now)))}
+        ${shapes.map((each) => caption(each, letters))}</svg>
     </main>`;
 }
 
-/** @param {Seat} seat @param {Point} at @param {boolean} free */
-function drawn(seat, at, free) {
-  const name = nameOf(seat);
-  const size = apart - 2 * edge;
-  return svg`<g class="seat ${free ? 'free' : 'taken'}" data-seat=${seat.id ?? 0}
-      transform="translate(${at.x} ${at.y})">
-    <rect x=${edge} y=${edge} width=${size} height=${size} rx="14"></rect>
-    ${free ? nothing : svg`<line x1="30" x2="70" y1="74" y2="74"></line>`}
-    <text x="50" y="59" textLength=${name.length > nameCharsMax ? 72 : nothing}
-      lengthAdjust="spacingAndGlyphs">${name}</text></g>`;
+/** @param {import('./layout.js').Shape} shape */
+const outline = ({ kind, x, y, width, height }) => (kind === 'LABEL' ? nothing : svg`
+  <rect class=${kind === 'TABLE' ? 'table' : 'walls'} x=${x} y=${y} rx=${kind === 'TABLE' ? 10 : 0}
+    width=${Math.max(width, 1)} height=${Math.max(height, 1)}></rect>`);
+
+/**
+ * The name of a room stands at its top, because there are seats in its middle. In a plan that was turned, the text is
+ * turned with its shape, so that it still has room.
+ *
+ * @param {import('./layout.js').Shape} shape @param {number} letters their largest height
+ */
+function caption({ kind, x, y, width, height, text, isTurned }, letters) {
+  if (!text) {
+    return nothing;
+  }
+  const [along, across] = isTurned ? [height, width] : [width, height];
+  const size = kind === 'LABEL' ? letters : Math.min(letters, Math.max(14, along / (ems(text) + 1)));
+  const isRoom = kind !== 'TABLE' && kind !== 'LABEL';
+  return svg`<text class="caption ${isRoom ? 'of-room' : ''}" font-size=${size}
+    transform=${isTurned ? `translate(${x + width} ${y}) rotate(90)` : `translate(${x} ${y})`}
+    x=${isRoom ? size / 2 : along / 2} y=${isRoom ? size : across / 2}>${text}</text>`;
 }
 
-/** @param {Seat[]} seats @returns {{seat: Seat, at: Point}[]} */
-function layout(seats) {
-  if (seats.length < 2 || !seats.every((seat) => seat.position)) {
-    const columns = Math.ceil(Math.sqrt(seats.length * rowShare));
-    return seats.map((seat, at) => ({ seat, at: { x: apart * (at % columns), y: apart * Math.floor(at / columns) } }));
-  }
-  const points = seats.map(place);
-  const left = Math.min(...points.map((each) => each.x));
-  const top = Math.min(...points.map((each) => each.y));
-  const scale = apart / nearest(points);
-  return seats.map((seat, at) => ({
-    seat, at: { x: (points[at].x - left) * scale, y: (points[at].y - top) * scale },
-  }));
+/** The estimated width of a text, in heights of its letters. @param {string} text */
+const ems = (text) => [...text].reduce((sum, letter) => sum + (letter > '\u2e7f' ? 1 : letterShare), 0);
+
+/** @param {Seat} seat @param {number} x @param {number} y of its centre @param {boolean} free */
+function drawn(seat, x, y, free) {
+  const name = nameOf(seat);
+  const gap = name.length > lineCharsMax ? name.lastIndexOf(' ') : -1;
+  const lines = gap > 0 ? [name.slice(0, gap), name.slice(gap + 1)] : [name];
+  const size = apart - 2 * edge;
+  return svg`<g class="seat ${free ? 'free' : 'taken'}" data-seat=${seat.id ?? 0}
+      transform="translate(${x - apart / 2} ${y - apart / 2})">
+    <rect x=${edge} y=${edge} width=${size} height=${size} rx="14"></rect>
+    ${free ? nothing : svg`<line x1="30" x2="70" y1="79" y2="79"></line>`}
+    ${lines.map((line, at) => svg`<text x="50" y=${lines.length > 1 ? 29 + 28 * at : 50}
+      font-size=${Math.min(letterMax - 6 * (lines.length - 1), nameWidth / ems(line))}>${line}</text>`)}</g>`;
 }

@@ -8,6 +8,7 @@ import { languages, locale, say, speak } from '../words.js';
 import { hasAccount, isSetUp, read, setUp } from './account.js';
 import { areaCards } from './areas.js';
 import { Hours } from './hours.js';
+import { arrange } from './layout.js';
 import { planOf } from './plan.js';
 import { ScreenSeats, sleep } from './seats.js';
 
@@ -40,6 +41,7 @@ export class Screen {
     this.show();
     loadLibrary(() => this.show());
     setInterval(() => this.tick(), tickMillis);
+    addEventListener('resize', () => this.show());
     await this.run();
   }
 
@@ -80,7 +82,10 @@ export class Screen {
   }
 
   tick() {
-    if (this.seats && Date.now() - (this.lookedAt ?? 0) > lookMillis) {
+    // When seats have moved, staff have probably moved tables and walls too.
+    const hasMoved = this.wanted.has('area') && this.seats?.layout !== this.layout;
+    this.layout = this.seats?.layout;
+    if (this.seats && (hasMoved || Date.now() - (this.lookedAt ?? 0) > lookMillis)) {
       this.findAreas().catch(() => {}); // the known hours are valid for days
     }
     this.show();
@@ -96,6 +101,7 @@ export class Screen {
   }
 
   show() {
+    this.root.classList.remove('plan', 'beside');
     render(!isSetUp() ? this.welcome() : this.seats?.heardAt ? this.wall() : this.waiting(), this.root);
   }
 
@@ -140,15 +146,24 @@ export class Screen {
     const seats = [...(this.seats?.seats.values() ?? [])];
     const hours = /** @type {Hours} */ (this.hours);
     const area = this.areas.find((each) => each.id === this.wanted.get('area'));
+    const layout = area && arrange(seats.filter((each) => each.area === area.id), area.plan?.shapes ?? [],
+      { width: innerWidth, height: innerHeight }, !this.wanted.has('upright'));
+    // Without a connection the figures stay as they were. Else seats would seem to fall free as reservations end.
+    const isStale = this.isStale();
+    const known = isStale ? new Date(now.getTime() - (this.seats?.silentMillis() ?? 0)) : now;
+    const since = { time: withDay(known, now) };
+    this.root.classList.toggle('stale', isStale);
+    this.root.classList.toggle('plan', Boolean(layout));
+    this.root.classList.toggle('beside', Boolean(layout?.isBeside));
     return html`
-      <header><h1>${area ? area.name : say('hall-now')}</h1>
+      <header><h1>${area ? area.name : isStale ? say('hall-then', since) : say('hall-now')}</h1>
         <p class="where"><a href=${this.address(this.branch)}>${this.branch?.name}</a></p>
         <time>${clock(now)}</time></header>
       ${this.wanted.get('branch') === this.branch?.id ? nothing : this.choice()}
-      ${area
-        ? planOf(seats.filter((each) => each.area === area.id), now, Boolean(hours.closes(area.id ?? '', now)))
-        : areaCards(this.areas, seats, hours, now, (id) => this.address(this.branch, id))}
-      <footer>${brand()}<p>${this.isStale() ? say('hall-stale', { time: this.lastHeard() })
+      ${layout
+        ? planOf(layout, known, Boolean(hours.closes(area.id ?? '', now)))
+        : areaCards(this.areas, seats, hours, { now, known }, (id) => this.address(this.branch, id))}
+      <footer>${brand()}<p role="status" class=${isStale ? 'lost' : nothing}>${isStale ? say('hall-lost', since)
         : hours.closes('', now) ? say('hall-hint') : ''}</p><p>${this.opening(now)}</p></footer>`;
   }
 
@@ -161,15 +176,11 @@ export class Screen {
   /** @param {Branch | undefined} branch @param {string} [area] */
   address(branch, area) {
     const query = new URLSearchParams({ branch: branch?.id ?? '', ...(area && { area }) });
-    return `?${query}${this.wanted.has('light') ? '&light' : ''}`;
+    return `?${query}${['light', 'upright'].map((each) => (this.wanted.has(each) ? `&${each}` : '')).join('')}`;
   }
 
   isStale() {
     return (this.seats?.silentMillis() ?? 0) > staleMillis;
-  }
-
-  lastHeard() {
-    return clock(new Date(this.seats?.heardAt ?? 0));
   }
 
   /** @param {Date} now */
@@ -179,7 +190,9 @@ export class Screen {
       return this.hours?.isEndless(closes, now) ? '' : say('hall-open', { time: clock(closes) });
     }
     const opens = this.hours?.opens('', now);
-    return !opens ? say('hall-closed')
-      : say('hall-opens', { time: `${date(opens) === date(now) ? '' : `${shortDay(opens)} `}${clock(opens)}` });
+    return !opens ? say('hall-closed') : say('hall-opens', { time: withDay(opens, now) });
   }
 }
+
+/** The time, with its day unless that is today. @param {Date} moment @param {Date} now */
+const withDay = (moment, now) => `${date(moment) === date(now) ? '' : `${shortDay(moment)} `}${clock(moment)}`;

@@ -1,10 +1,12 @@
 /** Shows a day as a grid of seats and hours. Reservations can be moved with the mouse or the arrow keys. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { clock, libraryNow, time } from '../times.js';
-import { say } from '../words.js';
+import { clock, date, libraryNow, time } from '../times.js';
+import { count, say } from '../words.js';
 import { bookFor } from './booking.js';
 import { areaName, desk, seatName, seats, show } from './desk.js';
+import { keep, kept } from './kept.js';
+import { openOn } from './open-times.js';
 import { openReservation } from './reservation.js';
 
 /** @typedef {import('./desk.js').Reservation} Reservation */
@@ -31,7 +33,13 @@ const edgePart = 1 / 4;
 const holdMillis = 350;
 
 /** The period that is shown, in milliseconds. */
-const shown = { from: 0, until: 1 };
+const shown = { from: 0, until: 1, date: '' };
+
+/** The grid begins at least this long before now. */
+const lookBack = 30 * minute;
+
+/** Where the page has scrolled the grid last, and for which day and hour. */
+let placed = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, left: 0 };
 
 /** @typedef {{reservation: Reservation, seat: number, until: number}} Move */
 
@@ -42,14 +50,36 @@ let moved;
 function chooseHours(day, reservations) {
   const start = time(day.start_time).getTime();
   const end = time(day.end_time).getTime();
-  const open = day.open_periods ?? [];
-  const isAlways = open.length === 0 || open.some((each) => time(each.end_time).getTime() - start >= end - start);
-  const opens = isAlways ? start + usual.from * hour : Math.min(...open.map((each) => time(each.start_time).getTime()));
-  const closes = isAlways ? start + usual.until * hour : Math.max(...open.map((each) => time(each.end_time).getTime()));
+  const open = desk.areas.flatMap((area) => openOn(day, area.id));
+  const limited = open.filter((each) => each.end - each.start < end - start);
+  const now = libraryNow().getTime();
+  const times = [
+    ...limited.flatMap((each) => [each.start, each.end]),
+    ...limited.length && limited.length === open.length ? [] : [start + usual.from * hour, start + usual.until * hour],
+    ...open.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : [],
+  ];
   const begins = reservations.map((each) => Math.max(start, time(each.start_time).getTime()));
   const ends = reservations.map((each) => Math.min(end, time(each.end_time).getTime()));
-  shown.from = Math.floor((Math.min(opens, ...begins) - start) / hour) * hour + start;
-  shown.until = Math.ceil((Math.max(closes, ...ends) - start) / hour) * hour + start;
+  shown.from = Math.floor((Math.min(...times, ...begins) - start) / hour) * hour + start;
+  shown.until = Math.ceil((Math.max(...times, ...ends) - start) / hour) * hour + start;
+  shown.date = day.date ?? '';
+}
+
+/** Scrolls the grid to the present hour. It follows the clock until somebody scrolls it sideways. */
+export function keepNearNow() {
+  const grid = document.querySelector('section.grid');
+  const now = libraryNow();
+  const hours = date(now) === shown.date ? Math.max(0, Math.floor((now.getTime() - lookBack - shown.from) / hour)) : 0;
+  const isNew = grid !== placed.grid || shown.date !== placed.date;
+  if (grid && !moved && (isNew || (hours !== placed.hours && grid.scrollLeft === placed.left))) {
+    const width = grid.querySelector('.hours span')?.getBoundingClientRect().width ?? 0;
+    grid.scrollLeft = hours * width * (getComputedStyle(grid).direction === 'rtl' ? -1 : 1);
+    placed = { grid, date: shown.date, hours, left: grid.scrollLeft };
+  }
+}
+
+export function returnToNow() {
+  placed.grid = null;
 }
 
 /** @param {number} at */
@@ -60,14 +90,17 @@ const share = (at) => (100 * (Math.min(Math.max(at, shown.from), shown.until) - 
 const place = (from, until) =>
   `inset-inline-start: calc(${share(from)}% + 1px); inline-size: calc(${share(until) - share(from)}% - 3px)`;
 
-/** The hour on the reader's clock, without minutes. @param {number} at */
-const hourOf = (at) => Number(clock(new Date(at)).match(/\d+/)?.[0]);
+/** @param {string | undefined} area */
+const foldName = (area) => `${desk.branch}/${area}`;
+
+/** @param {string | undefined} area */
+const isFolded = (area) => kept('folded').includes(foldName(area));
 
 /** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
 export function dayGrid(day, reservations) {
   chooseHours(day, reservations);
-  const count = Math.round((shown.until - shown.from) / hour);
-  const hours = Array.from({ length: count }, (_, at) => shown.from + at * hour);
+  const length = Math.round((shown.until - shown.from) / hour);
+  const hours = Array.from({ length }, (_, at) => shown.from + at * hour);
   /** @type {Map<number, Reservation[]>} */
   const bySeat = new Map();
   for (const each of reservations) {
@@ -76,35 +109,55 @@ export function dayGrid(day, reservations) {
       bySeat.set(seat ?? 0, [...(bySeat.get(seat ?? 0) ?? []), each]);
     }
   }
-  const now = libraryNow().getTime();
-  const isNow = now > shown.from && now < shown.until;
+  const letters = [...desk.live?.seats.values() ?? []].reduce((most, each) => Math.max(most, seatName(each).length), 0);
   return html`
-    <section class="grid" aria-label=${say('staff.seats-by-hours')} .style=${`--hours: ${count}`}
+    <section class="grid" aria-label=${say('staff.seats-by-hours')}
+        .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 13)}rem`}
         @click=${bookAt} @pointerdown=${grab} @keydown=${key} @touchmove=${still} @contextmenu=${still}>
       <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
-        <div>${hours.map((at) => html`<span>${hourOf(at)}</span>`)}</div></div>
-      ${desk.areas.map((area) => html`
-        <section class="area"><h2>${areaName(area.id)}<small>${inUse(area.id, reservations)}</small></h2>
-          <ul>${seats(area.id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? [], day))}</ul></section>`)}
-      ${isNow ? html`<div class="now" aria-hidden="true"><i
-        .style=${`inset-inline-start: ${share(now)}%`}></i></div>` : nothing}
+        <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
+      ${desk.areas.map(({ id }) => html`
+        <section class="area ${isFolded(id) ? 'folded' : ''}">${heading(id, day, reservations)}
+          ${isFolded(id) ? nothing : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
+            <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? [], day))}</ul>`}</section>`)}
       <p class="unseen" role="status">${moved ? say('staff.moving', {
         name: moved.reservation.user_name ?? '', seat: seatName(desk.live?.seats.get(moved.seat)),
         time: clock(new Date(moved.until)) }) : ''}</p>
     </section>`;
 }
 
-/** @param {string | undefined} area @param {Reservation[]} reservations */
-function inUse(area, reservations) {
+function nowMark() {
+  const now = libraryNow().getTime();
+  return now >= shown.from && now < shown.until
+    ? html`<i class="now" .style=${`inset-inline-start: ${share(now)}%`}></i>` : nothing;
+}
+
+/** @param {string | undefined} area @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
+function heading(area, day, reservations) {
   const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
-  return say('staff.in-use', { used, all: seats(area).length });
+  const all = seats(area).length;
+  const fold = () => { keep('folded', foldName(area), !isFolded(area)); show(); };
+  return html`
+    <h2><button aria-expanded=${!isFolded(area)} @click=${fold}><span>${areaName(area)}</span>
+      <small>${!openOn(day, area).length ? say('staff.closed') : day.date === date(libraryNow())
+        ? say('staff.in-use', { used, all }) : count('staff.seat-one', 'staff.seat-many', all)}</small></button></h2>`;
+}
+
+/** Hatches the times between the open ones. @param {string | undefined} area @param {Schemas['OpenDay']} day */
+function closedHours(area, day) {
+  const open = openOn(day, area);
+  return [shown.from, ...open.map((each) => each.end)]
+    .map((from, at) => [share(from), share(open[at]?.start ?? shown.until)])
+    .filter(([from, until]) => from < until)
+    .map(([from, until]) => html`
+      <i class="shut" .style=${`inset-inline-start: ${from}%; inline-size: ${until - from}%`}></i>`);
 }
 
 /** @param {Seat} seat @param {Reservation[]} reservations @param {Schemas['OpenDay']} day */
 const line = (seat, reservations, day) => html`
   <li class="line" data-seat=${seat.id}>
     <button class="seat-name" aria-label=${say('staff.book-seat', { seat: seatName(seat) })}
-      @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)}<small>${seat.people && seat.people > 1
+      @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${seat.people && seat.people > 1
         ? say('staff.people-at', { count: seat.people }) : seat.features?.includes('power') ? '⚡' : ''}</small>
     </button>
     <div class="track">${closed(seat, day)}${reservations
@@ -147,10 +200,11 @@ function block(each, others, seat) {
   const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
   const said = say(standing, { time: by });
   const times = `${clock(new Date(from))} – ${clock(new Date(end))}`;
+  const where = say('staff.seat-named', { seat: seatName(seat) });
   return html`
     <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"
       data-reservation=${each.id} .reservation=${each}
-      title="${each.user_name}, ${times}, ${said}" aria-label="${each.user_name}, ${times}, ${said}"
+      title="${each.user_name}, ${times}, ${said}" aria-label="${each.user_name}, ${where}, ${times}, ${said}"
       .style=${place(from, until)} @click=${() => openReservation(each)}><span>${mark}${each.user_name}${each.away
         ? ` · ${said}` : ''}</span></button>`;
 }
@@ -290,7 +344,7 @@ function key(event) {
     return;
   }
   const to = begin(reservation);
-  const all = desk.areas.flatMap((area) => seats(area.id));
+  const all = desk.areas.filter((area) => !isFolded(area.id)).flatMap((area) => seats(area.id));
   const at = all.findIndex((seat) => seat.id === to.seat);
   const isFromRight = getComputedStyle(/** @type {Element} */ (event.target)).direction === 'rtl';
   const later = isFromRight ? 'ArrowLeft' : 'ArrowRight';

@@ -19,6 +19,7 @@ import { closeDialog } from './dialog.js';
  * @property {() => void} [enter] when it is opened, and when another branch is chosen
  * @property {() => void} [seatsChanged]
  * @property {() => Drawn} view
+ * @property {() => void} [drawn] after each drawing
  */
 
 const lastBranch = 'dlsms.branch';
@@ -27,6 +28,9 @@ const lastBranch = 'dlsms.branch';
 const patienceMillis = 200;
 
 const saidMillis = 8_000;
+
+/** Screen readers need a moment to find the page again after a dialog. They would miss what it says earlier. */
+const returnMillis = 150;
 
 export const desk = {
   isKnown: false,
@@ -47,6 +51,8 @@ export const desk = {
   /** Sentences about what went wrong, and about what was done. */
   problem: '',
   said: '',
+  /** A dialog was closed a moment ago. */
+  isReturning: false,
   /** The API's name for the reason of the last refusal. */
   refusal: '',
   /** @type {(() => Drawn) | undefined} */
@@ -217,6 +223,7 @@ export function refused(error) {
 export function open(view) {
   desk.problem = '';
   desk.refusal = '';
+  desk.said = '';
   desk.dialog = view;
   show();
   // The focus goes to the first field, not to the button that closes the dialog.
@@ -230,6 +237,8 @@ export function close() {
   closeDialog(document.querySelector('dialog'));
   desk.dialog = undefined;
   desk.problem = '';
+  desk.isReturning = true;
+  setTimeout(() => { desk.isReturning = false; show(); }, returnMillis);
   show();
   if (document.activeElement === document.body) {
     // If the element that had the focus is gone, people who use the keyboard continue at the beginning of the page.

@@ -1,7 +1,7 @@
 /** The search for a card, a name, an ID or a seat. A scanner types the number and presses Enter. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { plain, say } from '../words.js';
+import { count, plain, say } from '../words.js';
 import { bookFor } from './booking.js';
 import { areaName, attempt, desk, seatName, seats, show } from './desk.js';
 import { findPeople, value } from './parts.js';
@@ -21,6 +21,8 @@ const state = {
   /** @type {Seat[]} */
   seats: [],
   at: -1,
+  /** The text to which the results belong. */
+  searched: '',
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   next: undefined,
 };
@@ -36,12 +38,14 @@ async function search() {
     state.seats = text ? seats().filter((each) => plain(seatName(each)).startsWith(plain(text)))
       .slice(0, seatsMax) : [];
     state.at = -1;
+    state.searched = text;
     show();
   }
 }
 
 function clear() {
   state.text = '';
+  state.searched = '';
   state.people = [];
   state.seats = [];
   /** @type {HTMLInputElement} */ (document.getElementById('find')).value = '';
@@ -116,5 +120,7 @@ export function finder() {
         ${all.map((each, at) => html`
           <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
             <b>${each.name}</b> <small>${each.more}</small></li>`)}</ul>
+      <p class="unseen" role="status">${all.length ? count('today.found-one', 'today.found-many', all.length)
+        : state.searched.length > 1 ? say('today.found-none') : ''}</p>
     </div>`;
 }

@@ -10,9 +10,10 @@ import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
 import { attention, refreshAttention } from './attention.js';
 import {
-  attempt, choose, close, desk, drawWith, enter, isOperator, isStaff, looked, show, signedOut,
+  attempt, branchName, choose, close, desk, drawWith, enter, isOperator, isStaff, looked, show, signedOut,
 } from './desk.js';
 import { openDialog } from './dialog.js';
+import { firstSteps, refreshSteps, stepList, stepsLink } from './first-steps.js';
 import { fields, problem, value } from './parts.js';
 import { today } from './today.js';
 
@@ -38,6 +39,7 @@ const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 
 /** @type {Record<string, Entry>} */
 const pages = {
+  start: { title: 'steps.title', page: () => firstSteps },
   today: { title: 'staff.today', page: () => today, isForAll: true, isOfLibrary: true },
   seats: { title: 'staff.seats', page: async () => (await import('./seats.js')).seatsPage, isForAll: true,
     count: () => desk.live?.seats.size },
@@ -88,12 +90,14 @@ async function turn() {
   }
   show();
   refreshAttention();
+  refreshSteps();
 }
 
 drawWith(() => {
   render(mayEnter() ? work() : desk.user ? forStaffOnly() : desk.isKnown ? signIn() : desk.isSlow ? waits() : nothing,
     root);
   openDialog(root.querySelector('dialog'));
+  desk.page?.drawn?.();
 });
 
 const waits = () => html`
@@ -144,7 +148,15 @@ const forStaffOnly = () => html`
 
 const welcome = () => html`
   <h1>${say('staff.welcome')}</h1>
-  <p class="lead">${say('staff.no-branch')} <a href="#seats">${say('staff.seats')}</a></p>`;
+  <p class="lead">${say('staff.no-branch')} <a href="#seats">${say('staff.seats')}</a></p>
+  ${isOpen(pages.start) ? stepList() : nothing}`;
+
+/** @param {Event} event */
+const chooseBranch = (event) => attempt(async () => {
+  await choose(value(event));
+  refreshSteps();
+  await refreshAttention();
+});
 
 const work = () => html`
   <a class="skip" href="#content" @click=${(/** @type {Event} */ event) => {
@@ -153,17 +165,18 @@ const work = () => html`
   }}>${say('staff.skip')}</a>
   <aside class="menu">
     ${desk.branches.length > 1 ? html`
-      <select class="branch" aria-label=${say('staff.branch')}
-          @change=${(/** @type {Event} */ event) => attempt(() => choose(value(event)).then(refreshAttention))}>
+      <div class="place several"><span aria-hidden="true">${branchName()}</span>
+      <select class="branch" aria-label=${say('staff.branch')} @change=${chooseBranch}>
         ${desk.branches.map((each) => html`
           <option value=${each.id} ?selected=${each.id === desk.branch}>${each.name || each.id}</option>`)}
-      </select>` : html`<p class="branch">${desk.branches[0]?.name ?? say('staff.desk')}</p>`}
+      </select></div>` : html`<p class="place">${branchName() || say('staff.desk')}</p>`}
     <nav aria-label=${say('staff.menu')}>${Object.entries(pages)
-      .filter(([name, page]) => isOpen(page) && (name === shown || (page.isNeeded?.() ?? true)))
+      .filter(([name, page]) => name !== 'start' && isOpen(page) && (name === shown || (page.isNeeded?.() ?? true)))
       .map(([name, page]) => html`
         <a href="#${name}" aria-current=${name === shown ? 'page' : nothing}>${say(page.title)}
           <small>${page.count?.() || nothing}</small></a>`)}</nav>
     <footer>
+      ${isOpen(pages.start) ? stepsLink(shown === 'start') : nothing}
       <select aria-label=${say('staff.language')} lang=${language}
           @change=${(/** @type {Event} */ event) => speak(/** @type {keyof typeof languages} */ (value(event)))}>
         ${Object.entries(languages).map(([id, name]) => html`
@@ -171,17 +184,17 @@ const work = () => html`
       <button class="quiet" @click=${signOut}>${say('staff.sign-out')}</button>
     </footer>
   </aside>
-  <main id="content" tabindex="-1">
+  <main id="content" tabindex="-1" class=${shown === 'today' && desk.branch ? 'at-today' : nothing}>
     ${desk.dialog ? nothing : desk.live?.isOld() ? html`<p class="alert" role="status">
       ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>` : problem()}
     ${!desk.branch && pages[shown].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
-  <p class="said" role="status">${desk.said}</p>
+  <p class="said" role="status">${desk.dialog || desk.isReturning ? '' : desk.said}</p>
   ${desk.dialog ? html`
     <dialog aria-labelledby="dialog-title" @cancel=${(/** @type {Event} */ event) => {
       event.preventDefault();
       close();
-    }}>${desk.dialog()}</dialog>` : nothing}`;
+    }}>${desk.dialog()}<p class="said" role="status">${desk.said}</p></dialog>` : nothing}`;
 
 async function start() {
   const refused = comeBack();

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
+import { addressField, printedAddress, slipWarning } from '../hall/address.js';
 import { count, say } from '../words.js';
 import { importOf } from './csv.js';
 import { close, desk, look, open, show } from './desk.js';
@@ -116,11 +117,12 @@ const codesTable = () => [['student_id', 'name', 'code'],
 
 const codes = () => html`
   <div class="title no-print"><h1>${count('staff.code-one', 'staff.code-many', state.codes.length)}</h1>
-    <button class="main" @click=${() => print()}>${say('staff.print')}</button>
+    <button class="main" ?disabled=${!printedAddress()} @click=${() => print()}>${say('staff.print')}</button>
     <button @click=${() => save('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
     <button @click=${() => { state.codes = []; show(); }}>${say('staff.done')}</button></div>
   <p class="lead no-print">${say('staff.codes-how')}</p>
+  <div class="printed-address no-print">${addressField(show)}</div>
   <ul class="codes">${state.codes.map((each) => html`<li>
     <b>${each.name}</b><span>${each.student_id}</span><strong>${each.code}</strong>
-    <small>${say('staff.code-use', { address: location.host })}</small></li>`)}</ul>`;
+    <small>${say('staff.code-use', { address: printedAddress()?.host ?? '…' })}</small>${slipWarning()}</li>`)}</ul>`;
 

@@ -31,11 +31,14 @@ export function openPerson(user) {
     <h3>${say('staff.seats-of')}</h3>
     ${reservations === undefined ? html`<ul class="seats-of waits"></ul>`
       : reservations.length ? html`<ul class="seats-of">${reservations.map((each) => html`<li>
-        <b>${seatNameOf(each.seat_id)}</b> <span class="grow">${span(each)}<br><small>${standing(each)}</small></span>
+        <b id="seat-${each.id}"><span class="unseen">${say('staff.seat')} </span>${seatNameOf(each.seat_id)}</b>
+        <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}</small></span>
         ${isOpen(each) ? html`${each.status === 'CONFIRMED' || each.away ? html`
-          <button type="button" @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>
+          <button type="button" aria-describedby="seat-${each.id} when-${each.id}"
+            @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>
             ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>` : nothing}
-          <button type="button" class="quiet" @click=${() => openReservation(each)}>${say('staff.change')}</button>`
+          <button type="button" class="quiet" aria-describedby="seat-${each.id} when-${each.id}"
+            @click=${() => openReservation(each)}>${say('staff.change')}</button>`
           : nothing}</li>`)}</ul>` : html`<p class="small">${say('staff.no-seats-of')}</p>`}`,
   undefined, html`
     <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>

@@ -6,9 +6,10 @@ import { clock, date, libraryNow, moment, shortDay, time } from '../times.js';
 import { count, say } from '../words.js';
 import { attention } from './attention.js';
 import { bookFor } from './booking.js';
-import { dayGrid } from './day.js';
+import { dayGrid, keepNearNow, returnToNow } from './day.js';
 import { all, areaName, desk, look, path, seatNameOf, seats } from './desk.js';
 import { finder } from './find.js';
+import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
 import { checkIn, dayAndTime, openReservation } from './reservation.js';
 
 /** @typedef {import('./desk.js').Reservation} Reservation */
@@ -62,14 +63,16 @@ async function refresh() {
     const from = state.date && `&from_date=${state.date}`;
     const day = (await ask(`${branch}/openDays?day_count=1${from}`)).days[0];
     const isToday = time(day.start_time).getTime() <= now && time(day.end_time).getTime() > now;
-    const [reservations, waitlist, current] = await Promise.all([
+    const [reservations, waitlist, current, openTimes] = await Promise.all([
       all(`${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`, 'reservations'),
       all(`${branch}/waitlist?`, 'entries'),
       isToday ? undefined : all(`${branch}/reservations?${soonest}`, 'reservations'),
+      loadOpenTimes(day),
     ]);
     if (asked === [desk.branch, state.date].join()) {
       const waiting = waitlist.filter(isWaiting);
       Object.assign(state, { day, reservations, waiting, current: current ?? reservations });
+      useOpenTimes(openTimes);
       desk.waiting = waiting.length;
     }
   });
@@ -90,7 +93,12 @@ export const today = {
     state.reservations = [];
     state.current = [];
     state.waiting = [];
+    forgetOpenTimes();
     refresh();
+  },
+  drawn() {
+    keepNearNow();
+    keepFocus();
   },
   seatsChanged: refreshSoon,
   view: () => html`
@@ -104,10 +112,22 @@ export const today = {
       <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
     </div>
     <div class="work">
-      <div class="todo">${due()}${away()}${waiting()}</div>
-      ${state.day ? dayGrid(state.day, state.reservations) : html`<div class="grid empty"></div>`}
+      <div class="todo" @focusin=${keepFocus}>${due()}${away()}${waiting()}</div>
+      <div class="day-sheet"><div role="status">${state.day ? closedNotice(state.day) : nothing}</div>
+        ${state.day ? dayGrid(state.day, state.reservations) : html`<div class="grid empty"></div>`}</div>
     </div>`,
 };
+
+/** The button in the lists that had the focus last. @type {Element | undefined} */
+let focused;
+
+/** A row leaves its list when the person is checked in. The keyboard then goes on at the search. */
+function keepFocus() {
+  if (focused && !focused.isConnected && document.activeElement === document.body) {
+    document.getElementById('find')?.focus({ preventScroll: true });
+  }
+  focused = document.activeElement?.closest('.todo button') ?? undefined;
+}
 
 function summary() {
   const now = libraryNow();
@@ -116,7 +136,7 @@ function summary() {
   const next = state.current.filter((each) => each.status === 'CONFIRMED'
     && time(each.start_time).getTime() < now.getTime() + hour).length;
   const missed = state.reservations.filter((each) => each.status === 'NO_SHOW').length;
-  return !usable || !state.day ? '' : [
+  return !usable || !state.day || !(used || next || state.day.open_periods?.length) ? '' : [
     say('staff.in-use', { used, all: usable }),
     next ? count('staff.due-one', 'staff.due-many', next) : '',
     missed ? count('staff.missed-one', 'staff.missed-many', missed) : '',
@@ -130,6 +150,12 @@ function turn(days) {
   refresh();
 }
 
+function backToNow() {
+  state.date = '';
+  returnToNow();
+  refresh();
+}
+
 function dayChoice() {
   const shown = state.date || date(libraryNow());
   return html`
@@ -139,6 +165,7 @@ function dayChoice() {
       <span aria-live="polite">${shortDay(moment(shown, '12:00'))}</span>
       <button class="quiet" aria-label=${say('staff.day-after')} @click=${() => turn(1)}><span
         class="turns">›</span></button>
+      <button class="quiet to-now" @click=${backToNow}>${say('today.now')}</button>
     </div>`;
 }
 
@@ -151,7 +178,8 @@ function dayChoice() {
  * @param {unknown[]} rows
  */
 const list = (title, when, none, rows) => html`
-  <section><h2>${say(title)} ${rows.length ? html`<span>${say(when)}</span>` : nothing}</h2>
+  <section class=${rows.length ? 'has-rows' : nothing}><h2>${say(title)}
+    ${rows.length ? html`<b>${rows.length}</b> <span aria-hidden="true">${say(when)}</span>` : nothing}</h2>
     ${rows.length ? html`<ul>${rows}</ul>` : html`<p class="small">${say(none)}</p>`}</section>`;
 
 /** @param {Reservation} each @param {import('../words.js').Text} action */
@@ -159,11 +187,17 @@ function person(each, action) {
   const by = time(each.check_in_deadline ?? each.start_time);
   const isLate = by.getTime() < libraryNow().getTime() + 5 * minute;
   return html`<li>
-    <b>${seatNameOf(each.seat_id)}</b>
     <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
-    <time class=${isLate ? 'late' : ''}>${clock(by)}</time>
-    <button aria-label="${say(action)}: ${each.user_name}" @click=${() => checkIn(each)}>${say(action)}</button></li>`;
+    <small id="row-${each.id}">${seatOf(each.seat_id)}
+      <time class=${isLate ? 'late' : ''}><span class="unseen">${say(each.away ? 'staff.back-by' : 'staff.here-by')}
+        </span>${clock(by)}</time></small>
+    <button aria-label="${say(action)}: ${each.user_name}" aria-describedby="row-${each.id}"
+      @click=${() => checkIn(each)}>${say(action)}</button></li>`;
 }
+
+/** @param {number | undefined} id */
+const seatOf = (id) => html`
+  <b><span class="unseen">${say('staff.seat')} </span>${id ? seatNameOf(id) : say('staff.any')}</b>`;
 
 /** @param {Reservation} one @param {Reservation} other */
 const byDeadline = (one, other) => time(one.check_in_deadline ?? one.start_time).getTime()
@@ -183,9 +217,9 @@ function away() {
 
 function waiting() {
   return list('staff.waiting', 'staff.since', 'staff.none-waiting', state.waiting.map((each) => html`<li>
-    <b>${each.seat_id ? seatNameOf(each.seat_id) : say('staff.any')}</b>
     <span class="name">${each.user_name}</span>
-    <time>${clock(time(each.create_time))}</time>
+    <small>${seatOf(each.seat_id)}
+      <time><span class="unseen">${say('staff.since')} </span>${clock(time(each.create_time))}</time></small>
     <button aria-label="${say('staff.give-seat')}: ${each.user_name}"
       @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
         seat: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>

@@ -26,6 +26,8 @@ export const texts = {
   'hall-choose': 'Bibliothek wählen',
   'hall-hint': 'An einen freien Tisch setzen und den Code scannen: Schon ist der Platz reserviert.',
   'hall-stale': 'Keine Verbindung seit {time}. Die Zahlen können sich geändert haben.',
+  'hall-then': 'Freie Plätze, Stand {time}',
+  'hall-lost': 'Keine Verbindung seit {time}. Die Zahlen sind von diesem Zeitpunkt.',
   'hall-open': 'Offen bis {time}',
   'hall-opens': 'Öffnet {time}',
   'hall-closed': 'zu',
@@ -70,6 +72,8 @@ export const texts = {
     + 'Bitte die Adresse eingeben, die alle benutzen.',
   'codes-bad-address': 'Das ist keine Adresse einer Website, oder sie ist zu lang. '
     + 'Sie sieht aus wie https://plaetze.example.org.',
+  'codes-network': 'Diese Adresse gilt nur in Ihrem Netz. Über Mobilfunk lässt sie sich nicht öffnen.',
+  'codes-trial': 'Nur zur Probe: Telefone erreichen diese Adresse nicht.',
   'codes-print': 'Drucken',
   'codes-scan': 'Scannen und hier sitzen',
   'codes-seat': 'Platz {label}',

@@ -1,7 +1,9 @@
+import { texts as desk } from './en-desk-staff.js';
 import { texts as manage } from './en-manage-staff.js';
 import { texts as rules } from './en-rules-staff.js';
 
 export const texts = {
+  ...desk,
   ...manage,
   ...rules,
   'staff.desk': 'Library desk',

@@ -1,0 +1,56 @@
+/**
+ * The address that is printed on codes and slips. They are used for years, so it must be the one that people open, not
+ * the one by which the printing computer reaches the server.
+ */
+
+import { html, nothing } from '../lib/lit-html.js';
+import { say } from '../words.js';
+
+const kept = 'dlsms.codes-address';
+
+/** With a longer host name, no phone reads the code from a chair. */
+const hostMax = 150;
+
+const thisComputer = /^(.*\.)?localhost\.?$|^127(\.\d+){3}$|^0\.0\.0\.0$|^\[::1?\]$/;
+
+/** Private IP addresses, and names that only a local network resolves. */
+const thisNetwork = [
+  /^(10\.\d+|192\.168|169\.254|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+$/, /^\[(f[cd]..|fe80):/, /^[^.:]+$/,
+  /\.(local|lan|internal|home\.arpa)$/,
+];
+
+const typed = () => localStorage.getItem(kept) ?? location.origin;
+
+/** The address without a path. @returns {URL | undefined} undefined: what was typed is no website's address */
+export function printedAddress() {
+  try {
+    const url = new URL(typed());
+    return /^https?:$/.test(url.protocol) && url.host.length <= hostMax ? new URL(url.origin) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function warning() {
+  const host = printedAddress()?.hostname;
+  return !host ? 'codes-bad-address' : thisComputer.test(host) ? 'codes-local'
+    : thisNetwork.some((each) => each.test(host)) ? 'codes-network' : undefined;
+}
+
+/** The field for the address, and what is wrong with it. @param {() => void} changed */
+export function addressField(changed) {
+  const flaw = warning();
+  const take = (/** @type {Event} */ event) => {
+    localStorage.setItem(kept, /** @type {HTMLInputElement} */ (event.target).value.trim());
+    changed();
+  };
+  return html`
+    <label class="field address">${say('codes-address')}
+      <input type="url" name="address" .value=${typed()} aria-invalid=${!printedAddress()}
+        aria-describedby=${flaw ? 'address-flaw' : nothing} @change=${take}></label>
+    ${flaw ? html`<p id="address-flaw" class="alert address" role="alert">${say(flaw)}</p>` : nothing}`;
+}
+
+/** The warning that is printed on each slip, so that nobody hands out useless ones. */
+export const slipWarning = () => (warning() === 'codes-local'
+  ? html`<small class="trial">${say('codes-trial')}</small>` : nothing);

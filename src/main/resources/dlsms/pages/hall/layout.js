@@ -1,0 +1,96 @@
+/** Arranges the seats, tables and walls of an area so that they are as large as the screen allows. */
+
+import { nearest, place } from '../room.js';
+
+/** @typedef {import('dlsms/api').components['schemas']} Schemas */
+/** @typedef {{x: number, y: number}} Point */
+/** @typedef {{width: number, height: number}} Size */
+/** @typedef {Point & Size & {kind?: string, text?: string, isTurned?: boolean}} Shape */
+/** @typedef {Size & {places: (Point & {seat: Schemas['Seat']})[], shapes: Shape[]}} Layout */
+
+/** The size of a seat with the space around it, in units of the picture. Browsers draw no tiny letters. */
+export const apart = 100;
+
+/** The space around a plan, so that the lines of its walls are not cut off. */
+const margin = 6;
+
+/** The plan's editor draws seats between these sizes, in the units of the API. */
+const cellMin = 40;
+const cellMax = 400;
+
+/** A plan is turned by a quarter only if it becomes this much larger. */
+const turnGain = 1.3;
+
+/**
+ * @param {Schemas['Seat'][]} seats
+ * @param {Schemas['PlanShape'][]} shapes
+ * @param {Size} screen
+ * @param {boolean} mayTurn
+ * @returns {Layout & {isBeside: boolean}} with whether the figures stand beside the plan or above it
+ */
+export function arrange(seats, shapes, screen, mayTurn) {
+  const sorted = [...seats].sort((one, other) => (one.id ?? 0) - (other.id ?? 0));
+  const drawn = sorted.length && sorted.every((seat) => seat.position) ? asDrawn(sorted, shapes) : undefined;
+  // These shares of the screen are what hall.css leaves for the plan.
+  const above = { width: screen.width * 0.96, height: screen.height - 0.27 * Math.min(screen.width, screen.height) };
+  const beside = { width: screen.width * 0.73, height: screen.height * 0.94 };
+  const choices = (screen.width > screen.height ? [above, beside] : [above]).flatMap((room) =>
+    (drawn ? [drawn, ...mayTurn ? [turned(drawn)] : []] : [inRows(sorted, room)]).map((layout, at) => ({
+      ...layout, isBeside: room === beside, worth: scaleIn(room, layout) / (at ? turnGain : 1) })));
+  return choices.reduce((best, each) => (each.worth > best.worth ? each : best));
+}
+
+/** @param {Size} room @param {Size} plan */
+const scaleIn = (room, plan) => Math.min(room.width / plan.width, room.height / plan.height);
+
+/** Seats without positions stand in rows. @param {Schemas['Seat'][]} seats @param {Size} room @returns {Layout} */
+function inRows(seats, room) {
+  const sizeWith = (/** @type {number} */ columns) =>
+    ({ width: apart * columns, height: apart * Math.max(1, Math.ceil(seats.length / columns)) });
+  const columns = seats.map((_, at) => at + 1)
+    .reduce((best, each) => (scaleIn(room, sizeWith(each)) > scaleIn(room, sizeWith(best)) ? each : best), 1);
+  const places = seats.map((seat, at) =>
+    ({ seat, x: apart * (at % columns + 0.5), y: apart * (Math.floor(at / columns) + 0.5) }));
+  return { ...sizeWith(columns), places, shapes: [] };
+}
+
+/** @param {Schemas['Seat'][]} seats @param {Schemas['PlanShape'][]} given @returns {Layout} */
+function asDrawn(seats, given) {
+  const shapes = given.map(({ x = 0, y = 0, width = 0, height = 0, kind, text }) =>
+    ({ x, y, width, height, kind, text }));
+  const points = seats.map(place);
+  const cell = seatSize(points, shapes);
+  const boxes = [...shapes,
+    ...points.map(({ x, y }) => ({ x: x - cell / 2, y: y - cell / 2, width: cell, height: cell }))];
+  const scale = apart / cell;
+  const left = Math.min(...boxes.map((each) => each.x));
+  const top = Math.min(...boxes.map((each) => each.y));
+  const moved = (/** @type {Point} */ { x, y }) => ({ x: (x - left) * scale + margin, y: (y - top) * scale + margin });
+  return {
+    width: (Math.max(...boxes.map((each) => each.x + each.width)) - left) * scale + 2 * margin,
+    height: (Math.max(...boxes.map((each) => each.y + each.height)) - top) * scale + 2 * margin,
+    places: seats.map((seat, at) => ({ seat, ...moved(points[at]) })),
+    shapes: shapes.map((each) => ({ ...each, ...moved(each), width: each.width * scale, height: each.height * scale })),
+  };
+}
+
+/** Seats grow until they touch each other, a table or a wall. @param {Point[]} points @param {Shape[]} shapes */
+function seatSize(points, shapes) {
+  let free = Infinity;
+  for (const { x, y, width, height } of shapes) {
+    for (const at of points) {
+      free = Math.min(free, 2 * Math.abs(Math.max(x - at.x, at.x - x - width, y - at.y, at.y - y - height)));
+    }
+  }
+  const size = Math.min(nearest(points), Math.max(free, cellMax));
+  return size === Infinity ? cellMax : Math.max(size, cellMin);
+}
+
+/** Turns a plan clockwise by a quarter. It is never mirrored. @param {Layout} plan @returns {Layout} */
+const turned = ({ width, height, places, shapes }) => ({
+  width: height,
+  height: width,
+  places: places.map(({ seat, x, y }) => ({ seat, x: height - y, y: x })),
+  shapes: shapes.map((each) => ({
+    ...each, x: height - each.y - each.height, y: each.x, width: each.height, height: each.width, isTurned: true })),
+});
