@@ -70,6 +70,7 @@ class HallCodesTest {
         browser.open(node.uri("/hall/codes.html?branch=Main%20Library&area=Silent%20Study%20Zone"));
         var code = browser.find(".codes li[data-seat='3'] img");
         browser.await("[role=alert]", "Phones can’t open this address");
+        browser.await(".codes li", "Trial only");
         looksFine("codes");
         String read = read(ImageIO.read(new ByteArrayInputStream(browser.pictureOf(code))));
         assertThat(URI.create(read)).isEqualTo(node.uri("/s/3"));
@@ -78,7 +79,7 @@ class HallCodesTest {
         var address = browser.find("input[name=address]");
         address.clear();
         address.sendKeys("https://seats.example.org/\n");
-        browser.awaitNo("[role=alert]");
+        browser.awaitNo("[role=alert], .trial");
         code = browser.find(".codes li[data-seat='4'] img");
         assertThat(read(ImageIO.read(new ByteArrayInputStream(browser.pictureOf(code)))))
                 .isEqualTo("https://seats.example.org/s/4");

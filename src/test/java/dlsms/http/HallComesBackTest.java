@@ -45,11 +45,14 @@ class HallComesBackTest {
             cable.pull();
             browser.run(TIME_PASSES);
             browser.await("footer", "No connection since");
+            browser.await(".stale h1", "Free seats at");
+            assertThat(browser.barriers()).isEmpty();
             browser.picture(Path.of("target/pictures/hall-no-connection.png"));
             node.one.clock.forward(Duration.ofHours(25)); // its token is good for a day
             close(node, 1);
             cable.plug();
             browser.await(".area strong", "14");
+            browser.awaitNo(".stale");
 
             node.one.clock.forward(Duration.ofSeconds(2)); // tokens of the same second stay good
             erase(node, "screen-");

@@ -148,6 +148,8 @@ class StaffDeskTest {
 
     @Test
     void aFreeTimeIsPressedToBookIt() {
+        // The driver presses the middle of the line, which lies behind the seats' names late in the day.
+        browser.ask("document.querySelector('.grid').scrollLeft = 0");
         browser.press("[data-seat='22'] .track");
         browser.find("dialog select[name=seat]");
         assertThat(browser.ask("return document.querySelector('dialog select[name=seat]').value"))

@@ -153,6 +153,11 @@ class StaffFirstDayTest {
         looksWell("today-closed");
         browser.pressText("Now");
         browser.awaitNo(".closed-day");
+        browser.resize(390, 844);
+        looksWell("today-phone");
+        browser.resize(800, 1100);
+        browser.picture(StaffPagesTest.PICTURES.resolve("today-tablet.png"));
+        browser.resize(1280, 820);
     }
 
     @Test
@@ -190,6 +195,7 @@ class StaffFirstDayTest {
         browser.await(".seat-name", "Gruppenarbeitsraum 2");
         assertThat(browser.texts(".menu select.branch option")).hasSize(5);
         assertThat(cutOff(".menu, .place, nav a, .grid h2 button, .seat-name")).isEmpty();
+        assertThat(browser.find(".place").getSize().height).as("two lines").isLessThan(70);
         looksWell("today-german");
         browser.set(".menu select.branch", "Lane");
         browser.find(".block");
@@ -242,7 +248,8 @@ class StaffFirstDayTest {
             browser.awaitThat("""
                     const plan = document.querySelector('.floor svg');
                     const [box, scale] = [plan.getBBox(), plan.getScreenCTM().a];
-                    return box.width * box.height * scale * scale > 0.45 * innerWidth * innerHeight
+                    const [wide, high] = [box.width * scale / innerWidth, box.height * scale / innerHeight];
+                    return Math.max(wide, high) > 0.7 && wide * high > 0.35
                       && document.documentElement.scrollHeight <= innerHeight;
                     """);
             browser.picture(StaffPagesTest.PICTURES.resolve(picture + (isPortrait ? "-portrait.png" : ".png")));

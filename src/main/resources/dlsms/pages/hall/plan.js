@@ -18,7 +18,7 @@ const edge = 7;
 const letterShare = 0.68;
 
 /** The width that the name of a seat may have, and the largest height of its letters. */
-const nameWidth = 76;
+const nameWidth = 68;
 const letterMax = 36;
 
 /** A longer name with several words has two lines. */

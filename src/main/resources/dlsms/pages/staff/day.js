@@ -86,9 +86,9 @@ export function returnToNow() {
 const share = (at) => (100 * (Math.min(Math.max(at, shown.from), shown.until) - shown.from))
   / (shown.until - shown.from);
 
-/** @param {number} from @param {number} until */
-const place = (from, until) =>
-  `inset-inline-start: calc(${share(from)}% + 1px); inline-size: calc(${share(until) - share(from)}% - 3px)`;
+/** A block in the last minutes of a day keeps room to be pressed. @param {number} from @param {number} until */
+const place = (from, until) => `inset-inline-start: min(${share(from)}% + 1px, 100% - 24px);
+  inline-size: calc(${share(until) - share(from)}% - 3px)`;
 
 /** @param {string | undefined} area */
 const foldName = (area) => `${desk.branch}/${area}`;
@@ -112,8 +112,9 @@ export function dayGrid(day, reservations) {
   const letters = [...desk.live?.seats.values() ?? []].reduce((most, each) => Math.max(most, seatName(each).length), 0);
   return html`
     <section class="grid" aria-label=${say('staff.seats-by-hours')}
-        .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 13)}rem`}
-        @click=${bookAt} @pointerdown=${grab} @keydown=${key} @touchmove=${still} @contextmenu=${still}>
+        .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 14)}rem`}
+        @click=${bookAt} @pointerdown=${grab} @keydown=${key} @keyup=${uncover}
+        @touchmove=${still} @contextmenu=${still}>
       <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
         <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
       ${desk.areas.map(({ id }) => html`
@@ -124,6 +125,13 @@ export function dayGrid(day, reservations) {
         name: moved.reservation.user_name ?? '', seat: seatName(desk.live?.seats.get(moved.seat)),
         time: clock(new Date(moved.until)) }) : ''}</p>
     </section>`;
+}
+
+/** The browser leaves a focused block partly behind the names of the seats. @param {KeyboardEvent} event */
+function uncover(event) {
+  if (event.key === 'Tab') {
+    blockAt(event)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }
 }
 
 function nowMark() {

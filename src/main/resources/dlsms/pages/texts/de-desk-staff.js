@@ -42,7 +42,7 @@ export const texts = {
   'steps.codes-tick': 'Die Codes kleben auf den Tischen',
   'steps.codes-go': 'Codes drucken',
   'steps.screen': 'Bildschirm in der Halle',
-  'steps.screen-how': 'Öffnen Sie diese Seite auf einem Bildschirm am Eingang. Er zeigt dann die freien Plätze.',
+  'steps.screen-how': 'Ein Bildschirm am Eingang zeigt die freien Plätze. Öffnen Sie die Anzeige auf diesem Gerät.',
   'steps.screen-done': 'Ein Bildschirm ist eingerichtet.',
   'steps.screen-tick': 'Wir brauchen keinen Bildschirm',
   'steps.screen-go': 'Anzeige öffnen',

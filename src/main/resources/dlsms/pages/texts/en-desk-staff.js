@@ -40,7 +40,7 @@ export const texts = {
   'steps.codes-tick': 'The codes are on the desks',
   'steps.codes-go': 'Print the codes',
   'steps.screen': 'Screen in the hall',
-  'steps.screen-how': 'Open this page on a screen at the entrance, and it shows the free seats.',
+  'steps.screen-how': 'A screen at the entrance shows the free seats. Open its page on that device.',
   'steps.screen-done': 'A screen is set up.',
   'steps.screen-tick': 'We need no screen',
   'steps.screen-go': 'Open the screen',

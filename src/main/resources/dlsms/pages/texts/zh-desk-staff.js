@@ -41,7 +41,7 @@ export const texts = {
   'steps.codes-tick': '二维码已贴在桌上',
   'steps.codes-go': '打印二维码',
   'steps.screen': '大厅屏幕',
-  'steps.screen-how': '在入口处的屏幕上打开此页面，即可显示空闲座位。',
+  'steps.screen-how': '入口处的屏幕可以显示空闲座位，请在该设备上打开屏幕页面。',
   'steps.screen-done': '已设置屏幕。',
   'steps.screen-tick': '本馆不需要屏幕',
   'steps.screen-go': '打开屏幕页面',
