@@ -92,6 +92,9 @@ class StaffFirstDayTest {
         looksWell("first-steps-sign-in");
         browser.keys(Keys.ESCAPE);
         browser.awaitNo("dialog");
+        browser.pressText("Stop reminding me");
+        browser.find(".to-steps:not(.open):focus");
+        browser.ask("localStorage.removeItem('dlsms.first-steps')"); // later the list must give way by itself
     }
 
     @Test
@@ -142,6 +145,11 @@ class StaffFirstDayTest {
     @Test
     @Order(4)
     void aFoldedAreaStaysFoldedAndAClosedDayLooksClosed() {
+        lane.staff(
+                "/v1/openingHours:set",
+                ("{'branch':'Lane','area':'Zeitschriften','time_zone':'%s',"
+                                + "'special_days':[{'date':'%s','open_times':[{'opens':'10:00','closes':'12:00'}]}]}")
+                        .formatted(zone, LocalDate.now(zone).plusDays(1)));
         browser.find(".grid .area:nth-of-type(2) h2 button").sendKeys(Keys.ENTER);
         browser.open(node.uri("/staff"));
         browser.await(".grid h2 [aria-expanded=false]", "Lesesaal");
@@ -149,7 +157,8 @@ class StaffFirstDayTest {
         browser.press(".days button[aria-label='The next day']");
         browser.await(".closed-day", "Stocktaking");
         browser.await(".closed-day", "Opens again");
-        assertThat(browser.texts(".grid h2 small")).containsOnly("Closed");
+        assertThat(browser.texts(".grid h2 small")).containsExactly("Closed", "Closed", "8 seats");
+        browser.await(".closed-day", "Open all the same: Zeitschriften");
         looksWell("today-closed");
         browser.pressText("Now");
         browser.awaitNo(".closed-day");
