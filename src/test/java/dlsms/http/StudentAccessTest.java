@@ -120,7 +120,8 @@ class StudentAccessTest {
         alice.check(picture);
         String cutOff = "return [...document.querySelectorAll('.page, main, .sheet, .card, nav a, button')]"
                 + ".filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.outerHTML)";
-        assertThat((List<?>) browser.ask(cutOff)).as("what is cut off: " + picture)
+        assertThat((List<?>) browser.ask(cutOff))
+                .as("what is cut off: " + picture)
                 .isEmpty();
     }
 

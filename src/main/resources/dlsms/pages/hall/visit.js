@@ -20,6 +20,20 @@ const minuteMillis = 60_000;
 /** People can sit down for these numbers of hours, if the seat is free and the library open for that long. */
 const lengths = [1, 2, 3];
 
+/**
+ * Returns the end of a stay. It is a quarter of an hour on the clock where the rules allow that.
+ *
+ * @param {number} now @param {number} millis the desired length
+ * @param {Partial<import('dlsms/api').components['schemas']['BookingRules']>} rules
+ */
+function roundEnd(now, millis, rules) {
+  const quarter = hourMillis / 4;
+  const latest = now + (rules.minutes_max ?? Infinity) * minuteMillis;
+  const round = Math.min(Math.round((now + millis) / quarter), Math.floor(latest / quarter)) * quarter;
+  const isAllowed = (rules.length_step_minutes ?? 1) === 1 && round - now > (rules.minutes_min ?? 0) * minuteMillis;
+  return isAllowed ? round : Math.min(now + millis, latest);
+}
+
 /** The actions that the kiosk offers, and the API method of each. */
 const methods = /** @type {const} */ ({ CHECK_IN: 'checkIn', END: 'end' });
 
@@ -167,8 +181,7 @@ export class Visit {
     const query = new URLSearchParams({ area: seat.area ?? '' });
     const rules = await this.ask(`/v1/branches/${encodeURIComponent(this.branch)}/bookingRules?${query}`);
     const end = Math.min(
-      now + this.hours * hourMillis,
-      now + (rules.minutes_max ?? Infinity) * minuteMillis,
+      roundEnd(now, this.hours * hourMillis, rules),
       seat.available_until ? time(seat.available_until).getTime() : Infinity,
       this.open.find((each) => each.start <= now && now < each.end)?.end ?? Infinity,
     );

@@ -184,7 +184,8 @@ export function tell(entry, placeName) {
   const row = { ...before, ...after };
   const event = entry.event ?? '';
   const values = valuesOf(entry, row, placeName);
-  const [name, ...said] = sentenceFor(event, before, after);
+  const isRetimed = event === 'Moved' && entry.previous_seat && entry.previous_seat.id === entry.seat?.id;
+  const [name, ...said] = isRetimed ? ['Retimed'] : sentenceFor(event, before, after);
   const isByOther = entry.actor_id ? entry.actor_id !== entry.person?.id
     : !['system', 'anonymous'].includes(entry.actor ?? '');
   const kind = Object.entries(kinds).find(([, field]) => field in row)?.[0];

@@ -3,9 +3,9 @@
  * area.
  */
 
+import { floorName } from '../floors.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { count, say } from '../words.js';
-import { floorName } from './floors.js';
 import { addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats } from './seat-forms.js';
 import { areaName, desk, seatName, seats, show } from './desk.js';
 import { openPlan, planEditor } from './plan.js';

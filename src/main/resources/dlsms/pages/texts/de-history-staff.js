@@ -72,6 +72,8 @@ export const texts = {
   'did.Extended-by': '{actor} hat {seat} für {person} bis {end} verlängert',
   'did.Shortened': '{person} hat die Zeit an {seat} bis {end} verkürzt',
   'did.Shortened-by': '{actor} hat die Zeit von {person} an {seat} bis {end} verkürzt',
+  'did.Retimed': '{person} hat die Zeit an {seat} auf {when} geändert',
+  'did.Retimed-by': '{actor} hat die Zeit von {person} an {seat} auf {when} geändert',
   'did.Moved': '{person} hat von {from} zu {seat} gewechselt',
   'did.Moved-by': '{actor} hat {person} von {from} nach {seat} umgesetzt',
   'did.WentAway': '{person} hat {seat} für eine Pause bis spätestens {release} verlassen',

@@ -151,7 +151,6 @@ export const texts = {
   'staff.branch-name': 'Name der Bibliothek',
   'staff.area-name': 'Name des Bereichs',
   'staff.floor': 'Stockwerk',
-  'staff.floor-number': 'Stockwerk {floor}',
   'staff.contact': 'Wen man dort fragt',
   'staff.first-label': 'Erste Beschriftung',
   'staff.how-many': 'Wie viele',

@@ -72,6 +72,8 @@ export const texts = {
   'did.Extended-by': '{actor} extended {seat} for {person} until {end}',
   'did.Shortened': '{person} shortened the time at {seat} to end at {end}',
   'did.Shortened-by': '{actor} shortened the time of {person} at {seat} to end at {end}',
+  'did.Retimed': '{person} changed the time at {seat} to {when}',
+  'did.Retimed-by': '{actor} changed the time of {person} at {seat} to {when}',
   'did.Moved': '{person} moved from {from} to {seat}',
   'did.Moved-by': '{actor} moved {person} from {from} to {seat}',
   'did.WentAway': '{person} left {seat} for a break until {release} at the latest',

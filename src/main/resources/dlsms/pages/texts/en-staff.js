@@ -148,7 +148,6 @@ export const texts = {
   'staff.branch-name': 'Name of the library',
   'staff.area-name': 'Name of the area',
   'staff.floor': 'Floor',
-  'staff.floor-number': 'Floor {floor}',
   'staff.contact': 'Whom to ask there',
   'staff.first-label': 'First label',
   'staff.how-many': 'How many',

@@ -72,6 +72,8 @@ export const texts = {
   'did.Extended-by': '{actor} 为 {person} 将 {seat} 延长至 {end}',
   'did.Shortened': '{person} 将 {seat} 的预约缩短至 {end}',
   'did.Shortened-by': '{actor} 将 {person} 在 {seat} 的预约缩短至 {end}',
+  'did.Retimed': '{person} 将 {seat} 的时间改为 {when}',
+  'did.Retimed-by': '{actor} 将 {person} 在 {seat} 的时间改为 {when}',
   'did.Moved': '{person} 从 {from} 换到了 {seat}',
   'did.Moved-by': '{actor} 将 {person} 从 {from} 换到了 {seat}',
   'did.WentAway': '{person} 暂离 {seat}，最迟 {release} 返回',

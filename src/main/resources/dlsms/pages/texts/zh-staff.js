@@ -147,7 +147,6 @@ export const texts = {
   'staff.branch-name': '图书馆名称',
   'staff.area-name': '区域名称',
   'staff.floor': '楼层',
-  'staff.floor-number': '{floor} 层',
   'staff.contact': '联系人',
   'staff.first-label': '起始编号',
   'staff.how-many': '数量',
