@@ -97,7 +97,7 @@ const shell = () => html`
     <p class="unseen" role="status">${page.said}</p>
     <p class="unseen heard" aria-live="assertive">${page.heard}</p>
     ${draw(asksDigits() ? 'digits' : page.desk ? 'desk' : page.tab)}
-    ${page.undo ? undo()?.undoBar() : nothing}
+    ${page.undo && !page.isBusy ? undo()?.undoBar() : nothing}
   </div>
   <nav aria-label=${say('nav.title')}>
     ${tabs.map((tab) => html`

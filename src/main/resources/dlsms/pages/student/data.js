@@ -245,6 +245,9 @@ function changed() {
 
 let asked = '';
 
+/** Counts the requests for rules and hours. Only the newest is for the time that is chosen now. */
+let requests = 0;
+
 /** Loads the rules and opening hours now, because they may have changed. */
 export function refreshPlace() {
   asked = '';
@@ -268,10 +271,12 @@ function keepPlace() {
     return;
   }
   asked = place;
+  requests += 1;
+  const request = requests;
   const { branch, area } = page;
   Promise.all([openDays(branch, area), getRules({ branch, area })])
     .then(([answer]) => {
-      if (asked === place) {
+      if (asked === place && request === requests) {
         useZone(answer.time_zone);
         localStorage.setItem(zones, answer.time_zone);
         page.open = answer.days.flatMap((/** @type {{open_periods?: object[]}} */ day) => day.open_periods ?? []);
