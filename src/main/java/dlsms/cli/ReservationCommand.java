@@ -9,6 +9,7 @@ import dlsms.wire.v1.CheckInRequest;
 import dlsms.wire.v1.CreateReservationRequest;
 import dlsms.wire.v1.EndReservationRequest;
 import dlsms.wire.v1.GetReservationRequest;
+import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListReservationsRequest;
 import dlsms.wire.v1.ListReservationsResponse;
 import dlsms.wire.v1.MoveReservationRequest;
@@ -21,6 +22,7 @@ import dlsms.wire.v1.UpdateReservationRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -225,6 +227,21 @@ final class ReservationCommand {
                 cluster,
                 output,
                 client -> client.call(ReservationServiceGrpc.getMoveReservationMethod(), request.build()));
+    }
+
+    @Command(
+            name = "import",
+            description = {
+                "Adds the reservations of a table that are over, such as those of another system. Nobody is told."
+                        + " First it only says what would come of it.",
+                "Columns: student_id, branch, area, label (or number), start, end, status (completed, no-show or"
+                        + " cancelled); optionally date, created, checked_in. Times are the library's local times."
+            })
+    int take(@Mixin TableFiles table, @Mixin TableFiles.ImportOptions options) {
+        return table.importTable(
+                (client, request) -> client.callLong(ImportServiceGrpc.getImportReservationsMethod(), request),
+                options,
+                Optional.empty());
     }
 
     static int print(Output output, List<Reservation> reservations) {

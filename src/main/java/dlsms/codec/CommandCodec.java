@@ -11,6 +11,7 @@ import dlsms.raft.LogEntry;
 import dlsms.raft.Membership;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Cluster;
+import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.Micros;
@@ -206,6 +207,7 @@ public final class CommandCodec {
             case SeatCommand.Subscribe subscribe -> target.setSubscribe(SubscriptionCodec.encode(subscribe));
             case PresenceCommand presence -> PresenceCodec.put(target, presence);
             case PartyCommand party -> PartyCodec.put(target, party);
+            case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
         }
     }
 
@@ -325,6 +327,7 @@ public final class CommandCodec {
             case CHANGE_PARTY -> PartyCodec.decode(command.getChangeParty());
             case ANSWER_INVITATION -> PartyCodec.decode(command.getAnswerInvitation());
             case DECIDE_APPROVAL -> PartyCodec.decode(command.getDecideApproval());
+            case IMPORT_RESERVATIONS -> ReservationCodec.decode(command.getImportReservations());
             default -> throw unknown(command);
         };
     }

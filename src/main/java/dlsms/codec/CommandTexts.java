@@ -2,6 +2,7 @@ package dlsms.codec;
 
 import dlsms.hours.ZoneOffsets;
 import dlsms.seat.Cluster;
+import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.PartyCommand;
@@ -147,6 +148,7 @@ final class CommandTexts {
         return switch (command) {
             case SeatCommand.OwnMessages own -> describe(own);
             case MessagingCommand messages -> describe(messages);
+            case ImportReservations list -> "import " + list.rows().size() + " past reservations";
             case PresenceCommand.Arrive arrive ->
                 "user " + arrive.user() + " scanned a screen" + place(arrive.place()) + " at " + arrive.time();
             case PresenceCommand.PassGate(UserId user, Passage passage, var recent) ->

@@ -1,5 +1,6 @@
 package dlsms.codec;
 
+import dlsms.seat.ImportReservations;
 import dlsms.seat.Micros;
 import dlsms.seat.Party;
 import dlsms.seat.Reservation;
@@ -141,6 +142,20 @@ public final class ReservationCodec {
                 new UserId(command.getUserId()),
                 command.getWantedList().stream().map(ReservationCodec::seatTime).toList(),
                 PartyCodec.wish(command.getParty()));
+    }
+
+    static dlsms.wire.command.ImportReservations encode(ImportReservations command) {
+        var list = dlsms.wire.command.ImportReservations.newBuilder().setComparedUpTo(command.comparedUpTo());
+        command.rows().forEach(row -> list.addReservations(encode(row.numbered(0))));
+        return list.build();
+    }
+
+    static SeatCommand decode(dlsms.wire.command.ImportReservations command) {
+        return new ImportReservations(
+                command.getReservationsList().stream()
+                        .map(record -> ImportReservations.Row.of(decode(record)))
+                        .toList(),
+                command.getComparedUpTo());
     }
 
     static SitDown encode(SeatCommand.SitDown command) {

@@ -42,9 +42,9 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     static final Column BRANCH = Column.of(
             "branch", "Library", "Location", "Bibliothek", "Zweigstelle", "Standort", "Zweigbibliothek", "图书馆", "分馆");
     static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室");
-    private static final Column LABEL =
+    static final Column LABEL =
             Column.of("label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号");
-    private static final Column NUMBER = Column.of("number", "Seat number", "Nummer", "Platznummer", "编号");
+    static final Column NUMBER = Column.of("number", "Seat number", "Nummer", "Platznummer", "编号");
     private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
     private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
     private static final Column CLOSED = Column.of("closed", "Maintenance", "Gesperrt", "Geschlossen", "关闭");

@@ -1,6 +1,7 @@
 package dlsms.rules;
 
 import dlsms.seat.Actor;
+import dlsms.seat.ImportReservations;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.PartyCommand;
 import dlsms.seat.Policy;
@@ -26,6 +27,7 @@ public final class SeatRules {
     private final ClosingRules closing;
     private final HistoryRules history;
     private final ImportRules imports;
+    private final ReservationImport pastImport;
     private final EraseRules erasing;
     private final LinkRules linking;
     private final BranchStaff branchStaff;
@@ -51,6 +53,7 @@ public final class SeatRules {
         this.closing = new ClosingRules(policy, changes);
         this.history = new HistoryRules(policy, past);
         this.imports = new ImportRules(policy);
+        this.pastImport = new ReservationImport(policy, past);
         this.erasing = new EraseRules(policy);
         this.linking = new LinkRules(policy);
         this.branchStaff = new BranchStaff(past);
@@ -136,6 +139,7 @@ public final class SeatRules {
             case MessagingCommand messages -> MessageRules.decide(context, messages);
             case PresenceCommand present -> presence.decide(context, present);
             case PartyCommand party -> parties.decide(context, party);
+            case ImportReservations list -> pastImport.decide(context, list);
         };
     }
 }

@@ -77,6 +77,8 @@ public enum Cause {
     MESSAGES_CHOSEN,
     /** A mail server has said that the user's address doesn't exist. */
     MAIL_BOUNCED,
+    /** A reservation that was over already has come from a table. */
+    RESERVATION_IMPORTED,
     /** The user's card has passed a gate. */
     PASSED_GATE,
     /** A proof that came late shows that the user was there in time, so a no-show doesn't count. */

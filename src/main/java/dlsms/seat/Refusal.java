@@ -39,6 +39,8 @@ public enum Refusal {
     TOO_LONG(Kind.PRECONDITION, "Reservation is longer than %s hours", "hours_max"),
     /** The slot's end is not in the future. */
     ALREADY_OVER(Kind.PRECONDITION, "Reservation is already over: its end time lies in the past"),
+    /** An imported reservation is still open, or its end lies in the future. */
+    NOT_OVER(Kind.PRECONDITION, "Only reservations that are over can be imported"),
     /** The slot began so long ago that nobody could check in any more: names the earliest start. */
     STARTED_TOO_LONG_AGO(
             Kind.PRECONDITION,

@@ -92,6 +92,14 @@ public record Reservation(
                 .orElse(there);
     }
 
+    /**
+     * Whether this one, and so every reservation with a lower number, was made before that moment. An imported one
+     * doesn't tell, because it was made long before it got its number.
+     */
+    public boolean endsSearchSince(Instant moment) {
+        return !details.uncounted() && created.isBefore(moment);
+    }
+
     public Party party() {
         return details.party();
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param origin absent unless the reservation continues another one, after a move or a late proof of presence
  * @param proof with which the user checked in
- * @param uncounted the user sat down without a reservation, and limits leave that out
+ * @param uncounted limits leave it out, because the user sat down without a reservation or because it was imported
  * @param report the latest report that nobody sits there
  */
 public record ReservationDetails(

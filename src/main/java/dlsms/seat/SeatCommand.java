@@ -37,7 +37,8 @@ public sealed interface SeatCommand {
     }
 
     /** What came with {@link Level#TWO}. */
-    sealed interface SinceTwo extends SinceOne permits OwnMessages, MessagingCommand, PresenceCommand, PartyCommand {
+    sealed interface SinceTwo extends SinceOne
+            permits OwnMessages, MessagingCommand, PresenceCommand, PartyCommand, ImportReservations {
 
         @Override
         default Level since() {

@@ -55,7 +55,12 @@ public final class SeatState {
 
     private void apply(SeatEvent.Changed changed) {
         if (changed.before().isEmpty()) {
-            restore(changed.record());
+            if (changed.record() instanceof Reservation imported
+                    && !imported.status().blocks()) {
+                restore(new LastIds(0, 0, imported.number(), 0)); // it is history at once
+            } else {
+                restore(changed.record());
+            }
             return;
         }
         switch (changed.record()) {

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Reservations that are over, from the disk, the newest number first. Not for the loop's thread. */
-final class PastReservations {
+public final class PastReservations {
 
     /** The disk is read in pieces, for whoever opens the database anew waits for each one. */
     private static final int PIECE = 1_000;
@@ -24,11 +24,11 @@ final class PastReservations {
      * @param newest the number of the first one
      * @param max so many are looked at
      */
-    static void since(SeatMachine machine, Instant start, int newest, int max, Consumer<Reservation> seen) {
+    public static void since(SeatMachine machine, Instant start, int newest, int max, Consumer<Reservation> seen) {
         Duration ahead = machine.policy().aheadMax().plusDays(1);
         show(machine, newest, max, past -> {
             past.forEach(seen);
-            return !past.isEmpty() && past.getLast().created().plus(ahead).isBefore(start);
+            return past.stream().anyMatch(each -> each.endsSearchSince(start.minus(ahead)));
         });
     }
 

@@ -21,6 +21,7 @@ import dlsms.seat.User;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -152,9 +153,11 @@ public final class RuleTrials {
                     .filter(each -> each.status() != Reservation.Status.CANCELLED)
                     .filter(each -> !each.created().isBefore(since))
                     .forEach(each -> found.putIfAbsent(each.number(), each));
-            return !piece.isEmpty() && piece.getLast().created().isBefore(since);
+            return piece.stream().anyMatch(each -> each.endsSearchSince(since));
         });
-        return new ArrayList<>(found.values());
+        return found.values().stream()
+                .sorted(Comparator.comparing(Reservation::created))
+                .toList();
     }
 
     private static Trial run(SeatState state, List<Scope> scopes, List<Reservation> made, Instant since) {

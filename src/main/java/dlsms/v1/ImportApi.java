@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import dlsms.grpc.Replies;
 import dlsms.imports.HoursImports;
 import dlsms.imports.Imports;
+import dlsms.imports.ReservationImports;
 import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.ImportProblem;
 import dlsms.wire.v1.ImportReport;
@@ -26,10 +27,12 @@ final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     private final Imports imports;
     private final HoursImports hours;
+    private final ReservationImports reservations;
 
-    ImportApi(Imports imports, HoursImports hours) {
+    ImportApi(Imports imports, HoursImports hours, ReservationImports reservations) {
         this.imports = imports;
         this.hours = hours;
+        this.reservations = reservations;
     }
 
     @Override
@@ -71,6 +74,18 @@ final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
     public void exportOpeningHours(ExportRequest request, StreamObserver<HttpBody> to) {
         boolean excel = request.getFormat() != ExportRequest.Format.CSV;
         Replies.send(to, incoming -> hours.export(incoming.read(), excel), file -> file(file, excel));
+    }
+
+    @Override
+    public void importReservations(ImportRequest request, StreamObserver<ImportReport> to) {
+        Replies.send(
+                to,
+                incoming -> reservations.take(
+                        incoming.call(""),
+                        request.getFile().toByteArray(),
+                        request.getEncoding(),
+                        request.getValidateOnly()),
+                ImportApi::message);
     }
 
     private void take(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {

@@ -3,6 +3,7 @@ package dlsms.v1;
 import dlsms.account.Access;
 import dlsms.imports.HoursImports;
 import dlsms.imports.Imports;
+import dlsms.imports.ReservationImports;
 import dlsms.service.SeatFeed;
 import dlsms.service.UseCases;
 import dlsms.upkeep.Backups;
@@ -30,7 +31,10 @@ public final class V1 {
                 new MessageQueueApi(upkeep.messages()),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings()),
-                new ImportApi(new Imports(useCases.gateway()), new HoursImports(useCases.gateway())),
+                new ImportApi(
+                        new Imports(useCases.gateway()),
+                        new HoursImports(useCases.gateway()),
+                        new ReservationImports(useCases.gateway())),
                 new ReportApi(useCases.reports()),
                 new AuditApi(upkeep.audit(), upkeep.stays(), access.accounts(), useCases.gateway()::now),
                 new OperatorApi(upkeep, backups, access.tokens().prints()));

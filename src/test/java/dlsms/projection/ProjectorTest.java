@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dlsms.rules.SeatChanges;
+import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
 import dlsms.seat.LocalName;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlanShape;
+import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,6 +119,26 @@ class ProjectorTest {
                 .containsExactly("1|1|2|CHECKED_IN|2026-11-02 08:00:00|t", "2|2|1|CANCELLED|2026-11-02 09:00:00|f");
         assertThat(site.rows("SELECT id, user_id, seat_id, branch, notified_at FROM waitlist"))
                 .containsExactly("1|2|2|Main|null");
+    }
+
+    @Test
+    void importedReservationsAreRowsLikeOthers() {
+        site.library.furnished(2, 2);
+        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
+        site.start("n1");
+        site.caughtUp();
+        var slot = new Slot(Library.START.minus(Duration.ofHours(50)), Library.START.minus(Duration.ofHours(48)));
+        var rows = Stream.of(Reservation.Status.NO_SHOW, Reservation.Status.COMPLETED)
+                .map(status -> new ImportReservations.Row(
+                        new UserId(1), new SeatId(2), slot, status, slot.start(), Optional.empty()));
+        site.library.apply(new ImportReservations(rows.toList(), 0));
+        site.library.reserve(1, 1, 0, 2);
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT id, seat_id, status, uncounted FROM reservations ORDER BY id"))
+                .containsExactly("1|2|NO_SHOW|t", "2|2|COMPLETED|t", "3|1|CONFIRMED|f");
+        assertThat(site.rows("SELECT after->>'id' FROM audit_log WHERE event = 'ReservationImported' ORDER BY 1"))
+                .containsExactly("1", "2");
     }
 
     @Test

@@ -81,7 +81,7 @@ class LevelTest {
 
     /** An older command needs level 2 as soon as it has a proof, a party or a newer rule. */
     @Test
-    void presenceRoomsAndTheirRulesNeedLevelTwo() {
+    void presenceRoomsTheirRulesAndImportedReservationsNeedLevelTwo() {
         Set<Step.Kind> older = Set.of(Step.Kind.MAKE_ROOM, Step.Kind.RESERVE_HOURS);
         assertThat(commands(kind -> kind.weight == 0 && !older.contains(kind)))
                 .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));

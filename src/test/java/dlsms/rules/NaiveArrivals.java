@@ -148,7 +148,7 @@ final class NaiveArrivals {
     private boolean wasThere(Arrival arrival, Reservation over) {
         Instant time = arrival.time();
         if (over.status() == Status.COMPLETED) {
-            return time.isAfter(over.checkedIn().orElseThrow())
+            return time.isAfter(over.checkedIn().orElse(Instant.MIN))
                     && time.isBefore(over.slot().end());
         }
         Instant first = over.slot().start().minus(Duration.ofHours(arrival.proof() == Proof.GATE ? 12 : 0));

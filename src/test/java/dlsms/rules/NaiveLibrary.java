@@ -3,6 +3,7 @@ package dlsms.rules;
 import dlsms.hours.ZoneOffsets;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
+import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.Outcome;
@@ -125,6 +126,7 @@ final class NaiveLibrary {
             case MessagingCommand messages -> actor.staff() ? new Outcome.Done() : Refusal.NOT_ALLOWED.rejected();
             case PresenceCommand presence -> arrivals.decide(actor, now, presence);
             case PartyCommand party -> parties.decide(actor, now, party);
+            case ImportReservations list -> history.take(actor, now, list);
         };
     }
 

@@ -1,11 +1,13 @@
 package dlsms.rules;
 
 import dlsms.seat.Guest;
+import dlsms.seat.ImportReservations;
 import dlsms.seat.PartyCommand;
 import dlsms.seat.PartyWish;
 import dlsms.seat.Passage;
 import dlsms.seat.PresenceCommand;
 import dlsms.seat.Proof;
+import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatChange;
@@ -23,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Makes the commands about presence and rooms from the numbers of a {@link Step}. */
+/** Makes the commands about presence, rooms and past reservations from the numbers of a {@link Step}. */
 final class NewerCommands {
 
     private static final int RECENT = 4;
@@ -59,8 +61,24 @@ final class NewerCommands {
             case CHANGE_PARTY -> new PartyCommand.ChangeParty(newest, party(step));
             case ANSWER_INVITATION -> new PartyCommand.AnswerInvitation(newest, user, step.length() % 5 != 0);
             case DECIDE_APPROVAL -> new PartyCommand.DecideApproval(newest, step.length() % 3 != 1);
+            case IMPORT_RESERVATIONS -> new ImportReservations(List.of(past(step, now, 0), past(step, now, 1)), 0);
             default -> throw new IllegalStateException("no command for " + step.kind());
         };
+    }
+
+    /** Most are over, some for more than a day. They end at full hours, so that the same one comes again. */
+    private static ImportReservations.Row past(Step step, Instant now, int number) {
+        int hoursAgo = step.from() + number * Math.floorMod(step.length(), 3) + (step.length() % 5 == 0 ? 30 : 0);
+        Instant end = now.truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(hoursAgo));
+        var slot = new Slot(end.minus(Step.minutes(step.length())), end);
+        Reservation.Status status = switch (Math.floorMod(step.length() + number * step.user(), 13)) {
+            case 0 -> Reservation.Status.CONFIRMED;
+            case 1, 2 -> Reservation.Status.NO_SHOW;
+            case 3, 4 -> Reservation.Status.CANCELLED;
+            default -> Reservation.Status.COMPLETED;
+        };
+        return new ImportReservations.Row(
+                new UserId(step.user()), new SeatId(step.seat()), slot, status, slot.start(), Optional.empty());
     }
 
     /** Opens a seat for two or three people. */

@@ -63,7 +63,8 @@ final class SeatChecks {
         library.watch(event -> {
             if (event instanceof SeatEvent.Changed(var cause, var before, var after)
                     && before.isEmpty()
-                    && after.orElseThrow() instanceof Reservation given) {
+                    && after.orElseThrow() instanceof Reservation given
+                    && given.status().blocks()) {
                 assertThat(holders.values())
                         .noneMatch(other -> other.seat().equals(given.seat())
                                 && other.slot().overlaps(given.slot()));

@@ -115,7 +115,8 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         SUSPEND_PRESENCE(0),
         CHANGE_PARTY(0),
         ANSWER_INVITATION(0),
-        DECIDE_APPROVAL(0);
+        DECIDE_APPROVAL(0),
+        IMPORT_RESERVATIONS(0);
 
         final int weight;
 

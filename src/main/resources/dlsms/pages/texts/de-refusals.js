@@ -129,6 +129,7 @@ export const texts = {
   CANNOT_REPORT:
     'Dieser Platz lässt sich jetzt nicht als leer melden. Bitte einen freien wählen oder an der Theke fragen.',
   REPORTED_RECENTLY: 'Dieser Platz wurde in der letzten Stunde schon gemeldet.',
+  NOT_OVER: 'Nur Reservierungen, die vorbei sind, lassen sich importieren.',
   DEVICE_KEY_INVALID:
     'Der Schlüssel dieses Geräts gilt nicht. Bitte das Gerät von der Bibliothek neu einrichten lassen.',
   NO_BREAKS: 'Dieser Platz bleibt während einer Pause nicht reserviert. Bitte ihn beim Gehen zurückgeben.',

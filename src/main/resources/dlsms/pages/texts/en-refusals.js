@@ -115,6 +115,7 @@ export const texts = {
   NOTHING_DUE: 'There is no reservation to check in here now. If you need a seat, choose a free one.',
   CANNOT_REPORT: 'This seat can’t be reported as empty now. Please choose a free one, or ask the staff.',
   REPORTED_RECENTLY: 'Somebody has reported this seat within the last hour.',
+  NOT_OVER: 'Only reservations that are over can be imported.',
   DEVICE_KEY_INVALID: 'The key of this device is not valid. Please ask the staff of the library to set it up again.',
   NO_BREAKS: 'This seat is not kept while you are away. Give it back when you leave.',
   CANNOT_LEAVE: 'You can’t take a break: this reservation {status}. Check in first, or choose a free seat.',

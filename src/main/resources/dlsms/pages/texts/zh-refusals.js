@@ -98,6 +98,7 @@ export const texts = {
   NOTHING_DUE: '此处目前没有可签到的预约。如需座位，请选择空闲座位。',
   CANNOT_REPORT: '目前无法报告此座位无人，请选择空闲座位或咨询工作人员。',
   REPORTED_RECENTLY: '过去一小时内已有人报告过此座位。',
+  NOT_OVER: '只能导入已结束的预约。',
   DEVICE_KEY_INVALID: '此设备的密钥无效，请联系工作人员重新设置。',
   NO_BREAKS: '暂时离开时不保留此座位，离开时请归还。',
   CANNOT_LEAVE: '无法暂时离开：此预约{status}。请先签到，或选择空位。',
