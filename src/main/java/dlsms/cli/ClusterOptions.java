@@ -66,14 +66,22 @@ final class ClusterOptions {
         return open(timeout());
     }
 
-    private LibraryClient open(Duration timeout) {
+    ClientSettings settingsForLong() {
+        return settings(timeout(LONG_SECONDS));
+    }
+
+    private ClientSettings settings(Duration timeout) {
         Main.resolveNamesAnew();
-        var settings = ClientSettings.of(addresses())
+        return ClientSettings.of(addresses())
                 .withToken(this::token)
                 .withTimeout(timeout)
                 .withAuthority(Optional.ofNullable(authority)
                         .filter(ClusterOptions::isGiven)
                         .map(Path::of));
+    }
+
+    private LibraryClient open(Duration timeout) {
+        ClientSettings settings = settings(timeout);
         try {
             return new LibraryClient(settings);
         } catch (IllegalArgumentException e) {

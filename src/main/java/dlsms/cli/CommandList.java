@@ -49,6 +49,7 @@ final class CommandList {
         ALL.put("clock", ClockCommand.class);
         ALL.put("wait", WaitCommand.class);
         ALL.put("completion", CompletionCommand.class);
+        ALL.put(SampleCommand.NAME, SampleCommand.class);
         ALL.put("training", TrainingCommand.class);
         ALL.put(ToolTrainingCommand.NAME, ToolTrainingCommand.class);
         ALL.put(NodeCommand.NAME, NodeCommand.class);

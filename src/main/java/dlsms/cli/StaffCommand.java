@@ -45,7 +45,7 @@ final class StaffCommand {
         }
     }
 
-    private static String readPassword(Path file) {
+    static String readPassword(Path file) {
         try {
             return Files.readString(file).lines().findFirst().orElse("");
         } catch (IOException e) {

@@ -55,6 +55,8 @@ public final class Loopback implements AutoCloseable {
     private final Server server;
     private final ManagedChannel channel;
 
+    private boolean ownsNode = true;
+
     private Loopback(OneNode one, boolean allowUnauthenticated) {
         this.one = one;
         tokens = new Tokens(one.secrets(), one.clock::now);
@@ -111,6 +113,13 @@ public final class Loopback implements AutoCloseable {
 
     public static Loopback withSampleData(Path folder) {
         return new Loopback(OneNode.withSampleData(folder), false);
+    }
+
+    /** Opens a port for a node that somebody else closes. */
+    public static Loopback beside(OneNode one) {
+        var beside = new Loopback(one, false);
+        beside.ownsNode = false;
+        return beside;
     }
 
     public static Loopback onSlowDisk(Path folder, SlowLog.Pace pace) {
@@ -170,7 +179,9 @@ public final class Loopback implements AutoCloseable {
         api.close();
         feed.close();
         passwords.close();
-        one.close();
+        if (ownsNode) {
+            one.close();
+        }
         io.close();
     }
 

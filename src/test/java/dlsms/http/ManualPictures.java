@@ -2,15 +2,16 @@ package dlsms.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.Gson;
-import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
-import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAdjusters;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 class ManualPictures {
 
     private static final Path PICTURES = Path.of("docs/pictures");
-    private static final String ROOM = "Reading Room";
     private static final int BYTES_MAX = 150_000;
 
     @TempDir
@@ -32,79 +32,48 @@ class ManualPictures {
 
     @Test
     void ofAStudent() throws Exception {
-        try (var alice = new StudentAtPage(folder, 390, 2)) {
-            furnish(alice);
+        try (var alice = new StudentAtPage(folder, 390, 2);
+                var library = onATuesday(alice)) {
+            library.liveFor(Duration.ofSeconds(10));
             alice.signIn("/");
-            alice.showArea(ROOM);
             alice.browser.find(".seat.taken");
             keep(alice.browser, "student");
             alice.browser.press(".seat.free");
             alice.browser.press(".sheet button.main");
             alice.browser.await(".mine", "Check in by");
             keep(alice.browser, "reserved");
-            alice.browser.resize(1_000, 640);
+            alice.browser.resize(1_200, 760);
             keep(alice.browser, "seats");
         }
     }
 
     @Test
     void ofTheStaffAndTheHall() throws Exception {
-        try (var alice = new StudentAtPage(folder, 1_200, 2)) {
-            furnish(alice);
-            fillTheDay(alice);
-            StaffPagesTest.signIn(alice.node, alice.browser);
-            alice.browser.set(".menu select.branch", "Engineering Library");
+        try (var alice = new StudentAtPage(folder, 1_200, 2);
+                var library = onATuesday(alice)) {
+            library.liveFor(Duration.ofSeconds(10));
+            library.signInAsLibrarian(alice.browser);
             alice.browser.find(".block");
             keep(alice.browser, "staff");
-            alice.open("/hall?branch=" + StudentAtPage.BRANCH + "&area=Reading%20Room&light");
+            alice.open("/hall?branch=City%20Campus&area=Great%20Reading%20Room&light");
             alice.browser.press("button.main");
             alice.browser.find(".floor .seat.taken");
             keep(alice.browser, "hall");
         }
     }
 
-    /** The branch's other seats: two people are due, one has left for a while, one waits, and more come later. */
-    private static void fillTheDay(StudentAtPage library) {
-        library.staff("/v1/bookingRules:set", "{\"away_minutes\":30}");
-        for (int each = 0; each < 24; each++) {
-            int hours = each / 12 * 6 + each % 4;
-            int id = reserve(library, each, StudentAtPage.FIRST_SEAT + each % 12, hours);
-            if (each == 4) {
-                library.staff("/v1/reservations/" + id + ":checkIn", "{}");
-                library.staff("/v1/reservations/" + id + ":stepAway", "{}");
-            }
-        }
-        library.staff("/v1/waitlist", "{\"user\":\"10\",\"branch\":\"Engineering Library\"}");
-    }
-
-    /** Four tables with eight seats each, and people at some of them. */
-    private static void furnish(StudentAtPage library) {
-        for (int seat = 0; seat < 32; seat++) {
-            int x = 1_100 + seat % 8 * 1_000 + seat % 8 / 4 * 800;
-            int y = 1_200 + seat / 8 * 1_800 + seat / 16 * 1_600;
-            int id = library.newSeat(ROOM, "R" + (seat + 1), x, y, seat % 2 == 0 ? "power" : "quiet");
-            if (seat % 5 == 1) {
-                library.staff("/v1/reservations/" + reserve(library, seat, id, 0) + ":checkIn", "{}");
-            }
-        }
-        var shapes = List.of(table(700, 1_700), table(5_500, 1_700), table(700, 6_900), table(5_500, 6_900));
-        library.changeArea(ROOM, new Gson().toJson(Map.of("plan", Map.of("shapes", shapes))));
-    }
-
-    /** For one of the sample's users, but not for Alice. @return the reservation's number */
-    private static int reserve(StudentAtPage library, int who, int seat, int hoursAhead) {
-        Instant start = library.node.one.clock.now().plus(Duration.ofHours(hoursAhead));
-        var wanted = Map.of(
-                "user", String.valueOf(2 + who % 9),
-                "seat_id", seat,
-                "start_time", start.toString(),
-                "end_time", start.plus(Duration.ofMinutes(90 + who % 3 * 45)).toString());
-        String made = library.staff("/v1/reservations", new Gson().toJson(wanted));
-        return JsonParser.parseString(made).getAsJsonObject().get("id").getAsInt();
-    }
-
-    private static Map<String, Object> table(int x, int y) {
-        return Map.of("kind", "TABLE", "x", x, "y", y, "width", 3_800, "height", 800);
+    /** Sets the clocks of node and browser to a busy morning, whenever the pictures are made. */
+    private static LivingLibrary onATuesday(StudentAtPage alice) {
+        ZonedDateTime now = alice.node.one.clock.now().atZone(ZoneId.of("Europe/Berlin"));
+        Duration ahead = Duration.between(
+                now, now.with(TemporalAdjusters.next(DayOfWeek.TUESDAY)).with(LocalTime.of(10, 2)));
+        String script = """
+                Date = class extends Date {
+                  constructor(...given) { super(...(given.length ? given : [Date.now()])); }
+                  static now() { return super.now() + %d; }
+                };""".formatted(ahead.plusSeconds(10).toMillis());
+        alice.browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+        return new LivingLibrary(alice.node, 1, ahead);
     }
 
     private static void keep(Browser browser, String name) throws IOException {

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,12 +45,19 @@ class ClusterScriptIT {
     }
 
     @Test
-    void fiveNodesComeUpLoseOneTakeItBackAndGoDown() {
+    void fiveNodesComeUpLoseOneTakeItBackAndGoDown() throws IOException {
         String said = cluster(words("up", bases));
         assertThat(said).contains("Five nodes serve", addresses);
         assertThat(page(said)).contains("<title>").contains("app.js");
+        assertThat(said).contains("for librarian with password123");
+        long visitors = visitors();
+        await("the sample library has its history")
+                .atMost(Duration.ofSeconds(120))
+                .until(() -> Files.readString(folder.resolve("visitors.log")).matches("(?s).*imported \\d{5} past.*"));
         assertThat(dlsms("submit", "hello")).contains("Executed hello at index");
         assertThat(cluster("up")).as("again, which changes nothing").contains("Five nodes serve");
+        assertThat(visitors()).isEqualTo(visitors);
+        assertThat(run("bin/dlsms-cluster", List.of("up", "--empty")).output()).contains("--empty is for new data");
 
         assertThat(cluster("kill", "1")).contains("n1 ended");
         assertThat(cluster("status")).contains("unreachable", "n2", "n3", "n4", "n5");
@@ -62,7 +70,23 @@ class ClusterScriptIT {
         assertThat(cluster("stop", "2")).contains("n2 ended");
 
         assertThat(cluster("down")).contains("all nodes are down");
+        assertThat(ProcessHandle.of(visitors).flatMap(process -> process.info().command()))
+                .isEmpty();
         assertThat(cluster("down")).as("again, which changes nothing").contains("all nodes are down");
+    }
+
+    @Test
+    void anEmptyClusterHasNoSeatAndNoVisitors() throws IOException {
+        Files.writeString(folder.resolve("ids"), "n1\n"); // one node shows it sooner than five
+        assertThat(cluster(words("up", words("--empty", bases)))).contains("bin/dlsms staff add");
+        cluster("down");
+        assertThat(cluster(words("up", bases))).as("it stays empty").contains("none yet");
+        assertThat(dlsms("seat", "list", "--json").strip()).isEqualTo("[]");
+        assertThat(folder.resolve("visitors.log")).doesNotExist();
+    }
+
+    private long visitors() throws IOException {
+        return Long.parseLong(Files.readString(folder.resolve("visitors.pid")).strip());
     }
 
     @Test

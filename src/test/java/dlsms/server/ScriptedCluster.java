@@ -35,7 +35,7 @@ final class ScriptedCluster implements AutoCloseable {
 
     /** Starts five nodes. */
     void up(String... nodeOptions) {
-        var words = new ArrayList<>(List.of("up", "--grpc-port-base", "" + grpcBase));
+        var words = new ArrayList<>(List.of("up", "--small", "--grpc-port-base", "" + grpcBase));
         words.addAll(List.of("--peer-port-base", "" + peerBase, "--http-port-base", "" + httpBase, "--"));
         words.addAll(List.of(nodeOptions));
         succeeds("bin/dlsms-cluster", words);

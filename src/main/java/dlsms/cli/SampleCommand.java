@@ -1,0 +1,95 @@
+package dlsms.cli;
+
+import dlsms.client.ClusterError;
+import dlsms.sample.SampleLibrary;
+import dlsms.server.ExitCode;
+import dlsms.server.FatalCondition;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code sample-library}: the process that {@code bin/dlsms-cluster up} starts beside the nodes. */
+@Command(hidden = true, description = "Fills nodes that have --sample-data with a living library, until it is stopped.")
+final class SampleCommand implements Callable<Integer> {
+
+    static final String NAME = "sample-library";
+
+    /** The script waits for this line. */
+    private static final String FURNISHED = "the sample library is furnished";
+
+    private static final Duration PACE = Duration.ofSeconds(1);
+    private static final Duration WHILE_WAITING = Duration.ofMillis(100);
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+
+    /** After so many failures in a row, which take a quarter of an hour or more, the nodes are gone for good. */
+    private static final int FAILURES_MAX = 90;
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            required = true,
+            description = "has the librarian's password")
+    private Path passwordFile;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        try (var library = new SampleLibrary(cluster.settingsForLong(), Instant::now, SampleLibrary.HISTORY_DAYS)) {
+            awaitSampleData(library);
+            library.furnish(StaffCommand.readPassword(passwordFile));
+            say(FURNISHED);
+            int failures = 0;
+            while (failures < FAILURES_MAX) {
+                failures = live(library) ? 0 : failures + 1;
+                Thread.sleep(failures == 0 ? PACE : AFTER_FAILURE);
+            }
+        }
+        throw new FatalCondition(
+                ExitCode.CLUSTER_UNREACHABLE, "the nodes don't answer any more, so the visitors have gone home");
+    }
+
+    /** A new cluster needs a moment for its operator's token and its own sample data. */
+    private void awaitSampleData(SampleLibrary library) throws InterruptedException {
+        Instant deadline = Instant.now().plus(cluster.timeout().multipliedBy(3));
+        String why = "the nodes have no sample data";
+        while (Instant.now().isBefore(deadline)) {
+            try {
+                if (library.canBegin()) {
+                    return;
+                }
+            } catch (ClusterError e) {
+                why = e.getMessage();
+            }
+            Thread.sleep(WHILE_WAITING);
+        }
+        throw new FatalCondition(ExitCode.CLUSTER_REFUSED, "the sample library can't begin: " + why);
+    }
+
+    private boolean live(SampleLibrary library) {
+        try {
+            library.live().ifPresent(this::say);
+            return true;
+        } catch (ClusterError e) {
+            say("the visitors wait: " + e.getMessage());
+            return false;
+        }
+    }
+
+    private void say(String line) {
+        var out = spec.commandLine().getOut();
+        out.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line);
+        out.flush();
+    }
+}

@@ -1,0 +1,138 @@
+package dlsms.sample;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Timestamp;
+import dlsms.client.ClientSettings;
+import dlsms.client.ClusterError;
+import dlsms.client.LibraryClient;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.CreateApiKeyRequest;
+import dlsms.wire.v1.CreateCodeRequest;
+import dlsms.wire.v1.ImportReport;
+import dlsms.wire.v1.ImportRequest;
+import dlsms.wire.v1.RedeemCodeRequest;
+import dlsms.wire.v1.User;
+import io.grpc.MethodDescriptor;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Calls the public API for the sample's people. A password costs a node a quarter of a second, so they sign in one by
+ * one. Until then the university's app, a program with a key, acts for them. One thread.
+ */
+final class Calls implements AutoCloseable {
+
+    private static final Duration BETWEEN_SIGN_INS = Duration.ofSeconds(20);
+
+    /** With these codes the library says no, for example because a real person was quicker. */
+    private static final Set<String> REFUSALS =
+            Set.of("FAILED_PRECONDITION", "ALREADY_EXISTS", "NOT_FOUND", "PERMISSION_DENIED", "INVALID_ARGUMENT");
+
+    private final LibraryClient client;
+    private final Supplier<Instant> clock;
+    private final Map<String, String> sessions = new HashMap<>(); // tokens by student ID
+    private Optional<String> appKey = Optional.empty();
+    private Optional<String> session = Optional.empty(); // of the call that is under way
+    private Instant nextSignIn;
+
+    /** @param operator its token counts until the app has a key */
+    Calls(ClientSettings operator, Supplier<Instant> clock) {
+        this.client = new LibraryClient(
+                operator.withToken(() -> session.or(() -> appKey).or(operator.token())));
+        this.clock = clock;
+        this.nextSignIn = clock.get().plus(BETWEEN_SIGN_INS);
+    }
+
+    Instant now() {
+        return clock.get();
+    }
+
+    /** Asks for a new key, because staff may have withdrawn the old one. */
+    void becomeApp() {
+        appKey = Optional.empty();
+        var request = CreateApiKeyRequest.newBuilder().setName("campus-app").setRole(User.Role.STAFF);
+        appKey = Optional.of(call(AccountServiceGrpc.getCreateApiKeyMethod(), request.build())
+                .getToken());
+    }
+
+    /** @throws ClusterError also if it is refused */
+    <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
+        return client.callLong(method, request);
+    }
+
+    ImportReport upload(MethodDescriptor<ImportRequest, ImportReport> method, String table) {
+        return call(
+                method,
+                ImportRequest.newBuilder()
+                        .setFile(ByteString.copyFromUtf8(table))
+                        .setEncoding("UTF-8")
+                        .build());
+    }
+
+    /** Empty if it is refused. */
+    <Q, A> Optional<A> attempt(MethodDescriptor<Q, A> method, Q request) {
+        try {
+            return Optional.of(client.call(method, request));
+        } catch (ClusterError e) {
+            if (REFUSALS.contains(e.code())) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Calls as that person. Empty if it is refused. @param request makes it of the text that names the user */
+    <Q, A> Optional<A> as(String studentId, MethodDescriptor<Q, A> method, Function<String, Q> request) {
+        signInIfDue(studentId);
+        session = Optional.ofNullable(sessions.get(studentId));
+        try {
+            return attempt(method, request.apply(session.isPresent() ? "me" : "student:" + studentId));
+        } catch (ClusterError e) {
+            if (!e.code().equals("UNAUTHENTICATED") || sessions.remove(studentId) == null) {
+                throw e;
+            }
+        } finally {
+            session = Optional.empty();
+        }
+        return attempt(method, request.apply("student:" + studentId));
+    }
+
+    private void signInIfDue(String studentId) {
+        if (sessions.containsKey(studentId) || now().isBefore(nextSignIn)) {
+            return;
+        }
+        nextSignIn = now().plus(BETWEEN_SIGN_INS);
+        var redeem = RedeemCodeRequest.newBuilder()
+                .setStudentId(studentId)
+                .setPassword(UUID.randomUUID().toString());
+        attempt(
+                        AccountServiceGrpc.getCreateCodeMethod(),
+                        CreateCodeRequest.newBuilder()
+                                .setUser("student:" + studentId)
+                                .build())
+                .flatMap(code -> attempt(
+                        AccountServiceGrpc.getRedeemCodeMethod(),
+                        redeem.setCode(code.getCode()).build()))
+                .ifPresent(made -> sessions.put(studentId, made.getToken()));
+    }
+
+    static Timestamp timestamp(Instant moment) {
+        return Timestamp.newBuilder().setSeconds(moment.getEpochSecond()).build();
+    }
+
+    static Instant instant(Timestamp moment) {
+        return Instant.ofEpochSecond(moment.getSeconds(), moment.getNanos());
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}

@@ -1,0 +1,171 @@
+package dlsms.sample;
+
+import dlsms.sample.Visit.Fate;
+import dlsms.sample.Visit.Place;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Invents the visits of one day. The same day always has the same ones, so the history and the living visitors fit
+ * together, also after a restart.
+ */
+final class DayPlan {
+
+    /** The nodes' sample data has this zone. */
+    static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
+
+    /** Nobody books earlier than this. */
+    static final Duration AHEAD_MAX = Duration.ofHours(30);
+
+    private static final Duration STEP = Duration.ofMinutes(15);
+    private static final int STEPS_MIN = 3;
+
+    /** The demand in percent of the peak, for each hour of the day. */
+    private static final int[] BY_HOUR = {
+        10, 7, 5, 4, 4, 4, 6, 14, 34, 58, 78, 92, 100, 100, 93, 84, 74, 62, 50, 42, 34, 27, 20, 14
+    };
+
+    /** The same for each weekday, from Monday. */
+    private static final int[] BY_WEEKDAY = {97, 104, 100, 95, 80, 52, 58};
+
+    private final LocalDate day;
+    private final Random random;
+    private final double mood;
+    private final List<Integer> people;
+    private final List<Visit> visits = new ArrayList<>();
+
+    /** The use of one seat. Each seat's day begins at another time of the night, so that a room is never empty. */
+    private final class Use {
+
+        private final Place place;
+        private final Instant until;
+        private final Instant from;
+        private Instant takenUntil;
+        private Instant bookableFrom = Instant.MIN; // an unused reservation is in the way before that
+
+        Use(Place place) {
+            int minutes = 15 * Math.floorMod(place.desk().label().hashCode() * 7, 24);
+            this.place = place;
+            this.from = day.atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
+            this.until = day.plusDays(1).atStartOfDay(ZONE).plusMinutes(minutes).toInstant();
+            this.takenUntil = from;
+        }
+    }
+
+    private DayPlan(LocalDate day) {
+        this.day = day;
+        this.random = new Random(day.toEpochDay() * 0x9E3779B97F4A7C15L);
+        this.mood = .92 + .14 * random.nextDouble();
+        this.people = IntStream.range(0, People.REGULARS).boxed().collect(Collectors.toList());
+        Collections.shuffle(people, random);
+    }
+
+    /** Returns the visits of the days from {@code first} to {@code last}. Some end in the next morning. */
+    static Stream<Visit> visits(List<Place> places, LocalDate first, LocalDate last) {
+        return first.datesUntil(last.plusDays(1)).flatMap(day -> {
+            var plan = new DayPlan(day);
+            Rooms.ALL.forEach(room -> plan.fill(room, places));
+            return plan.visits.stream().filter(visit -> visit.place().seat() > 0);
+        });
+    }
+
+    static LocalDate day(Instant moment) {
+        return LocalDate.ofInstant(moment, ZONE);
+    }
+
+    /** Every quarter of an hour as many people come as the demand asks for. */
+    private void fill(Room room, List<Place> places) {
+        List<Use> uses = places.stream()
+                .filter(place -> place.room() == room && !place.desk().isClosed())
+                .map(Use::new)
+                .toList();
+        Instant end = day.plusDays(1).atTime(6, 0).atZone(ZONE).toInstant();
+        for (Instant time = day.atStartOfDay(ZONE).toInstant(); time.isBefore(end); time = time.plus(STEP)) {
+            Instant now = time;
+            List<Use> today = uses.stream()
+                    .filter(use -> !now.isBefore(use.from) && now.isBefore(use.until))
+                    .toList();
+            List<Use> free =
+                    today.stream().filter(use -> !use.takenUntil.isAfter(now)).collect(Collectors.toList());
+            Collections.shuffle(free, random);
+            if (random.nextInt(3) == 0) { // seats at windows are liked best
+                free.sort(Comparator.comparing(use -> !use.place.desk().isAtWindow()));
+            }
+            long wanted = Math.round(demand(room, now) * today.size() + (random.nextDouble() - .5) * .9);
+            free.stream()
+                    .filter(use -> stepsLeft(use, now, STEPS_MIN) == STEPS_MIN)
+                    .limit(Math.max(0, wanted - (today.size() - free.size())))
+                    .forEach(use -> add(use, now));
+        }
+    }
+
+    private double demand(Room room, Instant moment) {
+        LocalDateTime time = LocalDateTime.ofInstant(moment, ZONE);
+        int hour = time.getHour();
+        double percent = BY_HOUR[hour] + (BY_HOUR[(hour + 1) % 24] - BY_HOUR[hour]) * time.getMinute() / 60.0;
+        double ofPeak = percent / 100 * BY_WEEKDAY[time.getDayOfWeek().ordinal()] / 100 * mood;
+        Room.Use use = room.use();
+        return use.least() + (use.peak() - use.least()) * ofPeak;
+    }
+
+    /** Counts the quarters of an hour for which somebody can stay, up to {@code max}. */
+    private int stepsLeft(Use use, Instant start, int max) {
+        return (int) Stream.iterate(start, time -> time.plus(STEP))
+                .limit(max)
+                .takeWhile(time -> time.isBefore(use.until)
+                        && use.place.room().building().isOpen(LocalDateTime.ofInstant(time, ZONE)))
+                .count();
+    }
+
+    private void add(Use use, Instant start) {
+        Instant end = start.plus(STEP.multipliedBy(stepsLeft(use, start, 6 + 2 * random.nextInt(8))));
+        String studentId = People.studentId(people.get(visits.size() % people.size()));
+        Instant booked = booked(use, start);
+        // People who reserve long before, or a room for a group, stay away more often.
+        int dice = Duration.between(booked, start).toHours() < 1
+                ? 100
+                : random.nextInt(use.place.desk().people() > 1 ? 60 : 100);
+        if (dice < 10) {
+            Instant released = start.plus(STEP);
+            visits.add(new Visit(studentId, use.place, start, end, Fate.NO_SHOW, booked, released));
+            use.takenUntil = released.plus(STEP);
+            use.bookableFrom = released.plusSeconds(60);
+        } else if (dice < 21) {
+            Instant cancelled = start.minusSeconds(
+                    random.nextLong(600, Duration.between(booked, start).toSeconds()));
+            visits.add(new Visit(studentId, use.place, start, end, Fate.CANCELLED, booked, cancelled));
+            use.bookableFrom = cancelled.plusSeconds(60);
+        } else {
+            Instant came = start.plusSeconds(random.nextInt(30, 600));
+            Instant begins = booked.equals(start) ? came.truncatedTo(ChronoUnit.MINUTES) : start;
+            visits.add(
+                    booked.equals(start)
+                            ? new Visit(studentId, use.place, begins, end, Fate.COMPLETED, begins, begins)
+                            : new Visit(studentId, use.place, start, end, Fate.COMPLETED, booked, came));
+            use.takenUntil = end;
+        }
+    }
+
+    /** Some people just sit down, some reserve on their way, and most reserve hours before. */
+    private Instant booked(Use use, Instant start) {
+        int dice = random.nextInt(100);
+        if (dice < 15 && use.place.desk().people() == 1) {
+            return start;
+        }
+        Instant wanted = start.minusSeconds(
+                dice < 30 ? random.nextLong(600, 10_800) : random.nextLong(10_800, AHEAD_MAX.toSeconds()));
+        return wanted.isBefore(use.bookableFrom) ? use.bookableFrom : wanted;
+    }
+}

@@ -1,0 +1,140 @@
+package dlsms.sample;
+
+import dlsms.wire.v1.AreaPlan;
+import dlsms.wire.v1.PlanShape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Reads the drawing of a room. {@code [} and {@code ]} are opposite corners of walls, {@code ~} and {@code !} are
+ * windows, {@code =} is a table, and words in capitals are labels. Seats are {@code o} (plain), {@code p} (power),
+ * {@code m} (monitor), {@code a} (accessible) and {@code s} (standing). A digit is a room for that many people, and
+ * {@code x} is a closed one.
+ */
+final class FloorPlan {
+
+    // These are in ten-thousandths of a plan.
+    private static final int COLUMN = 200;
+    private static final int LINE = 320;
+    private static final int TABLE_DEPTH = 220;
+    private static final int WINDOW_DEPTH = 70;
+
+    private static final Pattern SEAT = Pattern.compile("[opmasx2-9]");
+    private static final Pattern SHAPE = Pattern.compile("=+|~+|!|\\[|\\p{Lu}+");
+
+    private final Room room;
+    private final List<String> lines;
+
+    FloorPlan(Room room) {
+        this.room = room;
+        this.lines = room.plan().lines().toList();
+    }
+
+    /** A seat on the plan. @param kind its character in the drawing */
+    record Desk(String label, char kind, int x, int y, boolean isAtWindow) {
+
+        boolean isClosed() {
+            return kind == 'x';
+        }
+
+        int people() {
+            return Character.isDigit(kind) ? kind - '0' : isClosed() ? 6 : 1;
+        }
+    }
+
+    List<Desk> desks() {
+        List<Desk> desks = new ArrayList<>();
+        for (int line = 0; line < lines.size(); line++) {
+            for (MatchResult seat : SEAT.matcher(lines.get(line)).results().toList()) {
+                String label = room.prefix() + (desks.size() + 1);
+                int column = seat.start();
+                desks.add(new Desk(label, seat.group().charAt(0), x(column), y(line), isAtWindow(column, line)));
+            }
+        }
+        return desks;
+    }
+
+    private boolean isAtWindow(int column, int line) {
+        return at(column, line - 1) == '~'
+                || at(column, line - 2) == '~'
+                || IntStream.of(-4, -2, 2, 4)
+                        .anyMatch(step -> at(column + step, line) == '!'
+                                && (Math.abs(step) == 2 || at(column + step / 2, line) == '='));
+    }
+
+    AreaPlan shapes() {
+        List<PlanShape> shapes = new ArrayList<>();
+        for (int line = 0; line < lines.size(); line++) {
+            for (MatchResult found : SHAPE.matcher(lines.get(line)).results().toList()) {
+                boolean goesOn = found.group().equals("!") && at(found.start(), line - 1) == '!';
+                if (!goesOn) {
+                    shapes.add(shape(found.group(), found.start(), line).build());
+                }
+            }
+        }
+        return AreaPlan.newBuilder().addAllShapes(shapes).build();
+    }
+
+    private PlanShape.Builder shape(String text, int column, int line) {
+        int left = x(column) - COLUMN * 3 / 4;
+        int width = text.length() * COLUMN + COLUMN / 2;
+        return switch (text.charAt(0)) {
+            case '[' -> walls(column, line);
+            case '~' -> box(PlanShape.Kind.WALL, left, y(line) - WINDOW_DEPTH / 2, width, WINDOW_DEPTH);
+            case '!' -> {
+                long length = IntStream.iterate(line, next -> at(column, next) == '!', next -> next + 1)
+                        .count();
+                yield box(
+                        PlanShape.Kind.WALL,
+                        x(column) - WINDOW_DEPTH / 2,
+                        y(line) - LINE / 2,
+                        WINDOW_DEPTH,
+                        (int) length * LINE);
+            }
+            case '=' -> box(PlanShape.Kind.TABLE, left, y(line) - TABLE_DEPTH / 2, width, TABLE_DEPTH);
+            default ->
+                box(PlanShape.Kind.LABEL, left, y(line) - TABLE_DEPTH / 2, width, TABLE_DEPTH)
+                        .setText(text.charAt(0) + text.substring(1).toLowerCase(Locale.ROOT));
+        };
+    }
+
+    /** If the first line has one corner, it belongs to the drawing's last one. Others belong to the nearest one. */
+    private PlanShape.Builder walls(int column, int line) {
+        boolean isOutline = line == 0 && lines.getFirst().lastIndexOf('[') == 0;
+        int bottom = isOutline ? lines.size() - 1 : line + 1;
+        while (lines.get(bottom).indexOf(']', column + 1) < 0) {
+            bottom += 1;
+        }
+        int right = lines.get(bottom).indexOf(']', column + 1);
+        return box(PlanShape.Kind.WALL, x(column), y(line), x(right) - x(column), y(bottom) - y(line));
+    }
+
+    private static PlanShape.Builder box(PlanShape.Kind kind, int x, int y, int width, int height) {
+        return PlanShape.newBuilder()
+                .setKind(kind)
+                .setX(x)
+                .setY(y)
+                .setWidth(width)
+                .setHeight(height);
+    }
+
+    private char at(int column, int line) {
+        boolean isThere = line >= 0
+                && line < lines.size()
+                && column >= 0
+                && column < lines.get(line).length();
+        return isThere ? lines.get(line).charAt(column) : ' ';
+    }
+
+    private static int x(int column) {
+        return (column + 2) * COLUMN;
+    }
+
+    private static int y(int line) {
+        return (line + 1) * LINE;
+    }
+}

@@ -1,0 +1,130 @@
+package dlsms.sample;
+
+import dlsms.sample.FloorPlan.Desk;
+import dlsms.sample.Room.Building;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.BookingRules;
+import dlsms.wire.v1.BookingRulesServiceGrpc;
+import dlsms.wire.v1.CreateUserRequest;
+import dlsms.wire.v1.GetUserRequest;
+import dlsms.wire.v1.ImportReport;
+import dlsms.wire.v1.ImportServiceGrpc;
+import dlsms.wire.v1.LibraryServiceGrpc;
+import dlsms.wire.v1.SeatServiceGrpc;
+import dlsms.wire.v1.UpdateAreaRequest;
+import dlsms.wire.v1.UpdateBranchRequest;
+import dlsms.wire.v1.UpdateLibraryRequest;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Sets the sample library up as its staff would: seats, plans, hours, rules and people. Each step can be repeated. */
+final class Furnishing {
+
+    private static final String LIBRARIAN = "librarian";
+
+    private final Calls calls;
+
+    Furnishing(Calls calls) {
+        this.calls = calls;
+    }
+
+    /** The last of the people come last, so what staff have changed since then stays. */
+    boolean isDone() {
+        return hasAccount(People.studentId(People.ALL - 1));
+    }
+
+    boolean hasAccount(String studentId) {
+        var request = GetUserRequest.newBuilder().setUser("student:" + studentId);
+        return calls.attempt(AccountServiceGrpc.getGetUserMethod(), request.build())
+                .isPresent();
+    }
+
+    void run(String staffPassword) {
+        check(calls.upload(ImportServiceGrpc.getImportSeatsMethod(), seats()));
+        Rooms.BUILDINGS.forEach(this::describe);
+        Rooms.ALL.forEach(this::describe);
+        check(calls.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hours(Rooms.LAW)));
+        calls.call(
+                LibraryServiceGrpc.getUpdateLibraryMethod(),
+                UpdateLibraryRequest.newBuilder()
+                        .setName("Lakeside University Library")
+                        .build());
+        var librarian = CreateUserRequest.newBuilder().setStudentId(LIBRARIAN).setName("Lena Hartmann");
+        calls.attempt(
+                AccountServiceGrpc.getCreateUserMethod(),
+                librarian.setPassword(staffPassword).build());
+        check(calls.upload(ImportServiceGrpc.getImportUsersMethod(), People.table()));
+    }
+
+    private static void check(ImportReport report) {
+        if (!report.getDone()) {
+            throw new IllegalStateException("a table of the sample library is refused: "
+                    + report.getProblems(0).getText());
+        }
+    }
+
+    private static String seats() {
+        String titles = "branch,area,label,plan_x,plan_y,people,note,"
+                + "power,monitor,accessible,standing,window,quiet,group_room,closed\n";
+        return Rooms.ALL.stream()
+                .flatMap(room -> new FloorPlan(room).desks().stream().map(desk -> row(room, desk)))
+                .collect(Collectors.joining("\n", titles, "\n"));
+    }
+
+    private static String row(Room room, Desk desk) {
+        boolean isRoom = desk.people() > 1;
+        String note = desk.isClosed() ? "Closed until the new screen is fitted." : "";
+        return Stream.<Object>of(
+                        room.branch(),
+                        room.area(),
+                        desk.label(),
+                        desk.x(),
+                        desk.y(),
+                        desk.people(),
+                        note,
+                        desk.kind() != 'o',
+                        desk.kind() == 'm' || desk.people() > 4,
+                        desk.kind() == 'a',
+                        desk.kind() == 's',
+                        desk.isAtWindow(),
+                        room.use().isQuiet(),
+                        isRoom,
+                        desk.isClosed())
+                .map(String::valueOf)
+                .collect(Collectors.joining(","));
+    }
+
+    private static String hours(Building building) {
+        String branch = building.name().english();
+        return "branch,day,opens,closes\n"
+                + branch + ",Mo-Fr," + building.opens(false) + ":00," + building.closes(false) + ":00\n"
+                + branch + ",Sa-Su," + building.opens(true) + ":00," + building.closes(true) + ":00\n";
+    }
+
+    private void describe(Building building) {
+        String branch = building.name().english();
+        var request = UpdateBranchRequest.newBuilder()
+                .setBranch(branch)
+                .setNameDe(building.name().german())
+                .setNameZh(building.name().chinese())
+                .setContact("desk@library.example");
+        calls.call(SeatServiceGrpc.getUpdateBranchMethod(), request.build());
+        var rules = BookingRules.newBuilder()
+                .setBranch(branch)
+                .setMinutesMax(480)
+                .setCheckInEarlyMinutes(15)
+                .setHoldMinutes(5);
+        calls.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), rules.build());
+    }
+
+    private void describe(Room room) {
+        var request = UpdateAreaRequest.newBuilder()
+                .setBranch(room.branch())
+                .setArea(room.area())
+                .setNameDe(room.name().german())
+                .setNameZh(room.name().chinese())
+                .setFloor(room.floor())
+                .setPlan(new FloorPlan(room).shapes());
+        calls.call(SeatServiceGrpc.getUpdateAreaMethod(), request.build());
+    }
+}

@@ -1,0 +1,143 @@
+package dlsms.sample;
+
+import dlsms.sample.Room.Building;
+import dlsms.sample.Room.Name;
+import dlsms.sample.Room.Use;
+import java.util.List;
+
+/** The buildings and rooms of the sample library. {@link FloorPlan} explains the drawings. */
+final class Rooms {
+
+    /** Pages begin with the branch that comes first in the alphabet. It never closes, so it is alive at any hour. */
+    static final Building CITY = new Building(new Name("City Campus", "Campus Innenstadt", "市中心校区"), 0, 24);
+
+    static final Building LAW = new Building(new Name("Law Library", "Rechtsbibliothek", "法学图书馆"), 8, 22);
+
+    static final List<Building> BUILDINGS = List.of(CITY, LAW);
+
+    /** Students begin with the area of the branch's first seat, and staff with the first in the alphabet. */
+    static final Room FIRST = new Room(
+            CITY, new Name("Great Reading Room", "Großer Lesesaal", "大阅览室"), "1", "R", new Use(.9, .4, false), """
+            [ ~~~~~~~   ~~~~~~~
+              p p p p   p p p p
+            ! =======   ======= !
+            ! o o o o   o o o o !
+
+            ! p p p p   p p p p !
+            ! =======   ======= !
+              o o o o   o o o o
+
+            ! p p p p   p p p p !
+            ! =======   ======= !
+              o o o o   o o o o
+
+              m m m       s a a
+              =====       =====
+                   ENTRANCE
+                                ]
+            """);
+
+    private static final Room SILENT = new Room(
+            CITY, new Name("Silent Study", "Stiller Bereich", "静音自习区"), "2", "S", new Use(.97, .12, true), """
+            [ ~~~~~~~~~~  ~~~~~~~~~~
+              = = = = = = = = = = = =
+              p p p p p p p p p p p p
+
+            ! p p p p p     p p p p p
+            ! =========     =========
+            ! p p p p p     p p p p p
+
+            ! o o o o o     o o o a a
+            ! =========     =========
+              o o o o o     o o o s s
+                     ENTRANCE
+                                      ]
+            """);
+
+    private static final Room COMMONS = new Room(
+            CITY, new Name("Learning Commons", "Lernlandschaft", "学习共享空间"), "0", "L", new Use(.8, .08, false), """
+            [ ~~~~~~~~~~~~~~~~~~~~~~~~~
+                p p      p p      p p
+              o === o  o === o  o === o !
+                o o      o o      o o   !
+                                        !
+                p p      p p      a a   !
+              o === o  o === o  o === o
+                o o      o o      o o
+
+              s s s s
+              =======  ENTRANCE   CAFÉ
+                                        ]
+            """);
+
+    private static final Room COMPUTERS =
+            new Room(CITY, new Name("Media Lab", "Medienlabor", "多媒体室"), "2", "M", new Use(.7, .06, false), """
+            [
+            ! =======   =======
+            ! m m m m   m m m m
+
+            ! =======   =======
+            ! m m m m   m m m m
+
+            ! =======   =======
+            ! m m m m   m m m m
+
+              =======   =======
+              m m m m   m m a a
+              PRINTER  ENTRANCE
+                                ]
+            """);
+
+    private static final Room GROUPS =
+            new Room(CITY, new Name("Group Rooms", "Gruppenräume", "研讨室"), "3", "G", new Use(.95, .05, false), """
+            [ ~~~ [ ~~~ [ ~~~ [ ~~~
+              ===   ===   ===   ===
+               4     4     x     8
+                  ]     ]     ]     ]
+                     CORRIDOR
+
+            [     [     [     [
+               4     6     6     8
+              ===   ===   ===   ===
+                  ]     ]     ]     ]
+
+              2 2  BOOTHS
+              = =
+            """);
+
+    private static final Room LAW_HALL = new Room(
+            LAW, new Name("Law Reading Room", "Juristischer Lesesaal", "法学阅览室"), "1", "J", new Use(.92, 0, true), """
+            [ ~~~~~~~~~     ~~~~~~~~~
+              p p p p p     p p p p p
+              =========     ========= !
+              p p p p p     p p p p p !
+                                      !
+              o o o o o     o o o o o !
+              =========     ========= !
+              o o o o o     o o o o o
+
+              a a m m
+              =======     ENTRANCE
+                                      ]
+            """);
+
+    private static final Room GALLERY =
+            new Room(LAW, new Name("Gallery", "Galerie", "楼廊"), "2", "E", new Use(.55, 0, true), """
+            [ ~~~~~~~~~~~~~~~~~
+              = = = = = = = = =
+              p p p p p p p p p
+
+            ! = p [         p = !
+                   ATRIUM
+            ! = p        ]  p = !
+
+              o o o       s s s
+              = = =       = = =
+                   STAIRS
+                                ]
+            """);
+
+    static final List<Room> ALL = List.of(FIRST, SILENT, COMMONS, COMPUTERS, GROUPS, LAW_HALL, GALLERY);
+
+    private Rooms() {}
+}

@@ -1,0 +1,92 @@
+package dlsms.sample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.sample.Visit.Fate;
+import dlsms.sample.Visit.Place;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Looks at the visits of a history's weeks, in which the clocks are changed. */
+class DayPlanTest {
+
+    private static final LocalDate MONDAY = LocalDate.of(2027, 3, 8);
+    private static final LocalDate LAST = MONDAY.plusDays(SampleLibrary.HISTORY_DAYS);
+    private static final List<Place> PLACES = places();
+    private static final List<Visit> VISITS =
+            DayPlan.visits(PLACES, MONDAY, LAST).toList();
+
+    private static List<Place> places() {
+        List<Place> places = new ArrayList<>();
+        for (Room room : Rooms.ALL) {
+            new FloorPlan(room).desks().forEach(desk -> places.add(new Place(room, desk, places.size() + 1)));
+        }
+        return places;
+    }
+
+    @Test
+    void theFirstRoomHasPeopleAndFreeSeatsAtEveryMoment() {
+        List<Visit> first = VISITS.stream()
+                .filter(visit -> visit.place().room() == Rooms.FIRST)
+                .toList();
+        Stream<Instant> moments =
+                Stream.iterate(at(MONDAY, 12), at(LAST, 12)::isAfter, time -> time.plus(Duration.ofMinutes(15)));
+
+        assertThat(moments)
+                .allSatisfy(moment ->
+                        assertThat(seated(first, moment)).as("%s", moment).isBetween(10L, 53L));
+    }
+
+    @Test
+    void noonIsBusyWeekendsAreQuietAndSomeStayAway() {
+        long noon = seated(VISITS, at(MONDAY.plusDays(1), 13));
+
+        assertThat(noon).isGreaterThan(PLACES.size() * 2L / 3);
+        assertThat(seated(VISITS, at(MONDAY.plusDays(1), 21))).isLessThan(noon / 2);
+        assertThat(seated(VISITS, at(MONDAY.plusDays(5), 13))).isBetween(noon / 3, noon * 3 / 4);
+        assertThat(VISITS.stream().filter(visit -> visit.fate() == Fate.NO_SHOW))
+                .hasSizeBetween(VISITS.size() / 25, VISITS.size() / 8);
+    }
+
+    @Test
+    void theVisitsFitIntoOneImportAndIntoTheOpeningHours() {
+        assertThat(VISITS.size()).isLessThan(30_000);
+        assertThat(VISITS.stream()
+                        .flatMap(visit -> Stream.of(visit.start(), visit.end().minusSeconds(1))
+                                .filter(time -> !visit.place()
+                                        .room()
+                                        .building()
+                                        .isOpen(LocalDateTime.ofInstant(time, DayPlan.ZONE)))))
+                .isEmpty();
+        var bySeat = VISITS.stream()
+                .filter(Visit::comes)
+                .sorted(Comparator.comparing(Visit::start))
+                .collect(Collectors.groupingBy(visit -> visit.place().seat()));
+        assertThat(bySeat.values())
+                .noneMatch(visits -> IntStream.range(1, visits.size())
+                        .anyMatch(at -> visits.get(at)
+                                .start()
+                                .isBefore(visits.get(at - 1).end())));
+    }
+
+    private static long seated(List<Visit> visits, Instant moment) {
+        return visits.stream()
+                .filter(visit -> visit.comes()
+                        && !visit.decided().isAfter(moment)
+                        && visit.end().isAfter(moment))
+                .count();
+    }
+
+    private static Instant at(LocalDate day, int hour) {
+        return day.atTime(hour, 0).atZone(DayPlan.ZONE).toInstant();
+    }
+}
