@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 
 /**
  * Imports reservations that are over. Booking rules, opening hours and closed seats don't matter, because they may have
- * been different then. Completed ones enter the state, where new reservations can't overlap them, and leave it as usual.
+ * been different then. Completed ones enter the state, where new reservations can't overlap them, and leave as usual.
  */
 final class ReservationImport {
 

@@ -16,14 +16,15 @@ final class People {
     private static final int FIRST_ID = 2_400_001;
 
     private static final List<String> GIVEN = List.of("""
-            Amara Anton Aylin Ben Camille Chen Clara Daniel Elif Emil Emma Farah Felix Giulia Hana Hugo Ines Isaac Jonas
-            Julia Kai Kofi Lara Leon Lin Lucas Maja Mateo Mei Mila Nadia Noah Olga Omar Paula Priya Rafael Rosa Sami Sofia
-            Tariq Theo Uma Viktor Wei Yara Yuki""".split("\\s+"));
+            Amara Anton Aylin Ben Camille Chen Clara Daniel Elif Emil Emma Farah Felix Giulia Hana
+            Hugo Ines Isaac Jonas Julia Kai Kofi Lara Leon Lin Lucas Maja Mateo Mei Mila Nadia Noah
+            Olga Omar Paula Priya Rafael Rosa Sami Sofia Tariq Theo Uma Viktor Wei Yara Yuki""".split("\\s+"));
 
     private static final List<String> FAMILY = List.of("""
-            Abbas Andersen Bauer Becker Costa Demir Dubois Eriksen Fischer García Haddad Hoffmann Ivanova Jansen Kaya
-            Keller Kim Kowalski Larsen Li Martin Mensah Meyer Müller Nguyen Novak Okafor Patel Petrov Richter Rossi Santos
-            Sato Schneider Silva Singh Tanaka Vogel Wagner Wang Weber Yilmaz Zhang""".split("\\s+"));
+            Abbas Andersen Bauer Becker Costa Demir Dubois Eriksen Fischer García Haddad Hoffmann
+            Ivanova Jansen Kaya Keller Kim Kowalski Larsen Li Martin Mensah Meyer Müller Nguyen
+            Novak Okafor Patel Petrov Richter Rossi Santos Sato Schneider Silva Singh Tanaka Vogel
+            Wagner Wang Weber Yilmaz Zhang""".split("\\s+"));
 
     private People() {}
 

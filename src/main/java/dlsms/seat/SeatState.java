@@ -54,16 +54,11 @@ public final class SeatState {
     }
 
     private void apply(SeatEvent.Changed changed) {
-        if (changed.before().isEmpty()) {
-            if (changed.record() instanceof Reservation imported
-                    && !imported.status().blocks()) {
-                restore(new LastIds(0, 0, imported.number(), 0)); // it is history at once
-            } else {
-                restore(changed.record());
-            }
-            return;
-        }
+        boolean isNew = changed.before().isEmpty();
         switch (changed.record()) {
+            case Reservation imported
+            when isNew && !imported.status().blocks() -> restore(new LastIds(0, 0, imported.number(), 0));
+            case StateRecord added when isNew -> restore(added);
             case User user -> restore(user);
             case Seat seat -> restore(seat);
             case Reservation reservation -> reservations.update(reservation);

@@ -98,7 +98,8 @@ class ReservationImportsTest {
         assertThat(added.checkedIn()).contains(Instant.parse("2023-07-13T20:04:00Z"));
         List<String> others = List.of(
                 plain,
-                "Buchungen\nMatrikelnummer;Bibliothek;Platz;Datum;Von;Bis;Status\ns2021001;main library;a5;13.07.2023;22 Uhr;1:30;Genutzt\nSumme: 1",
+                "Buchungen\nMatrikelnummer;Bibliothek;Platz;Datum;Von;Bis;Status\n"
+                        + "s2021001;main library;a5;13.07.2023;22 Uhr;1:30;Genutzt\nSumme: 1",
                 "学号,编号,开始时间,结束时间,状态\nS2021001,5,2023年7月13日 22:00,2023/7/14 1:30:00,已完成",
                 TITLES + "S2021001,5,7/13/2023 10:00:07 PM,7/14/2023 1:30 AM,Checked out",
                 TITLES + "S2021001,5.0,2023-07-13T20:00:00.000Z,2023-07-14 01:30:00+02,COMPLETED",
