@@ -22,7 +22,7 @@ final class SampleCommand implements Callable<Integer> {
     static final String NAME = "sample-library";
 
     /** The script waits for this line. */
-    private static final String FURNISHED = "the sample library is furnished";
+    private static final String HAS_SEATS = "the sample library has its seats";
 
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration WHILE_WAITING = Duration.ofMillis(100);
@@ -44,12 +44,12 @@ final class SampleCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    private boolean isFurnished;
+
     @Override
     public Integer call() throws InterruptedException {
         try (var library = new SampleLibrary(cluster.settingsForLong(), Instant::now, SampleLibrary.HISTORY_DAYS)) {
             awaitSampleData(library);
-            library.furnish(StaffCommand.readPassword(passwordFile));
-            say(FURNISHED);
             int failures = 0;
             while (failures < FAILURES_MAX) {
                 failures = live(library) ? 0 : failures + 1;
@@ -62,7 +62,7 @@ final class SampleCommand implements Callable<Integer> {
 
     /** A new cluster needs a moment for its operator's token and its own sample data. */
     private void awaitSampleData(SampleLibrary library) throws InterruptedException {
-        Instant deadline = Instant.now().plus(cluster.timeout().multipliedBy(3));
+        Instant deadline = Instant.now().plus(cluster.timeout().multipliedBy(6));
         String why = "the nodes have no sample data";
         while (Instant.now().isBefore(deadline)) {
             try {
@@ -79,6 +79,10 @@ final class SampleCommand implements Callable<Integer> {
 
     private boolean live(SampleLibrary library) {
         try {
+            if (!isFurnished) {
+                library.furnish(StaffCommand.readPassword(passwordFile), () -> say(HAS_SEATS));
+                isFurnished = true;
+            }
             library.live().ifPresent(this::say);
             return true;
         } catch (ClusterError e) {

@@ -52,6 +52,13 @@ final class Booked {
                 .findFirst();
     }
 
+    /** Finds the one of the sample's people who has checked in for the rest of the visit's time. */
+    Optional<One> successor(Visit visit) {
+        return during(visit)
+                .filter(one -> one.status() == Reservation.Status.CHECKED_IN && People.isOne(one.studentId()))
+                .findFirst();
+    }
+
     boolean isTaken(Visit visit) {
         return during(visit)
                 .anyMatch(one ->

@@ -39,10 +39,18 @@ final class Furnishing {
                 .isPresent();
     }
 
-    void run(String staffPassword) {
+    void addSeats() {
         check(calls.upload(ImportServiceGrpc.getImportSeatsMethod(), seats()));
-        Rooms.BUILDINGS.forEach(this::describe);
+    }
+
+    void addTheRest(String staffPassword) {
         Rooms.ALL.forEach(this::describe);
+        Rooms.BUILDINGS.forEach(this::describe);
+        var forGroups = BookingRules.newBuilder()
+                .setBranch(Rooms.COMMONS.branch())
+                .setArea(Rooms.COMMONS.area())
+                .setSeatsAtATimeMax(4);
+        calls.call(BookingRulesServiceGrpc.getSetBookingRulesMethod(), forGroups.build());
         check(calls.upload(ImportServiceGrpc.getImportOpeningHoursMethod(), hours(Rooms.LAW)));
         calls.call(
                 LibraryServiceGrpc.getUpdateLibraryMethod(),

@@ -54,7 +54,8 @@ final class Rooms {
                                       ]
             """);
 
-    private static final Room COMMONS = new Room(
+    /** Here one person can reserve several seats for a group. */
+    static final Room COMMONS = new Room(
             CITY, new Name("Learning Commons", "Lernlandschaft", "学习共享空间"), "0", "L", new Use(.8, .08, false), """
             [ ~~~~~~~~~~~~~~~~~~~~~~~~~
                 p p      p p      p p

@@ -42,21 +42,30 @@ public final class SampleLibrary implements AutoCloseable {
     }
 
     /**
-     * Whether the nodes have finished their own sample data, of which the time zone comes last. A real library must
-     * never get the sample's seats and people.
+     * Whether the nodes have finished their own sample data, which ends with the time zone and the tenth user. A real
+     * library must never get the sample's seats and people.
      */
     public boolean canBegin() {
         var hours = calls.call(
                 OpeningHoursServiceGrpc.getListOpeningHoursMethod(), ListOpeningHoursRequest.getDefaultInstance());
         return hours.getOpeningHoursList().stream()
                         .anyMatch(each -> !each.getTimeZone().isEmpty())
-                && (furnishing.hasAccount("S2021001") || furnishing.isDone());
+                && (furnishing.hasAccount("S2021010") || furnishing.isDone());
     }
 
-    /** Adds the seats, plans, rules and people, unless they are there. */
-    public void furnish(String staffPassword) {
-        if (!furnishing.isDone()) {
-            furnishing.run(staffPassword);
+    /**
+     * Adds the seats, plans, rules and people, unless they are there.
+     *
+     * @param hasSeats is run as soon as the pages begin with the sample's first room
+     */
+    public void furnish(String staffPassword, Runnable hasSeats) {
+        boolean isNew = !furnishing.isDone();
+        if (isNew) {
+            furnishing.addSeats();
+        }
+        hasSeats.run();
+        if (isNew) {
+            furnishing.addTheRest(staffPassword);
         }
     }
 

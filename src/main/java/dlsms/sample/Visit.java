@@ -31,6 +31,6 @@ record Visit(String studentId, Place place, Instant start, Instant end, Fate fat
     /** Most groups don't fill their room. */
     int people() {
         int room = place.desk().people();
-        return room == 1 ? 0 : room - Math.floorMod(studentId.hashCode(), 3);
+        return room == 1 ? 0 : Math.max(2, room - Math.floorMod(studentId.hashCode(), 3));
     }
 }

@@ -41,7 +41,8 @@ final class Visitors {
                 .filter(visit -> visit.end().isAfter(began))
                 .sorted(Comparator.comparing((Visit visit) -> visit.start().isAfter(began))
                         .thenComparing(visit -> visit.place().room() != Rooms.FIRST))
-                .forEach(visit -> booked.of(visit).ifPresentOrElse(one -> resume(visit, one), () -> plan(visit)));
+                .forEach(visit ->
+                        booked.of(visit).ifPresentOrElse(one -> resume(visit, one, booked), () -> plan(visit)));
         planAhead(today.plusDays(3));
         bustle.begin();
     }
@@ -74,12 +75,17 @@ final class Visitors {
         }
     }
 
-    private void resume(Visit visit, Booked.One one) {
+    private void resume(Visit visit, Booked.One one, Booked booked) {
         var held = new Held(one.id(), one.studentId(), visit.place().seat(), one.end());
         if (one.status() == Status.CONFIRMED) {
             follow(visit, held);
         } else if (one.status() == Status.CHECKED_IN) {
             stay(visit, held);
+        } else if (one.status() == Status.COMPLETED && visit.place().room() == Rooms.FIRST) {
+            booked.successor(visit)
+                    .map(next -> new Held(next.id(), next.studentId(), held.seat(), next.end()))
+                    .or(() -> steps.sitDown(bustle.nextPerson(), held.seat(), visit.end()))
+                    .ifPresent(bustle::seated);
         }
     }
 

@@ -39,7 +39,7 @@ final class LivingLibrary implements AutoCloseable {
                 .withTimeout(Duration.ofSeconds(60));
         sample = new SampleLibrary(settings, node.one.clock::now, historyDays);
         assertThat(sample.canBegin()).isTrue();
-        sample.furnish("password123");
+        sample.furnish("password123", () -> {});
         sample.live();
     }
 

@@ -60,6 +60,7 @@ export const texts = {
   'did.rule-meal_until': 'Die Essenszeit endet um {value}.',
   'did.rule-removed': 'Nicht mehr festgelegt: {rule}',
 
+  'did.ReservationImported': '{actor} hat eine frühere Reservierung von {person} an {seat} importiert, {when}',
   'did.Reserved': '{person} hat {seat} für {when} reserviert',
   'did.Reserved-by': '{actor} hat {seat} für {person} reserviert, {when}',
   'did.CheckedIn': '{person} hat an {seat} eingecheckt',

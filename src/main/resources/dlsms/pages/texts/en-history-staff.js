@@ -60,6 +60,7 @@ export const texts = {
   'did.rule-removed': 'No longer set: {rule}',
 
   // Each event has a sentence. The one that ends with "-by" is used when somebody acts for another person.
+  'did.ReservationImported': '{actor} imported a past reservation of {person} at {seat}, {when}',
   'did.Reserved': '{person} reserved {seat} for {when}',
   'did.Reserved-by': '{actor} reserved {seat} for {person}, {when}',
   'did.CheckedIn': '{person} checked in at {seat}',

@@ -60,6 +60,7 @@ export const texts = {
   'did.rule-meal_until': '用餐时间于 {value} 结束。',
   'did.rule-removed': '已取消：{rule}',
 
+  'did.ReservationImported': '{actor} 导入了 {person} 在 {seat} 的历史预约（{when}）',
   'did.Reserved': '{person} 预约了 {seat}（{when}）',
   'did.Reserved-by': '{actor} 为 {person} 预约了 {seat}（{when}）',
   'did.CheckedIn': '{person} 在 {seat} 签到',
