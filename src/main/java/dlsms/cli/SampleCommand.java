@@ -22,7 +22,7 @@ final class SampleCommand implements Callable<Integer> {
     static final String NAME = "sample-library";
 
     /** The script waits for this line. */
-    private static final String HAS_SEATS = "the sample library has its seats";
+    private static final String HAS_PEOPLE = "the sample library has its people";
 
     private static final Duration PACE = Duration.ofSeconds(1);
     private static final Duration WHILE_WAITING = Duration.ofMillis(100);
@@ -80,10 +80,10 @@ final class SampleCommand implements Callable<Integer> {
     private boolean live(SampleLibrary library) {
         try {
             if (!isFurnished) {
-                library.furnish(StaffCommand.readPassword(passwordFile), () -> say(HAS_SEATS));
+                library.furnish(StaffCommand.readPassword(passwordFile));
                 isFurnished = true;
             }
-            library.live().ifPresent(this::say);
+            library.live(() -> say(HAS_PEOPLE)).ifPresent(this::say);
             return true;
         } catch (ClusterError e) {
             say("the visitors wait: " + e.getMessage());

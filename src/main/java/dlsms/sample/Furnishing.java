@@ -39,11 +39,8 @@ final class Furnishing {
                 .isPresent();
     }
 
-    void addSeats() {
+    void run(String staffPassword) {
         check(calls.upload(ImportServiceGrpc.getImportSeatsMethod(), seats()));
-    }
-
-    void addTheRest(String staffPassword) {
         Rooms.ALL.forEach(this::describe);
         Rooms.BUILDINGS.forEach(this::describe);
         var forGroups = BookingRules.newBuilder()

@@ -53,19 +53,10 @@ public final class SampleLibrary implements AutoCloseable {
                 && (furnishing.hasAccount("S2021010") || furnishing.isDone());
     }
 
-    /**
-     * Adds the seats, plans, rules and people, unless they are there.
-     *
-     * @param hasSeats is run as soon as the pages begin with the sample's first room
-     */
-    public void furnish(String staffPassword, Runnable hasSeats) {
-        boolean isNew = !furnishing.isDone();
-        if (isNew) {
-            furnishing.addSeats();
-        }
-        hasSeats.run();
-        if (isNew) {
-            furnishing.addTheRest(staffPassword);
+    /** Adds the seats, plans, rules and people, unless they are there. */
+    public void furnish(String staffPassword) {
+        if (!furnishing.isDone()) {
+            furnishing.run(staffPassword);
         }
     }
 
@@ -73,12 +64,13 @@ public final class SampleLibrary implements AutoCloseable {
      * Does what the visitors have to do by now. Call it about once a second. The first call seats the people who are
      * there, imports the history and makes the reservations for later.
      *
+     * @param areSeated is run as soon as the people who are there have their seats
      * @return a line for the log, if there is anything to say
      */
-    public Optional<String> live() {
+    public Optional<String> live(Runnable areSeated) {
         Optional<String> said = Optional.empty();
         if (visitors.isEmpty() || calls.now().isAfter(acted.plus(PAUSE_MAX))) {
-            said = Optional.of("imported " + begin() + " past reservations");
+            said = Optional.of("imported " + begin(areSeated) + " past reservations");
         }
         Visitors present = visitors.orElseThrow();
         visitors = Optional.empty(); // after a failure their agenda lacks a step, so they begin anew
@@ -89,12 +81,13 @@ public final class SampleLibrary implements AutoCloseable {
     }
 
     /** @return the number of past reservations that were imported */
-    private int begin() {
+    private int begin(Runnable areSeated) {
         calls.becomeApp();
         List<Place> places = places();
         Instant began = calls.now();
         var present = new Visitors(calls, places);
         present.begin();
+        areSeated.run();
         int imported = History.fill(calls, places, historyDays, began);
         visitors = Optional.of(present);
         return imported;

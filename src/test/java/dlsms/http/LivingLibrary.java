@@ -39,8 +39,8 @@ final class LivingLibrary implements AutoCloseable {
                 .withTimeout(Duration.ofSeconds(60));
         sample = new SampleLibrary(settings, node.one.clock::now, historyDays);
         assertThat(sample.canBegin()).isTrue();
-        sample.furnish("password123", () -> {});
-        sample.live();
+        sample.furnish("password123");
+        sample.live(() -> {});
     }
 
     /** Does what a second {@code up} does after a {@code down}. */
@@ -56,7 +56,7 @@ final class LivingLibrary implements AutoCloseable {
     void liveFor(Duration time) {
         for (long seconds = 0; seconds < time.toSeconds(); seconds += 10) {
             node.one.clock.forward(Duration.ofSeconds(10));
-            sample.live();
+            sample.live(() -> {});
         }
     }
 

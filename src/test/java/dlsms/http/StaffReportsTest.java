@@ -82,8 +82,7 @@ class StaffReportsTest {
     /** Six seats were open for 48 hours each, and were used for 67.7 hours. The week before had 24 hours of use. */
     @Test
     void itSaysHowFullItWas() {
-        assertThat(answer("full"))
-                .isEqualTo("The seats were in use for 24% of the opening hours, up from 8% in the period before.");
+        assertThat(answer("full")).isEqualTo("The seats were in use for 24% of the opening hours.");
         assertThat(texts("full", "dd")).containsExactly("24%", "68", "15", "6");
         assertThat(texts("full", "tbody td")).containsExactly("24%", "68", "288", "5", "8%", "24", "288", "3");
         assertThat(String.join(" ", texts("full", "p")))
@@ -99,7 +98,10 @@ class StaffReportsTest {
     @Test
     void hoursThatLieAheadDoNotMakeItEmptier() {
         choose(history.monday, history.monday.plusDays(13));
-        browser.await("[data-question=full] .answer", "24% of the opening hours, up from 4%");
+        browser.await("[data-question=full] tbody", "576");
+        assertThat(answer("full")).contains("24% of the opening hours");
+        choose(history.monday.plusDays(1), history.monday.plusDays(1));
+        browser.await("[data-question=full] .answer", "38% of the opening hours, up from 25%");
         choose(history.monday.minusDays(7), history.monday.minusDays(1));
         browser.await("[data-question=full] .small", "The period before has no figures");
         assertThat(answer("away")).isEqualTo("Nobody missed a reservation.");

@@ -36,7 +36,9 @@ export const peak = (report) => (report.peak_time ? say('report.peak', {
 export function howFull(report, before) {
   const earlier = before && !before.incomplete && totals(before).used ? before : undefined;
   const [now, then] = [report, earlier ?? report].map((each) => use(totals(each)));
-  const trend = !earlier ? 'alone' : percent(now) === percent(then) ? 'same' : now > then ? 'more' : 'less';
+  // A library that is new here would seem to have grown from nearly nothing.
+  const isComparable = earlier && earlier.days.filter(use).length >= earlier.days.filter(wasOpen).length / 2;
+  const trend = !isComparable ? 'alone' : percent(now) === percent(then) ? 'same' : now > then ? 'more' : 'less';
   return question('full', say(`report.full-${trend}`, { share: percent(now), before: percent(then) }), html`
     <dl class="figures">${mainFigures(report).map(([name, figure]) => html`
       <div><dt>${name}</dt><dd>${figure}</dd></div>`)}</dl>

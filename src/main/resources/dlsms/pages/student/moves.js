@@ -30,7 +30,7 @@ export class Moves {
   }
 
   /**
-   * Shows a plan in its whole width, if that leaves the seats large enough.
+   * Shows the whole plan, or else its whole width, if that leaves the seats large enough.
    *
    * @param {{width: number, height: number}} [size] undefined: the seats stand in rows
    */
@@ -45,7 +45,7 @@ export class Moves {
     if (this.size && this.isFitted) {
       const wide = (this.hall.clientWidth - 16) / this.size.width;
       const high = (this.hall.clientHeight - 16) / this.size.height;
-      this.apply(Math.max(Math.min(wide, Math.max(high, step), largest), smallest));
+      this.apply(Math.max(Math.min(wide, high >= smallest ? high : step, largest), smallest));
     } else if (!this.size) {
       this.floor.removeAttribute('style');
       this.seats.style.transform = '';
