@@ -2,10 +2,15 @@ package dlsms.cli;
 
 import dlsms.client.LibraryClient;
 import dlsms.server.ExitCode;
+import dlsms.server.FatalCondition;
 import dlsms.wire.v1.AreaReport;
 import dlsms.wire.v1.BranchReport;
 import dlsms.wire.v1.GetBranchReportRequest;
 import dlsms.wire.v1.ReportServiceGrpc;
+import dlsms.wire.v1.UseSummary;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -21,6 +26,17 @@ final class ReportCommand implements Callable<Integer> {
 
     private static final List<String> HEADER =
             List.of("AREA", "SEATS", "RESERVED", "USED", "RESERVATIONS", "NO-SHOWS", "CANCELLED", "WAITED");
+    private static final List<String> YEAR_HEADER = List.of(
+            "MONTH",
+            "OCCUPANCY",
+            "PEAK",
+            "DAYS OPEN",
+            "HOURS OPEN",
+            "HOURS USED",
+            "RESERVATIONS",
+            "CHECK-INS",
+            "NO-SHOWS");
+    private static final int HOUR_MINUTES = 60;
     private static final int PERCENT = 100;
 
     @Mixin
@@ -38,17 +54,63 @@ final class ReportCommand implements Callable<Integer> {
     @Option(names = "--until", paramLabel = "DATE", defaultValue = "", description = "the last day; else today")
     private String last;
 
+    @Option(
+            names = "--year",
+            paramLabel = "YEAR",
+            defaultValue = "",
+            description =
+                    "shows the yearly report by month: of a year such as 2026, or of twelve months from 2026-10 on")
+    private String year;
+
     @Override
     public Integer call() {
         var request = GetBranchReportRequest.newBuilder()
                 .setBranch(branch)
                 .setFirstDay(first)
                 .setLastDay(last);
+        if (!year.isEmpty()) {
+            LocalDate begin = beginOfYear();
+            request.setFirstDay(begin.toString())
+                    .setLastDay(begin.plusYears(1).minusDays(1).toString());
+        }
         try (LibraryClient client = cluster.openForLong()) {
             BranchReport report = client.callLong(ReportServiceGrpc.getGetBranchReportMethod(), request.build());
-            output.print(() -> text(report), () -> Json.of(report));
+            output.print(() -> year.isEmpty() ? text(report) : yearText(report), () -> Json.of(report));
             return ExitCode.OK.number();
         }
+    }
+
+    private LocalDate beginOfYear() {
+        if (!year.matches("[0-9]{4}(-(0[1-9]|1[0-2]))?") || !(first + last).isEmpty()) {
+            throw new FatalCondition(
+                    ExitCode.USAGE,
+                    "--year is a year such as 2026 or its first month such as 2026-10, without --from and --until");
+        }
+        return LocalDate.parse(year + (year.contains("-") ? "-01" : "-01-01"));
+    }
+
+    private static String yearText(BranchReport report) {
+        List<List<String>> rows = new ArrayList<>();
+        report.getMonthsList()
+                .forEach(month -> rows.add(
+                        row(YearMonth.from(LocalDate.parse(month.getFirstDay())).toString(), month)));
+        rows.add(row("year", report.getSummary()));
+        return report.getBranch() + ", " + report.getFirstDay() + " to " + report.getLastDay() + "\n"
+                + TextTable.of(YEAR_HEADER, rows, row -> row)
+                + "Occupancy is the mean share of seats in use while they were open (ISO 11620). Hours are seat hours.";
+    }
+
+    private static List<String> row(String name, UseSummary use) {
+        return List.of(
+                name,
+                use.hasOccupancyPercent() ? use.getOccupancyPercent() + " %" : "-",
+                Integer.toString(use.getPeakSeats()),
+                Integer.toString(use.getOpenDays()),
+                Long.toString(use.getPastOpenMinutes() / HOUR_MINUTES),
+                Long.toString(use.getUsedMinutes() / HOUR_MINUTES),
+                Integer.toString(use.getReservations()),
+                Integer.toString(use.getUsed()),
+                Integer.toString(use.getNoShows()));
     }
 
     private static String text(BranchReport report) {

@@ -38,11 +38,17 @@ final class RestoreCommand implements Callable<Integer> {
     @Option(names = "--force", description = "delete data that is in the folder")
     private boolean force;
 
+    @Option(
+            names = "--erasures-from",
+            paramLabel = "DIR",
+            description = "a stopped node's newer data folder: whoever is erased there is erased again")
+    private Path newer;
+
     @Override
     public Integer call() {
         var wanted =
                 new DataTools.Restoring(file, data, Optional.ofNullable(id), Optional.ofNullable(peerAddress), force);
-        String restored = DataTools.restore(wanted);
+        String restored = DataTools.restore(wanted, Optional.ofNullable(newer));
         restored.lines().forEach(output::line);
         output.end();
         return ExitCode.OK.number();

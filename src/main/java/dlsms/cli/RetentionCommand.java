@@ -1,7 +1,6 @@
 package dlsms.cli;
 
 import com.google.gson.JsonObject;
-import com.google.protobuf.FieldMask;
 import dlsms.client.LibraryClient;
 import dlsms.server.ExitCode;
 import dlsms.server.FatalCondition;
@@ -13,10 +12,11 @@ import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code retention}: shows or sets how long past reservations are kept. */
-@Command(description = "Shows or sets how many days reservations are kept after their end.")
+/** {@code retention}: shows or sets how long past reservations and names are kept. */
+@Command(description = "Shows or sets how many days reservations and names are kept.")
 final class RetentionCommand implements Callable<Integer> {
 
     static final int DAYS_MAX = 36_500;
@@ -36,29 +36,53 @@ final class RetentionCommand implements Callable<Integer> {
             description = "1 to 36500 days; without it, shows what is set")
     private String wanted;
 
+    @Option(
+            names = "--keep-names",
+            paramLabel = "DAYS|forever",
+            defaultValue = "",
+            description = "after so many days only totals remain of who sat where, also in logs and in PostgreSQL")
+    private String keepNames;
+
     @Override
     public Integer call() {
-        OptionalInt days = days();
+        var change = UpdateSettingsRequest.newBuilder();
+        days(wanted).ifPresent(days -> {
+            change.getSettingsBuilder().setRetentionDays(days);
+            change.getUpdateMaskBuilder().addPaths("retention_days");
+        });
+        days(keepNames).ifPresent(days -> {
+            change.getSettingsBuilder().setKeepNamesDays(days);
+            change.getUpdateMaskBuilder().addPaths("keep_names_days");
+        });
         try (LibraryClient client = cluster.open()) {
-            Settings settings = days.isPresent()
-                    ? client.call(OperatorServiceGrpc.getUpdateSettingsMethod(), change(days.getAsInt()))
+            Settings settings = change.hasUpdateMask()
+                    ? client.call(OperatorServiceGrpc.getUpdateSettingsMethod(), change.build())
                     : client.call(OperatorServiceGrpc.getGetSettingsMethod(), GetSettingsRequest.getDefaultInstance());
-            int now = settings.getRetentionDays();
             var json = new JsonObject();
-            json.addProperty("retention_days", now);
-            output.print(() -> now == 0 ? FOREVER : now + " days", () -> json);
+            json.addProperty("retention_days", settings.getRetentionDays());
+            if (isAboutNames(settings)) {
+                json.addProperty("keep_names_days", settings.getKeepNamesDays());
+            }
+            output.print(() -> text(settings), () -> json);
             return ExitCode.OK.number();
         }
     }
 
-    private static UpdateSettingsRequest change(int days) {
-        return UpdateSettingsRequest.newBuilder()
-                .setSettings(Settings.newBuilder().setRetentionDays(days))
-                .setUpdateMask(FieldMask.newBuilder().addPaths("retention_days"))
-                .build();
+    // Scripts that know only the retention get the output that they know.
+    private boolean isAboutNames(Settings settings) {
+        return settings.getKeepNamesDays() > 0 || !keepNames.isEmpty();
     }
 
-    private OptionalInt days() {
+    private String text(Settings settings) {
+        return text(settings.getRetentionDays())
+                + (isAboutNames(settings) ? "\nnames: " + text(settings.getKeepNamesDays()) : "");
+    }
+
+    private static String text(int days) {
+        return days == 0 ? FOREVER : days + " days";
+    }
+
+    private static OptionalInt days(String wanted) {
         if (wanted.isEmpty()) {
             return OptionalInt.empty();
         }

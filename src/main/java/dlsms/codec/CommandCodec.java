@@ -15,6 +15,7 @@ import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.Micros;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.PartyCommand;
 import dlsms.seat.PresenceCommand;
 import dlsms.seat.Proof;
@@ -202,6 +203,7 @@ public final class CommandCodec {
             case MessagingCommand.SetWebhook(Webhook webhook) -> target.setSetWebhook(MessageCodec.encode(webhook));
             case MessagingCommand.RemoveWebhook(String name) ->
                 target.setRemoveWebhook(WebhookRecord.newBuilder().setName(name));
+            case NamesCommand names -> NamesCodec.put(target, names);
             case SeatCommand.ChooseMessages choose -> target.setChooseMessages(UserCodec.encode(choose));
             case SeatCommand.MarkAddress mark -> target.setMarkAddress(UserCodec.encode(mark));
             case SeatCommand.Subscribe subscribe -> target.setSubscribe(SubscriptionCodec.encode(subscribe));
@@ -309,6 +311,8 @@ public final class CommandCodec {
 
     private static SeatCommand decodeSinceTwo(Command command) {
         return switch (command.getBodyCase()) {
+            case KEEP_NAMES -> new NamesCommand.KeepNames(command.getKeepNames().getDays());
+            case DROP_NAMES -> NamesCodec.decode(command.getDropNames());
             case CHOOSE_MESSAGES -> UserCodec.decode(command.getChooseMessages());
             case MARK_ADDRESS -> UserCodec.decode(command.getMarkAddress());
             case SUBSCRIBE -> SubscriptionCodec.decode(command.getSubscribe());

@@ -5,6 +5,7 @@ import dlsms.seat.Cluster;
 import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.PartyCommand;
 import dlsms.seat.PartyWish;
 import dlsms.seat.Passage;
@@ -147,6 +148,7 @@ final class CommandTexts {
     private static String describe(SeatCommand.SinceTwo command) {
         return switch (command) {
             case SeatCommand.OwnMessages own -> describe(own);
+            case NamesCommand names -> NamesCodec.describe(names);
             case MessagingCommand messages -> describe(messages);
             case ImportReservations list -> "import " + list.rows().size() + " past reservations";
             case PresenceCommand.Arrive arrive ->

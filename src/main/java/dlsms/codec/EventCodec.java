@@ -5,6 +5,7 @@ import dlsms.seat.Actor;
 import dlsms.seat.Cluster;
 import dlsms.seat.Level;
 import dlsms.seat.Micros;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Reservation;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatId;
@@ -65,6 +66,7 @@ public final class EventCodec {
             case SeatEvent.LevelRaised(Level before, Level level) ->
                 kind.setLevelRaised(
                         LevelRaised.newBuilder().setBefore(before.number()).setLevel(level.number()));
+            case NamesEvent names -> NamesCodec.put(kind, names);
             case SeatEvent.MessagesChanged changed ->
                 throw new IllegalArgumentException("the outbox has no changes of messages");
             case SeatEvent.OperationExecuted(String text, String sourceId) ->
@@ -110,6 +112,7 @@ public final class EventCodec {
                 new SeatEvent.OperationExecuted(
                         event.getOperationExecuted().getText(),
                         event.getOperationExecuted().getSourceId());
+            case NAMES_KEPT, NAMES_DROPPED -> NamesCodec.decode(event);
             case KIND_NOT_SET -> throw new CorruptDataException("an event in the outbox is of no known kind");
             default -> ChangeCodec.decode(event);
         };

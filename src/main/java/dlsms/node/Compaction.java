@@ -2,10 +2,13 @@ package dlsms.node;
 
 import dlsms.raft.Input;
 import dlsms.raft.LogBase;
+import dlsms.raft.LogEntry;
+import dlsms.raft.LogReadRequest;
 import dlsms.raft.NodeId;
 import dlsms.raft.RaftStatus;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -38,6 +41,9 @@ final class Compaction {
     private final Counters counters;
     private final SortedMap<NodeId, Hold> holds = new TreeMap<>();
     private long goalIndex;
+    private long oldBeforeMicros;
+    private long searchedForMicros;
+    private long lastOldIndex;
 
     /** The entries after {@code index} are kept for a follower that is receiving a snapshot. */
     private record Hold(long index, long untilNanos) {}
@@ -70,6 +76,11 @@ final class Compaction {
         return Optional.ofNullable(holds.get(to)).map(Hold::index);
     }
 
+    /** Entries with earlier stamps are deleted however short the log is, because they say who was where. */
+    void dropBefore(long stampMicros) {
+        oldBeforeMicros = stampMicros;
+    }
+
     /**
      * Deletes the oldest entries if there are too many.
      *
@@ -78,7 +89,7 @@ final class Compaction {
     Optional<Input> advance(RaftStatus status, long durableIndex) {
         long baseIndex = status.base().index();
         if (goalIndex <= baseIndex) {
-            goalIndex = goal(status, durableIndex);
+            goalIndex = Math.max(goal(status, durableIndex), oldGoal(status, durableIndex));
         }
         long through = Math.min(goalIndex, baseIndex + ENTRIES_PER_TICK_MAX);
         if (through <= baseIndex) {
@@ -104,6 +115,32 @@ final class Compaction {
         long goal = Math.min(wanted, Math.max(neededAfter(status), status.last().index() - longest));
         // Deleting a few entries at a time would leave a tombstone for each range on the disk.
         return goal - baseIndex < kept / MARGIN_PARTS ? baseIndex : goal;
+    }
+
+    private long oldGoal(RaftStatus status, long durableIndex) {
+        if (searchedForMicros != oldBeforeMicros) {
+            lastOldIndex = lastOld(status.base().index(), status.last().index());
+            searchedForMicros = oldBeforeMicros;
+        }
+        return lastOldIndex <= status.base().index()
+                ? 0
+                : Math.min(lastOldIndex, Math.min(durableIndex, neededAfter(status)));
+    }
+
+    /** Finds the last old entry by a binary search. Stamps rise with the index, except for small corrections. */
+    private long lastOld(long baseIndex, long lastIndex) {
+        long old = baseIndex;
+        long young = lastIndex + 1;
+        while (young - old > 1) {
+            long middle = old + (young - old) / 2;
+            List<LogEntry> found = log.read(new LogReadRequest(middle, 1));
+            if (!found.isEmpty() && found.getFirst().stampMicros() < oldBeforeMicros) {
+                old = middle;
+            } else {
+                young = middle;
+            }
+        }
+        return old;
     }
 
     /** Returns the last entry that no reachable follower needs any more. */

@@ -207,6 +207,7 @@ final class NodeLoop {
     /** Does a little of the periodic maintenance at each tick. */
     private void maintain() {
         if (inbox.ticked()) {
+            compaction.dropBefore(machine.oldBeforeMicros());
             compaction.advance(raft.status(), durableIndex).ifPresent(inbox::addOwn);
             disk.probe();
         }

@@ -30,6 +30,11 @@ public interface StateMachine {
     /** Receives another node's report about its state. Any thread. */
     default void heard(StateReport report) {}
 
+    /** The log must not keep applied entries whose stamps are earlier than this. */
+    default long oldBeforeMicros() {
+        return 0;
+    }
+
     /** Drops the state in memory and reads it from the disk, which was opened again or has another state. */
     void reload();
 }

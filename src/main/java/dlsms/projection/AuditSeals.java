@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
+import org.jdbi.v3.core.statement.Query;
 
 /** Numbers and seals the rows of one cluster's audit log. One thread, within a transaction. */
 final class AuditSeals {
@@ -77,17 +78,19 @@ final class AuditSeals {
 
     /** The numbers of the rows that speak of a user, but for those that somebody has changed. */
     List<Long> soundOf(int user) {
-        return handle
-                .createQuery(OF_USER)
-                .bind("cluster", cluster)
-                .bind("user", user)
+        return sound(handle.createQuery(OF_USER).bind("cluster", cluster).bind("user", user));
+    }
+
+    /** Returns the numbers of the query's rows that nobody has changed. */
+    List<Long> sound(Query rows) {
+        return rows
                 .map((row, context) -> seal.isSound(row) ? Optional.of(row.getLong("number")) : Optional.<Long>empty())
                 .stream()
                 .flatMap(Optional::stream)
                 .toList();
     }
 
-    /** They say less now, for somebody was erased. */
+    /** They say less now, for somebody was erased or names were dropped. */
     void renew(List<Long> numbers) {
         if (numbers.isEmpty()) {
             return;

@@ -1,6 +1,7 @@
 package dlsms.projection;
 
 import dlsms.codec.OutboxEntry;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatEvent;
@@ -24,7 +25,7 @@ import java.util.TreeSet;
 final class Delta {
 
     private final Map<RecordTable, SortedMap<Integer, StateRecord>> written = perTable();
-    private final Map<RecordTable, SortedMap<Integer, StateRecord>> gone = perTable();
+    private final Map<RecordTable, SortedSet<Integer>> gone = new LinkedHashMap<>();
     private final SortedSet<Integer> moved = new TreeSet<>();
     private final SortedMap<Integer, Long> seatsTouched = new TreeMap<>();
     private int reservationsFrom;
@@ -54,7 +55,15 @@ final class Delta {
         if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
             reservationsFrom = next;
             written(RecordTable.RESERVATIONS).headMap(next).clear();
+        } else if (event instanceof NamesEvent.NamesDropped dropped) {
+            dropped.reservations().forEach(id -> remove(RecordTable.RESERVATIONS, id.value()));
+            dropped.waitlist().forEach(id -> remove(RecordTable.WAITLIST, id.value()));
         }
+    }
+
+    private void remove(RecordTable table, int number) {
+        written(table).remove(number);
+        gone(table).add(number);
     }
 
     private void add(long index, Changed changed) {
@@ -63,8 +72,7 @@ final class Delta {
         if (changed.after().isPresent()) {
             rows.put(record.number(), record);
         } else {
-            rows.remove(record.number());
-            gone(RecordTable.of(record)).put(record.number(), record);
+            remove(RecordTable.of(record), record.number());
         }
         changed.before().ifPresent(before -> touch(index, before));
         touch(index, record);
@@ -89,9 +97,9 @@ final class Delta {
         return written.get(table);
     }
 
-    /** The rows that are no more, as they were; they may never have been there. */
-    SortedMap<Integer, StateRecord> gone(RecordTable table) {
-        return gone.get(table);
+    /** Returns the numbers of the rows that are no more. They may never have been there. */
+    SortedSet<Integer> gone(RecordTable table) {
+        return gone.computeIfAbsent(table, any -> new TreeSet<>());
     }
 
     Collection<Reservation> reservations() {

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import dlsms.seat.Cause;
 import dlsms.seat.Cluster;
 import dlsms.seat.Level;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Reservation;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.StateRecord;
@@ -38,9 +39,20 @@ record EventText(String name, Optional<String> before, Optional<String> after) {
                 json.addProperty("source_id", Cells.text(sourceId));
                 yield new EventText("OperationExecuted", Optional.empty(), Optional.of(json.toString()));
             }
+            case NamesEvent.NamesKept(int before, int days) ->
+                new EventText("NamesKept", json("days", before), json("days", days));
+            case NamesEvent.NamesDropped dropped -> dropped(dropped);
+            case NamesEvent.TotalsAdded added -> throw new IllegalArgumentException("the outbox has no totals");
             case SeatEvent.MessagesChanged changed ->
                 throw new IllegalArgumentException("the outbox has no changes of messages");
         };
+    }
+
+    private static EventText dropped(NamesEvent.NamesDropped dropped) {
+        var json = new JsonObject();
+        json.addProperty("reservations", dropped.reservations().size());
+        json.addProperty("waitlist_entries", dropped.waitlist().size());
+        return new EventText("NamesDropped", Optional.empty(), Optional.of(json.toString()));
     }
 
     // The message stands in notifications.

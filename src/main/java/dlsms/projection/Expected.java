@@ -42,7 +42,7 @@ final class Expected {
             of(RecordTable.RESERVATIONS).removeBefore(delta.reservationsFrom());
         }
         for (RecordTable table : RecordTable.ALL) {
-            delta.gone(table).keySet().forEach(of(table)::remove);
+            delta.gone(table).forEach(of(table)::remove);
             put(delta.written(table).values());
         }
     }

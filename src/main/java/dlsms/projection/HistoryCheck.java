@@ -52,7 +52,7 @@ final class HistoryCheck {
 
     /** @return how many rows were looked at */
     long run(Outbox outbox) {
-        long at = 0;
+        long at = OldNames.namelessIndex(handle, position.cluster());
         while (at < position.applied()) {
             Outbox.Batch batch = outbox.after(at, ENTRIES_AT_ONCE, BYTES_AT_ONCE);
             long through = Math.min(batch.through(), position.applied());

@@ -62,6 +62,7 @@ final class HistoryWriter {
         List<AuditRow> rows = AuditRow.of(entries);
         audit(rows);
         notifications(entries);
+        OldNames.droppedBefore(entries).ifPresent(before -> OldNames.advance(handle, before));
         entries.stream()
                 .flatMap(entry -> entry.events().stream())
                 .flatMap(event -> event.changed().stream())

@@ -255,6 +255,7 @@ final class Projector implements AutoCloseable {
                 return Tools.branches(handle, position.epoch(), delta);
             });
             know(next);
+            swept &= OldNames.droppedBefore(batch.entries()).isEmpty();
             movedSince = System.nanoTime();
             tools.figures().batches.incrementAndGet();
             tools.figures()
@@ -285,7 +286,12 @@ final class Projector implements AutoCloseable {
         if (!swept) {
             swept = !tools.database()
                     .inTransaction(handle -> Sweep.some(
-                            handle, 0, position.epoch(), tools.limits().rowsMax()));
+                                    handle, 0, position.epoch(), tools.limits().rowsMax())
+                            || new OldNames(
+                                            handle,
+                                            position.cluster(),
+                                            tools.source().seal())
+                                    .dropSome());
         }
         return !swept;
     }

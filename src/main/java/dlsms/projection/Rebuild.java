@@ -36,7 +36,7 @@ final class Rebuild {
     private final Tools tools;
     private final Position from;
 
-    // Rows of the moment that are no longer right. Only what was there then is remembered, so that is bounded.
+    // Rows of the moment that are no longer right. Only what was there then, or was deleted since, is remembered.
     private final Map<RecordTable, Set<Integer>> touched = new HashMap<>();
     private int reservationsFrom;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);
@@ -162,7 +162,7 @@ final class Rebuild {
     private void remember(Delta delta) {
         for (RecordTable table : RecordTable.ALL) {
             remember(delta.written(table).values());
-            remember(delta.gone(table).values());
+            touched.get(table).addAll(delta.gone(table));
         }
         reservationsFrom = Math.max(reservationsFrom, delta.reservationsFrom());
     }

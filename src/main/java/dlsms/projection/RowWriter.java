@@ -50,7 +50,7 @@ final class RowWriter {
         int rows = 0;
         for (RecordTable table : RecordTable.ALL) {
             Collection<StateRecord> written = delta.written(table).values();
-            Collection<Integer> gone = delta.gone(table).keySet();
+            Collection<Integer> gone = delta.gone(table);
             delete(table, gone);
             if (table == RecordTable.RESERVATIONS) {
                 writeReservations(written, delta.moved());

@@ -1,5 +1,6 @@
 package dlsms.rules;
 
+import dlsms.seat.Level;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
 import dlsms.seat.Refusal;
@@ -50,9 +51,14 @@ final class HistoryRules {
             found.ifPresent(dropped::add);
             next += 1;
         }
-        return next == retention.next()
-                ? Decision.of(new Outcome.Done())
-                : Decision.of(new Outcome.Done(), new SeatEvent.HistoryDropped(List.copyOf(dropped), next));
+        List<SeatEvent> events = new ArrayList<>();
+        if (context.isFrom(Level.TWO)) {
+            NamesRules.totals(context, dropped, List.of()).ifPresent(events::add);
+        }
+        if (next != retention.next()) {
+            events.add(new SeatEvent.HistoryDropped(List.copyOf(dropped), next));
+        }
+        return new Decision(new Outcome.Done(), List.copyOf(events));
     }
 
     private Optional<Reservation> find(SeatState state, ReservationId id) {

@@ -19,7 +19,7 @@ import java.util.Optional;
 /** Counts the reservations that a user didn't use, and pauses users who have too many. */
 final class NoShowRules {
 
-    private static final int DAYS_USUAL = 30;
+    static final int DAYS_USUAL = 30;
     private static final int PAUSE_DAYS_USUAL = 7;
 
     /** A pause makes later ones longer for this long after its end. */

@@ -3,6 +3,7 @@ package dlsms.rules;
 import dlsms.seat.Actor;
 import dlsms.seat.ImportReservations;
 import dlsms.seat.MessagingCommand;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.PartyCommand;
 import dlsms.seat.Policy;
 import dlsms.seat.PresenceCommand;
@@ -25,6 +26,7 @@ public final class SeatRules {
     private final WaitlistRules waitlist;
     private final TickRules ticks;
     private final ClosingRules closing;
+    private final NamesRules names;
     private final HistoryRules history;
     private final ImportRules imports;
     private final ReservationImport pastImport;
@@ -51,6 +53,7 @@ public final class SeatRules {
         this.stays = new StayRules(reservations);
         this.changes = new ChangeRules(policy, reservations);
         this.closing = new ClosingRules(policy, changes);
+        this.names = new NamesRules(policy, past);
         this.history = new HistoryRules(policy, past);
         this.imports = new ImportRules(policy);
         this.pastImport = new ReservationImport(policy, past);
@@ -136,6 +139,7 @@ public final class SeatRules {
     private Decision decide(RuleContext context, SeatCommand.SinceTwo command) {
         return switch (command) {
             case SeatCommand.OwnMessages own -> UserRules.decide(context, own);
+            case NamesCommand old -> names.decide(context, old);
             case MessagingCommand messages -> MessageRules.decide(context, messages);
             case PresenceCommand present -> presence.decide(context, present);
             case PartyCommand party -> parties.decide(context, party);

@@ -52,6 +52,11 @@ public record Announcement(
                 number, firstIndex, part.index(), part.time(), reason, people.with(part.people()), told);
     }
 
+    /** Returns a copy that says neither whom the action has affected nor why. */
+    public Announcement withoutPeople() {
+        return new Announcement(number, firstIndex, lastIndex, time, "", UserSet.EMPTY, UserSet.EMPTY);
+    }
+
     public boolean isForMany() {
         return people.size() > 1;
     }

@@ -79,6 +79,8 @@ public enum Cause {
     MAIL_BOUNCED,
     /** A reservation that was over already has come from a table. */
     RESERVATION_IMPORTED,
+    /** The account no longer remembers a passage, no-shows or the use of areas, because they are too old. */
+    PAST_FORGOTTEN,
     /** The user's card has passed a gate. */
     PASSED_GATE,
     /** A proof that came late shows that the user was there in time, so a no-show doesn't count. */

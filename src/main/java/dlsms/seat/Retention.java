@@ -10,10 +10,14 @@ import java.time.Instant;
  * @param next the number of the oldest reservation that was not dropped, from 1; one more than the last one given where
  *     all were
  */
-public record Retention(int days, int next) {
+public record Retention(int days, int next, KeptNames names) {
 
     /** As long as nobody has asked for anything else. */
     public static final Retention FOR_EVER = new Retention(0, 1);
+
+    public Retention(int days, int next) {
+        this(days, next, KeptNames.FOR_EVER);
+    }
 
     /** Whether nothing is dropped. */
     public boolean isForEver() {
@@ -26,10 +30,29 @@ public record Retention(int days, int next) {
     }
 
     Retention of(int otherDays) {
-        return new Retention(otherDays, next);
+        return new Retention(otherDays, next, names);
     }
 
-    Retention from(int otherNext) {
-        return new Retention(days, otherNext);
+    /** Removes the dropped reservations that are still live, and returns the retention after the event. */
+    Retention after(SeatEvent.HistoryDropped event, LiveReservations live) {
+        event.reservations().forEach(reservation -> live.drop(reservation.id()));
+        return new Retention(days, event.next(), names);
+    }
+
+    /** Removes what the event deletes, and returns the retention after it. */
+    Retention after(NamesEvent event, LiveReservations live, WaitlistIndex waitlist) {
+        return switch (event) {
+            case NamesEvent.NamesKept kept -> with(new KeptNames(kept.days(), names.droppedBefore()));
+            case NamesEvent.NamesDropped dropped -> {
+                dropped.reservations().forEach(live::drop);
+                dropped.waitlist().forEach(waitlist::remove);
+                yield with(new KeptNames(names.days(), dropped.before()));
+            }
+            case NamesEvent.TotalsAdded added -> this;
+        };
+    }
+
+    private Retention with(KeptNames other) {
+        return new Retention(days, next, other);
     }
 }

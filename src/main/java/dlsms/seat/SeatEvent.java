@@ -5,7 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /** Something that has happened. State, disk and projection follow from these events. */
-public sealed interface SeatEvent {
+public sealed interface SeatEvent
+        permits SeatEvent.ClusterInitialized,
+                SeatEvent.Changed,
+                SeatEvent.WaiterNotified,
+                SeatEvent.RetentionSet,
+                SeatEvent.HistoryDropped,
+                SeatEvent.LevelRaised,
+                SeatEvent.TimeSetBack,
+                SeatEvent.MessagesChanged,
+                SeatEvent.OperationExecuted,
+                NamesEvent {
 
     /** The change of a record; empty if the event changes something else. */
     default Optional<Changed> changed() {

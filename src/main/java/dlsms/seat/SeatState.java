@@ -42,10 +42,8 @@ public final class SeatState {
             case SeatEvent.Changed changed -> apply(changed);
             case SeatEvent.WaiterNotified notified -> apply(notified.change());
             case SeatEvent.RetentionSet(int before, int days) -> retention = retention.of(days);
-            case SeatEvent.HistoryDropped(List<Reservation> dropped, int next) -> {
-                dropped.forEach(reservation -> reservations.drop(reservation.id()));
-                retention = retention.from(next);
-            }
+            case SeatEvent.HistoryDropped dropped -> retention = retention.after(dropped, reservations);
+            case NamesEvent names -> retention = retention.after(names, reservations, waitlist);
             case SeatEvent.LevelRaised(Level before, Level raised) -> level = raised;
             case SeatEvent.TimeSetBack back -> {} // the time is not the state's to know
             case SeatEvent.OperationExecuted executed -> {}

@@ -81,6 +81,10 @@ final class StateHash {
 
     private void add(Retention retention) {
         hash.add(retention.days()).add(retention.next());
+        // Older releases have no such setting and must come to the same hash.
+        if (!retention.names().equals(KeptNames.FOR_EVER)) {
+            hash.add(retention.names().days()).add(Micros.of(retention.names().droppedBefore()));
+        }
     }
 
     // The first release has none and must come to the same hash.

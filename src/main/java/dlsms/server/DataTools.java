@@ -7,6 +7,7 @@ import dlsms.storage.AppliedState;
 import dlsms.storage.BackupInfo;
 import dlsms.storage.BackupReader;
 import dlsms.storage.FolderVerification;
+import dlsms.storage.LaterErasures;
 import dlsms.storage.Restore;
 import dlsms.storage.WrongDataFolderException;
 import java.io.BufferedInputStream;
@@ -77,6 +78,38 @@ public final class DataTools {
             return "cluster " + done.cluster() + " with node " + id + " in " + wanted.data() + ", of a backup of "
                     + describe(done.backup()) + "\n" + goesOn(done.applied());
         });
+    }
+
+    /**
+     * Does the same, and has the new cluster erase the people again who were erased after the backup.
+     *
+     * @param newer the folder of a stopped node that knows of these erasures; if absent, the replaced data may know
+     */
+    public static String restore(Restoring wanted, Optional<Path> newer) {
+        BackupInfo backup = reading(wanted.file(), input -> new BackupReader(input).info());
+        Optional<LaterErasures> known = newer.isPresent()
+                ? Optional.of(
+                        erasures(newer.get(), backup)
+                                .orElseThrow(
+                                        () -> FatalCondition.usage(
+                                                "--erasures-from: " + newer.get()
+                                                        + " is not the readable folder of a stopped node of this cluster, or is older than the backup")))
+                : erasures(wanted.data(), backup);
+        String restored = restore(wanted);
+        return restored + "\n"
+                + known.map(erasures -> "accounts that were erased after the backup and are erased again at the start: "
+                                + erasures.noteIn(wanted.data()))
+                        .orElse(
+                                "erasures after the backup are not known: repeat them, or restore with --erasures-from");
+    }
+
+    // Damage is a usual reason for a restore, so a folder that can't be read must not prevent it.
+    private static Optional<LaterErasures> erasures(Path data, BackupInfo backup) {
+        try {
+            return LaterErasures.knownTo(data, backup);
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     static String goesOn(AppliedState applied) {

@@ -37,6 +37,7 @@ import dlsms.upkeep.Backups;
 import dlsms.upkeep.Bootstrap;
 import dlsms.upkeep.ExpiryScheduler;
 import dlsms.upkeep.LevelRaiser;
+import dlsms.upkeep.NameSweeper;
 import dlsms.upkeep.SampleRules;
 import dlsms.upkeep.ScreenWatch;
 import dlsms.upkeep.StateComparison;
@@ -123,6 +124,7 @@ public final class Server implements AutoCloseable {
         publicPort = Optional.of(parts.own(new PublicPort(config.grpcAddress(), api, metrics.calls(), io)));
         pages = Optional.of(serve(http, api.directCalls(metrics.calls()), new WallClocks(gateway), access));
         takePart(links, loop);
+        parts.own(new NameSweeper(gateway, useCases.noticeList())).start();
         serveThemselves(gateway, bootstrap, links);
         ready();
         afterwards(metrics, tokens);
@@ -246,6 +248,7 @@ public final class Server implements AutoCloseable {
         var looks = new ArrayList<Runnable>(List.of(
                 new StateComparison(gateway, links::reports, unfit)::look, level::look, new TimeZones(gateway)::look));
         looks.addAll(List.of(new HeapGrowth()::look, new ScreenWatch(gateway)::look));
+        looks.add(new ErasureRepeater(gateway, config.data())::look);
         if (config.sampleData()) {
             looks.add(new SampleRules(gateway)::look);
         }

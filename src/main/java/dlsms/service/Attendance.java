@@ -1,5 +1,7 @@
 package dlsms.service;
 
+import dlsms.seat.Reservation;
+import dlsms.seat.ReservationFigures;
 import dlsms.seat.UserId;
 import java.time.Duration;
 import java.util.Comparator;
@@ -8,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** Counts who came for their reservations and how late, and who stayed away. Confined to one thread. */
 public final class Attendance {
@@ -17,13 +18,9 @@ public final class Attendance {
     static final int GROUPS_MAX = 50;
 
     private static final int FREQUENT_NO_SHOWS_MIN = 3;
-    private static final List<Duration> LIMITS = IntStream.of(5, 10, 15, 20, 30, 45, 60)
-            .mapToObj(Duration::ofMinutes)
-            .toList();
-
     private final Map<UserId, Counts> users = new HashMap<>();
-    private final long[] freedSeconds = new long[LIMITS.size()];
-    private final int[] late = new int[LIMITS.size()];
+    private final Map<Integer, Long> freedSeconds = new HashMap<>();
+    private final Map<Integer, Long> late = new HashMap<>();
 
     /** The numbers of reservations for which somebody came and for which nobody came. */
     public record Counts(int used, int noShows) {
@@ -46,20 +43,21 @@ public final class Attendance {
 
     Attendance() {}
 
-    /** @param delay how long the seat had been kept when the user checked in */
-    void came(UserId user, Duration delay) {
-        users.merge(user, new Counts(1, 0), Counts::plus);
-        for (int at = 0; at < late.length; at++) {
-            late[at] += delay.compareTo(LIMITS.get(at)) > 0 ? 1 : 0;
+    /** Counts the user of a reservation. The totals have no users. */
+    void add(Reservation reservation) {
+        switch (reservation.status()) {
+            case CHECKED_IN, COMPLETED -> users.merge(reservation.user(), new Counts(1, 0), Counts::plus);
+            case NO_SHOW -> users.merge(reservation.user(), new Counts(0, 1), Counts::plus);
+            case CONFIRMED, CANCELLED -> {}
         }
     }
 
-    /** @param kept how long the seat was kept until it was released */
-    void stayedAway(UserId user, Duration kept) {
-        users.merge(user, new Counts(0, 1), Counts::plus);
-        for (int at = 0; at < freedSeconds.length; at++) {
-            freedSeconds[at] += Math.max(0, kept.minus(LIMITS.get(at)).toSeconds());
-        }
+    void addLate(int limitMinutes, long checkIns) {
+        late.merge(limitMinutes, checkIns, Long::sum);
+    }
+
+    void addFreed(int limitMinutes, long seconds) {
+        freedSeconds.merge(limitMinutes, seconds, Long::sum);
     }
 
     public int people() {
@@ -92,8 +90,11 @@ public final class Attendance {
 
     /** Returns the shortest limit first. */
     public List<Trial> trials() {
-        return IntStream.range(0, LIMITS.size())
-                .mapToObj(at -> new Trial(LIMITS.get(at), Duration.ofSeconds(freedSeconds[at]), late[at]))
+        return ReservationFigures.CHECK_IN_LIMITS.stream()
+                .map(limit -> new Trial(
+                        Duration.ofMinutes(limit),
+                        Duration.ofSeconds(freedSeconds.getOrDefault(limit, 0L)),
+                        late.getOrDefault(limit, 0L).intValue()))
                 .toList();
     }
 }

@@ -1,10 +1,12 @@
 package dlsms.service;
 
 import dlsms.hours.Calendar;
-import dlsms.seat.PersonalNotice;
-import dlsms.seat.Policy;
+import dlsms.seat.DayTotals;
+import dlsms.seat.Figure;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.Proof;
 import dlsms.seat.Reservation;
+import dlsms.seat.ReservationFigures;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
@@ -16,6 +18,7 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -44,6 +47,9 @@ public final class BranchReport {
     private final SeatCounts inUse;
     private final BitSet counted = new BitSet();
     private final Set<SeatId> closedSince = new HashSet<>();
+    private final SortedMap<LocalDate, Map<Figure, Long>> countsByDay = new TreeMap<>();
+    private final Instant now;
+    private int nameless;
 
     /** Of one area. Minutes are those of all its seats together. */
     public static final class Area {
@@ -51,15 +57,10 @@ public final class BranchReport {
         private final String name;
         private final Map<Hour, Minutes> hours = new TreeMap<>();
         private int seats;
-        private int reservations;
-        private int used;
-        private int noShows;
-        private int cancelled;
-        private final Map<Proof, Integer> proven = new EnumMap<>(Proof.class);
-        private final List<Duration> waits = new ArrayList<>();
+        private final Map<Figure, Long> sums = new EnumMap<>(Figure.class);
+        private final Map<Integer, Long> proven = new HashMap<>();
+        private final SortedMap<Integer, Long> waits = new TreeMap<>();
         private final SeatCounts reservedSeats;
-        private Duration noShowTime = Duration.ZERO;
-        private Duration noShowBookedTime = Duration.ZERO;
 
         private Area(String name, Slot past) {
             this.name = name;
@@ -75,33 +76,33 @@ public final class BranchReport {
             return seats;
         }
 
-        /** All that fell into the time, whatever became of them. */
+        /** All that begin in the period, whatever became of them. */
         public int reservations() {
-            return reservations;
+            return (int) sum(Figure.RESERVATIONS);
         }
 
         /** Those for which somebody came. */
         public int used() {
-            return used;
+            return (int) sum(Figure.USED);
         }
 
         /** Those whose check-in was proven in that way. */
         public int proven(Proof proof) {
-            return proven.getOrDefault(proof, 0);
+            return proven.getOrDefault(proof.ordinal(), 0L).intValue();
         }
 
         public int noShows() {
-            return noShows;
+            return (int) sum(Figure.NO_SHOWS);
         }
 
         /** Returns how long seats were kept for users who did not come. */
         public Duration noShowTime() {
-            return noShowTime;
+            return Duration.ofSeconds(sum(Figure.NO_SHOW_SECONDS));
         }
 
         /** Returns how long these users had reserved their seats. */
         public Duration noShowBookedTime() {
-            return noShowBookedTime;
+            return Duration.ofSeconds(sum(Figure.NO_SHOW_BOOKED_SECONDS));
         }
 
         /** Returns how many seats were reserved at the same time, until now. */
@@ -110,17 +111,21 @@ public final class BranchReport {
         }
 
         public int cancelled() {
-            return cancelled;
+            return (int) sum(Figure.CANCELLED);
         }
 
         /** How many people who waited were told that a seat is free. */
         public int told() {
-            return waits.size();
+            return waits.values().stream().mapToInt(Long::intValue).sum();
         }
 
         /** Half of them had waited for less, half for more; absent: nobody was told. */
         public Optional<Duration> waited() {
-            return waits.stream().sorted().skip(waits.size() / 2).findFirst();
+            return waits.entrySet().stream()
+                    .flatMap(wait -> Collections.nCopies(wait.getValue().intValue(), wait.getKey()).stream())
+                    .skip(told() / 2)
+                    .findFirst()
+                    .map(Duration::ofMinutes);
         }
 
         /** By weekday, then by hour. */
@@ -138,6 +143,10 @@ public final class BranchReport {
                 total.used += each.used;
             });
             return total;
+        }
+
+        private long sum(Figure figure) {
+            return sums.getOrDefault(figure, 0L);
         }
 
         private Minutes at(LocalDateTime local) {
@@ -185,6 +194,7 @@ public final class BranchReport {
     /** @param calendar when the place of a seat is open */
     BranchReport(Slot when, Instant now, Collection<Seat> ofBranch, Function<Seat, Calendar> calendar) {
         this.when = when;
+        this.now = now;
         this.past = when.within(new Slot(when.start(), now));
         this.inUse = new SeatCounts(past);
         for (Seat seat : ofBranch) {
@@ -217,73 +227,69 @@ public final class BranchReport {
             return;
         }
         counted.set(reservation.number());
-        Area area = areas.get(seat.area());
-        area.reservations += 1;
-        if (seat.maintenance()
-                && reservation.status() != Reservation.Status.CANCELLED
-                && closedSince.add(seat.id())) { // it was open then
-            addOpenTime(area, 1);
+        if (when.contains(reservation.slot().start())) {
+            attendance.add(reservation);
         }
-        // What began before it was reserved may have been another one's, for whom nobody came.
-        Instant taken = later(reservation.slot().start(), reservation.created());
-        var slot = new Slot(taken, reservation.slot().end());
-        switch (reservation.status()) {
-            case CANCELLED -> area.cancelled += 1;
-            case NO_SHOW -> addNoShow(area, reservation, slot);
-            case CONFIRMED -> addReserved(area, slot);
-            case CHECKED_IN, COMPLETED -> addUse(area, reservation, slot);
+        new ReservationFigures(calendars.get(seat.area()), now, tally(areas.get(seat.area()))).add(reservation);
+    }
+
+    /** Adds the totals of a day. @param calendar counts if the area has no seats any more */
+    void add(DayTotals totals, Calendar calendar) {
+        String name = totals.area().area();
+        calendars.putIfAbsent(name, calendar);
+        Area area = areas.computeIfAbsent(name, any -> new Area(name, past));
+        int before = area.reservations();
+        totals.addTo(tally(area));
+        nameless += area.reservations() - before;
+    }
+
+    void add(NamesCommand.Wait wait) {
+        Seat seat = seats.get(wait.seat());
+        if (seat != null) {
+            areas.get(seat.area()).waits.merge(wait.minutes(), 1L, Long::sum);
         }
     }
 
-    private void addNoShow(Area area, Reservation reservation, Slot slot) {
-        Instant released = Policy.DEFAULT
-                .releasedAt(reservation.confirmed())
-                .filter(due -> due.isBefore(slot.end()))
-                .orElse(slot.end());
-        var kept = new Slot(slot.start(), released);
-        area.noShows += 1;
-        area.noShowTime = area.noShowTime.plus(lengthInPeriod(kept));
-        area.noShowBookedTime = area.noShowBookedTime.plus(lengthInPeriod(slot));
-        attendance.stayedAway(reservation.user(), lengthInPeriod(kept));
-        addReserved(area, kept);
+    /** Returns a tally that leaves out the days outside the period. */
+    private DayTotals.Tally tally(Area area) {
+        Calendar calendar = calendars.get(area.name);
+        return (day, figure, key, amount) -> {
+            if (when.contains(calendar.begin(day))) {
+                add(area, day, figure, key, amount);
+            }
+        };
     }
 
-    private Duration lengthInPeriod(Slot slot) {
-        Duration length = slot.within(when).length();
-        return length.isNegative() ? Duration.ZERO : length;
+    private void add(Area area, LocalDate day, Figure figure, int key, long amount) {
+        switch (figure) {
+            case RESERVATIONS, USED, NO_SHOWS, CANCELLED, NO_SHOW_SECONDS, NO_SHOW_BOOKED_SECONDS -> {
+                area.sums.merge(figure, amount, Long::sum);
+                countsByDay
+                        .computeIfAbsent(day, any -> new EnumMap<>(Figure.class))
+                        .merge(figure, amount, Long::sum);
+            }
+            case PROVEN -> area.proven.merge(key, amount, Long::sum);
+            case WAITS -> area.waits.merge(key, amount, Long::sum);
+            case LATE_CHECK_INS -> attendance.addLate(key, amount);
+            case FREED_SECONDS -> attendance.addFreed(key, amount);
+            case RESERVED_MINUTES -> area.at(day.atTime(key, 0)).reserved += amount;
+            case USED_MINUTES -> {
+                area.at(day.atTime(key, 0)).used += amount;
+                on(day.atStartOfDay()).used += amount;
+            }
+            case RESERVED_CHANGES -> area.reservedSeats.change(minute(area, day, key), (int) amount);
+            case USED_CHANGES -> inUse.change(minute(area, day, key), (int) amount);
+            case SEATS -> {
+                Seat seat = seats.get(new SeatId(key));
+                if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // it was open then
+                    addOpenTime(area, 1);
+                }
+            }
+        }
     }
 
-    private void addUse(Area area, Reservation reservation, Slot slot) {
-        area.used += 1;
-        reservation.details().proof().ifPresent(proof -> area.proven.merge(proof, 1, Integer::sum));
-        addReserved(area, slot);
-        // Until their own time begins, the seat may still be somebody else's.
-        Instant came = later(slot.start(), reservation.checkedIn().orElse(slot.start()));
-        Slot stay = new Slot(came, slot.end()).within(past);
-        attendance.came(reservation.user(), Duration.between(slot.start(), came));
-        inUse.add(stay);
-        eachHour(area, stay, (local, minutes) -> {
-            area.at(local).used += minutes;
-            on(local).used += minutes;
-        });
-    }
-
-    private static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
-    }
-
-    /** @param notice of a free seat, to somebody who waited */
-    void addWait(PersonalNotice notice) {
-        notice.seat()
-                .map(seats::get)
-                .ifPresent(seat -> notice.since()
-                        .map(since -> Duration.between(since, notice.time()))
-                        .ifPresent(areas.get(seat.area()).waits::add));
-    }
-
-    private void addReserved(Area area, Slot slot) {
-        area.reservedSeats.add(slot);
-        eachHour(area, slot, (local, minutes) -> area.at(local).reserved += minutes);
+    private Instant minute(Area area, LocalDate day, int minute) {
+        return calendars.get(area.name).begin(day).plus(Duration.ofMinutes(minute));
     }
 
     private Minutes on(LocalDateTime local) {
@@ -292,17 +298,19 @@ public final class BranchReport {
 
     /** Cuts what of the slot lies in the report's time at the full hours of the place. */
     private void eachHour(Area area, Slot slot, ObjLongConsumer<LocalDateTime> take) {
-        Calendar calendar = calendars.get(area.name);
-        Instant from = slot.start().isAfter(when.start()) ? slot.start() : when.start();
-        Instant until = slot.end().isBefore(when.end()) ? slot.end() : when.end();
-        while (from.isBefore(until)) {
-            LocalDateTime local = calendar.local(from);
-            Instant full = from.plusSeconds(3_600 - 60L * local.getMinute() - local.getSecond())
-                    .minusNanos(local.getNano());
-            Instant next = full.isBefore(until) ? full : until;
-            take.accept(local, Duration.between(from, next).toMinutes());
-            from = next;
-        }
+        ReservationFigures.eachHour(calendars.get(area.name), slot.within(when), take);
+    }
+
+    /** Returns how many of the reservations come from the totals, which have no users. */
+    public int nameless() {
+        return nameless;
+    }
+
+    /** Sums a figure that counts reservations over all areas, both days included. */
+    int count(Figure figure, LocalDate first, LocalDate last) {
+        return countsByDay.subMap(first, last.plusDays(1)).values().stream()
+                .mapToInt(counts -> counts.getOrDefault(figure, 0L).intValue())
+                .sum();
     }
 
     /** Returns the minutes of all areas that were used, and the open ones that have passed, by local day. */

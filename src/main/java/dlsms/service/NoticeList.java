@@ -1,10 +1,13 @@
 package dlsms.service;
 
+import dlsms.seat.NamesCommand;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.Slot;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
 import dlsms.statemachine.PersonalNotices;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -53,14 +56,28 @@ public final class NoticeList {
                         applied.map(index -> newest(user, index)).orElse(List.of()), result.basis()))));
     }
 
-    /** The waiters who were told of a free seat in that time. Reads the disk. */
-    synchronized List<PersonalNotice> ofFreeSeats(long applied, Slot when) {
+    /** Returns the waits that ended with a free seat in that time and aren't in the totals yet. Reads the disk. */
+    public synchronized List<NamesCommand.Wait> waits(long applied, Slot when) {
         readUpTo(applied);
         return remembered.stream()
-                .filter(notice -> notice.kind() == PersonalNotice.Kind.SEAT_FREE)
-                .filter(notice ->
-                        !notice.time().isBefore(when.start()) && notice.time().isBefore(when.end()))
+                .filter(notice -> notice.kind() == PersonalNotice.Kind.SEAT_FREE && when.contains(notice.time()))
+                .flatMap(notice -> wait(notice).stream())
                 .toList();
+    }
+
+    private static Optional<NamesCommand.Wait> wait(PersonalNotice notice) {
+        return notice.seat()
+                .flatMap(seat -> notice.since()
+                        .map(since -> new NamesCommand.Wait(seat, notice.time(), (int)
+                                Duration.between(since, notice.time()).toMinutes())));
+    }
+
+    /** Forgets the notices that are older than {@code keep_names_days}. */
+    public synchronized void forgetOld() {
+        Instant before = gateway.machine().history().names().droppedBefore();
+        while (!remembered.isEmpty() && remembered.getFirst().time().isBefore(before)) {
+            remembered.removeFirst();
+        }
     }
 
     private void readUpTo(long applied) {
@@ -75,6 +92,7 @@ public final class NoticeList {
             more = batch.through() > readTo;
             readTo = Math.max(readTo, batch.through());
         }
+        forgetOld();
     }
 
     private synchronized List<PersonalNotice> newest(UserId user, long applied) {

@@ -13,7 +13,11 @@ public enum ReportTables {
     /** A row for each hour of each weekday, by area. */
     HOURS("area", "weekday", "hour", "open_minutes", "reserved_minutes", "used_minutes") {
         @Override
-        Stream<List<String>> rows(BranchReport.Area area) {
+        Stream<List<String>> rows(Report report) {
+            return report.areas().stream().flatMap(this::rows);
+        }
+
+        private Stream<List<String>> rows(BranchReport.Area area) {
             return area.hours().entrySet().stream()
                     .map(entry -> row(
                             Stream.of(area.name(), entry.getKey().day().name()),
@@ -42,7 +46,11 @@ public enum ReportTables {
             "proven_desk",
             "proven_gate") {
         @Override
-        Stream<List<String>> rows(BranchReport.Area area) {
+        Stream<List<String>> rows(Report report) {
+            return report.areas().stream().flatMap(this::rows);
+        }
+
+        private Stream<List<String>> rows(BranchReport.Area area) {
             String waited =
                     area.waited().map(Duration::toMinutes).map(Object::toString).orElse("");
             return Stream.of(row(
@@ -61,6 +69,40 @@ public enum ReportTables {
                     area.proven(Proof.DESK),
                     area.proven(Proof.GATE)));
         }
+    },
+
+    /** A row for each month, and a last one for the whole period. */
+    MONTHS(
+            "first_day",
+            "last_day",
+            "occupancy_percent",
+            "open_days",
+            "open_minutes",
+            "used_minutes",
+            "peak_seats",
+            "reservations",
+            "used",
+            "no_shows",
+            "cancelled") {
+        @Override
+        Stream<List<String>> rows(Report report) {
+            return Stream.concat(report.months().stream(), Stream.of(report.summary()))
+                    .map(each -> row(
+                            Stream.of(
+                                    each.first().toString(),
+                                    each.last().toString(),
+                                    each.occupancyPercent()
+                                            .map(Object::toString)
+                                            .orElse("")),
+                            each.openDays(),
+                            each.openMinutes(),
+                            each.usedMinutes(),
+                            each.peakSeats(),
+                            each.reservations(),
+                            each.used(),
+                            each.noShows(),
+                            each.cancelled()));
+        }
     };
 
     private final List<String> header;
@@ -69,7 +111,7 @@ public enum ReportTables {
         this.header = List.of(header);
     }
 
-    abstract Stream<List<String>> rows(BranchReport.Area area);
+    abstract Stream<List<String>> rows(Report report);
 
     private static List<String> row(Stream<String> texts, long... numbers) {
         return Stream.concat(texts, LongStream.of(numbers).mapToObj(Long::toString))
@@ -78,7 +120,7 @@ public enum ReportTables {
 
     /** @param excel else CSV */
     public byte[] file(Report report, boolean excel) {
-        var rows = Stream.concat(Stream.of(header), report.areas().stream().flatMap(this::rows));
+        var rows = Stream.concat(Stream.of(header), rows(report));
         return SheetWriter.file(rows.toList(), excel);
     }
 }

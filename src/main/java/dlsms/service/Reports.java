@@ -2,6 +2,7 @@ package dlsms.service;
 
 import dlsms.hours.Calendar;
 import dlsms.seat.Calendars;
+import dlsms.seat.DayTotals;
 import dlsms.seat.Refusal;
 import dlsms.seat.Scope;
 import dlsms.seat.Seat;
@@ -11,17 +12,21 @@ import dlsms.seat.Slot;
 import dlsms.seat.Timetable;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
+import dlsms.statemachine.History;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** How seats were used, from the state and the history on the disk. Any thread. */
+/** How seats were used, from the state, the history on the disk and the totals. Any thread. */
 public final class Reports {
 
     /** Of one report. */
@@ -32,6 +37,12 @@ public final class Reports {
 
     /** The number of past reservations that are read, the newest first. */
     static final int PAST_SEARCHED_MAX = 2_000_000;
+
+    /** A report is made again if reservations moved to the totals meanwhile, at most this many times. */
+    private static final int REPEATS_MAX = 3;
+
+    /** Totals of this many days before a period show that the retention has deleted nothing of it uncounted. */
+    private static final int DAYS_BEFORE = 14;
 
     private final Gateway gateway;
     private final NoticeList notices;
@@ -49,6 +60,7 @@ public final class Reports {
      * The figures of a branch for some days.
      *
      * @param branch in its own spelling
+     * @param calendar of the branch
      * @param isIncomplete reservations of these days may have been deleted, or were not read
      */
     public record Report(
@@ -57,7 +69,27 @@ public final class Reports {
             LocalDate last,
             BranchReport figures,
             List<Attendance.Group> groups,
+            Calendar calendar,
             boolean isIncomplete) {
+
+        /** Returns the figures of a yearly report for the whole period. */
+        public UseSummary summary() {
+            return UseSummary.of(figures, calendar, first, last);
+        }
+
+        /** Returns them for each month, up to the last one in which seats have been open or used. */
+        public List<UseSummary> months() {
+            return Stream.iterate(
+                            first,
+                            day -> !figures.days().tailMap(day).isEmpty() && !day.isAfter(last),
+                            day -> day.withDayOfMonth(1).plusMonths(1))
+                    .map(day -> UseSummary.of(
+                            figures,
+                            calendar,
+                            day,
+                            Collections.min(List.of(last, day.withDayOfMonth(day.lengthOfMonth())))))
+                    .toList();
+        }
 
         public List<BranchReport.Area> areas() {
             return figures.areas();
@@ -65,10 +97,20 @@ public final class Reports {
     }
 
     public CompletableFuture<Result<Report>> of(Call call, String branch, Days days) {
+        return of(call, branch, days, REPEATS_MAX);
+    }
+
+    private CompletableFuture<Result<Report>> of(Call call, String branch, Days days, int repeats) {
         Instant now = gateway.now();
-        return gateway.read(call, state -> Moment.of(state, branch))
+        History history = gateway.machine().history();
+        return gateway.read(call, state -> Moment.of(state, branch, history.version()))
                 .thenCompose(result -> result.flatMap(moment -> moment.period(days, now))
-                        .then(period -> gateway.aside(() -> new Result.Ok<>(report(period, now), result.basis()))));
+                        .then(period -> gateway.aside(() -> report(period, now))
+                                .thenCompose(report -> repeats > 0
+                                                && history.version()
+                                                        != period.moment().version()
+                                        ? of(call, branch, days, repeats - 1)
+                                        : CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis())))));
     }
 
     /**
@@ -77,6 +119,7 @@ public final class Reports {
      * @param branch absent: there is none
      * @param last the newest reservation's number
      * @param retentionDays 0: history is kept for ever
+     * @param version see {@link History#version}
      */
     private record Moment(
             Optional<String> branch,
@@ -84,16 +127,18 @@ public final class Reports {
             Calendars calendars,
             int last,
             List<User> users,
-            int retentionDays) {
+            int retentionDays,
+            long version) {
 
-        static Moment of(SeatState state, String typed) {
+        static Moment of(SeatState state, String typed, long version) {
             return new Moment(
                     state.places().namedBranch(typed),
                     state.timetable(),
                     state.calendars(),
                     state.lastIds().reservation(),
                     List.copyOf(state.users()),
-                    state.retention().days());
+                    state.retention().days(),
+                    version);
         }
 
         Result<Period> period(Days days, Instant now) {
@@ -133,13 +178,36 @@ public final class Reports {
             read.accept(past.created().getEpochSecond());
             report.add(past);
         });
-        notices.ofFreeSeats(gateway.appliedIndex(), when).forEach(report::addWait);
-        int kept = period.moment().retentionDays();
-        boolean isDeleted = kept > 0 && when.start().isBefore(now.minus(Duration.ofDays(kept)));
+        notices.waits(gateway.appliedIndex(), when).forEach(report::add);
+        History history = gateway.machine().history();
+        Calendars calendars = period.moment().calendars();
+        // An area in another time zone may begin a day earlier or later than its branch.
+        history.totals(
+                period.branch(),
+                period.first().minusDays(1),
+                period.last().plusDays(1),
+                totals -> report.add(totals, calendars.at(totals.area())));
         boolean isUnread = read.getCount() >= PAST_SEARCHED_MAX
                 && read.getMin() > when.start().getEpochSecond();
+        boolean isIncomplete = isUnread
+                || isDeletedUncounted(period, now)
+                || history.version() != period.moment().version();
+        Calendar calendar = calendars.at(new Scope(period.branch(), ""));
         return new Report(
-                period.branch(), period.first(), period.last(), report, groups(period, report), isDeleted || isUnread);
+                period.branch(), period.first(), period.last(), report, groups(period, report), calendar, isIncomplete);
+    }
+
+    // Below level 2 the retention deleted reservations without adding them to the totals.
+    private boolean isDeletedUncounted(Period period, Instant now) {
+        int kept = period.moment().retentionDays();
+        if (kept == 0 || !period.slot().start().isBefore(now.minus(Duration.ofDays(kept)))) {
+            return false;
+        }
+        List<DayTotals> earlier = new ArrayList<>();
+        gateway.machine()
+                .history()
+                .totals(period.branch(), period.first().minusDays(DAYS_BEFORE), period.first(), earlier::add);
+        return earlier.isEmpty();
     }
 
     private static List<Attendance.Group> groups(Period period, BranchReport report) {

@@ -3,51 +3,55 @@ package dlsms.service;
 import dlsms.seat.Slot;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 
-/** Counts how many seats were taken at the same time, to the second. Confined to one thread. */
+/** Counts how many seats were taken at the same time, to the minute. Confined to one thread. */
 public final class SeatCounts {
 
-    private final Slot when;
+    private static final int DAY_MINUTES = 1_440;
 
-    /** Each change is twice its second in the period, plus one for a start. So ends sort before starts. */
-    private int[] changes = new int[16];
-
-    private int size;
+    private final Instant start;
+    private final int minutes;
+    /** Has the change of the count at each minute of the period, in pieces of 24 hours that are made when needed. */
+    private final int[][] changes;
 
     /** The greatest number of seats, and the first time at which it was reached. */
     public record Peak(int seats, Instant time) {}
 
     SeatCounts(Slot when) {
-        this.when = when;
+        this.start = when.start();
+        this.minutes = (int) Math.max(0, when.length().toMinutes());
+        this.changes = new int[minutes / DAY_MINUTES + 1][];
     }
 
-    /** Counts one seat for the part of the slot that lies in the period. */
-    void add(Slot slot) {
-        Slot part = slot.within(when);
-        long start = part.start().getEpochSecond() - when.start().getEpochSecond();
-        long end = part.end().getEpochSecond() - when.start().getEpochSecond();
-        if (start < end) {
-            if (size == changes.length) {
-                changes = Arrays.copyOf(changes, 2 * size);
+    /** From that moment on so many more seats are taken. The minute that has begun counts too. */
+    void change(Instant moment, int more) {
+        long minute = Math.max(0, Duration.between(start, moment).toMinutes());
+        if (minute <= minutes) {
+            int piece = (int) (minute / DAY_MINUTES);
+            if (changes[piece] == null) {
+                changes[piece] = new int[DAY_MINUTES];
             }
-            changes[size++] = Math.toIntExact(2 * start + 1);
-            changes[size++] = Math.toIntExact(2 * end);
+            changes[piece][(int) (minute % DAY_MINUTES)] += more;
         }
     }
 
     /** Is absent if no seat was taken. */
     public Optional<Peak> peak() {
-        Arrays.sort(changes, 0, size);
+        return peak(new Slot(Instant.MIN, Instant.MAX));
+    }
+
+    /** Returns the peak of a part of the period. */
+    Optional<Peak> peak(Slot part) {
         int seats = 0;
-        var peak = new Peak(0, when.start());
-        for (int at = 0; at < size; at++) {
-            seats += step(at);
-            if (seats > peak.seats()) {
-                peak = new Peak(seats, when.start().plusSeconds(changes[at] / 2));
+        var peak = new Peak(0, start);
+        for (int minute = 0; minute <= minutes; minute++) {
+            seats += changeAt(minute);
+            if (seats > peak.seats() && part.contains(start.plus(Duration.ofMinutes(minute)))) {
+                peak = new Peak(seats, start.plus(Duration.ofMinutes(minute)));
             }
         }
         return Optional.of(peak).filter(found -> found.seats() > 0);
@@ -55,22 +59,22 @@ public final class SeatCounts {
 
     /** Returns for how long exactly one seat was taken, exactly two, and so on up to the peak. */
     public List<Duration> lengths() {
-        Arrays.sort(changes, 0, size);
-        List<Duration> lengths = new ArrayList<>();
+        long[] lengths = new long[0];
         int seats = 0;
-        for (int at = 0; at < size; at++) {
-            seats += step(at);
-            if (seats > lengths.size()) {
-                lengths.add(Duration.ZERO);
+        for (int minute = 0; minute < minutes; minute++) {
+            seats += changeAt(minute);
+            if (seats > lengths.length) {
+                lengths = Arrays.copyOf(lengths, seats);
             }
             if (seats > 0) {
-                lengths.set(seats - 1, lengths.get(seats - 1).plusSeconds(changes[at + 1] / 2 - changes[at] / 2));
+                lengths[seats - 1] += 1;
             }
         }
-        return lengths;
+        return LongStream.of(lengths).mapToObj(Duration::ofMinutes).toList();
     }
 
-    private int step(int at) {
-        return changes[at] % 2 == 1 ? 1 : -1;
+    private int changeAt(int minute) {
+        int[] piece = changes[minute / DAY_MINUTES];
+        return piece == null ? 0 : piece[minute % DAY_MINUTES];
     }
 }

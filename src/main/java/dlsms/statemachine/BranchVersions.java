@@ -1,6 +1,7 @@
 package dlsms.statemachine;
 
 import dlsms.seat.BookingRules;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.Reservation;
@@ -57,7 +58,12 @@ final class BranchVersions {
             changed.before().ifPresent(record -> touched(index, record, before));
             changed.after().ifPresent(record -> touched(index, record, before));
         });
-        if (event instanceof SeatEvent.HistoryDropped(var dropped, int next)) {
+        List<Reservation> dropped = switch (event) {
+            case SeatEvent.HistoryDropped history -> history.reservations();
+            case NamesEvent.NamesDropped names -> names.records();
+            default -> List.of();
+        };
+        if (!dropped.isEmpty()) {
             // Reservations that had left the state before were no longer shown.
             left(
                     index,

@@ -37,6 +37,10 @@ public final class LogTail {
         long next = Math.max(1, lastIndex - count + 1);
         while (next <= lastIndex) {
             List<LogEntry> entries = log.read(new LogReadRequest(next, READ_BYTES_MAX));
+            if (entries.isEmpty() && lines.isEmpty()) {
+                next += 1; // the log may begin later, because old entries are deleted
+                continue;
+            }
             if (entries.isEmpty()) {
                 return lines;
             }

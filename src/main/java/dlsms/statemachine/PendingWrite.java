@@ -4,9 +4,14 @@ import dlsms.codec.EventCodec;
 import dlsms.raft.LogPosition;
 import dlsms.rules.Decision;
 import dlsms.seat.Actor;
+import dlsms.seat.DayTotals;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.SeatEvent;
+import dlsms.storage.AppliedState;
+import dlsms.storage.RememberedRequest;
+import dlsms.storage.SeatRecords;
 import dlsms.storage.StateChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +29,8 @@ final class PendingWrite {
     private final List<Reservation> forgotten = new ArrayList<>();
     private final List<SeatEvent.MessagesChanged> messages = new ArrayList<>();
     private final SortedMap<ReservationId, Reservation> past = new TreeMap<>();
+    private final SortedSet<ReservationId> deleted = new TreeSet<>();
+    private final List<DayTotals> totals = new ArrayList<>();
     private long eventsHash;
 
     /** @param eventsHash of all events before */
@@ -38,6 +45,8 @@ final class PendingWrite {
                 told.add(event);
             } else if (event instanceof SeatEvent.MessagesChanged changed) {
                 messages.add(changed);
+            } else if (event instanceof NamesEvent.TotalsAdded added) {
+                totals.addAll(added.totals());
             }
         }
         if (told.isEmpty()) {
@@ -50,16 +59,16 @@ final class PendingWrite {
             ended(event).ifPresent(reservation -> past.put(reservation.id(), reservation));
             if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
                 drop(dropped);
+            } else if (event instanceof NamesEvent.NamesDropped dropped) {
+                drop(dropped.records());
             }
         }
     }
 
     // Reservations that this batch deletes must not be written to the history.
     private void drop(List<Reservation> dropped) {
-        SortedSet<ReservationId> ids = new TreeSet<>();
-        dropped.forEach(reservation -> ids.add(reservation.id()));
-        forgotten.removeIf(reservation -> ids.contains(reservation.id()));
-        past.keySet().removeAll(ids);
+        dropped.forEach(reservation -> deleted.add(reservation.id()));
+        forgotten.removeIf(reservation -> deleted.contains(reservation.id()));
     }
 
     /** Records reservations that move from the state to the history. */
@@ -68,21 +77,20 @@ final class PendingWrite {
         reservations.forEach(reservation -> past.put(reservation.id(), reservation));
     }
 
-    /** A reservation that left the state by one of these entries. */
-    Optional<Reservation> past(ReservationId id) {
-        return Optional.ofNullable(past.get(id));
+    /** Finds a past reservation as if these entries were on the disk already. */
+    Optional<Reservation> past(ReservationId id, SeatRecords records) {
+        return deleted.contains(id)
+                ? Optional.empty()
+                : Optional.ofNullable(past.get(id)).or(() -> records.past(id));
+    }
+
+    /** Returns what has to be written. */
+    StateChange change(AppliedState applied, List<RememberedRequest> requests, long requestsKeptFrom) {
+        return new StateChange(applied, events, forgotten, messages, totals, requests, requestsKeptFrom);
     }
 
     List<StateChange.EntryEvents> events() {
         return events;
-    }
-
-    List<Reservation> forgotten() {
-        return forgotten;
-    }
-
-    List<SeatEvent.MessagesChanged> messages() {
-        return messages;
     }
 
     long eventsHash() {

@@ -3,6 +3,7 @@ package dlsms.statemachine;
 import dlsms.codec.CommandCodec;
 import dlsms.codec.Request;
 import dlsms.raft.LogPosition;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.Refusal;
 import dlsms.seat.SeatCommand;
 import dlsms.storage.LatestTimeReset;
@@ -87,6 +88,13 @@ final class RequestDeduplicator {
                         user, request.requestId(), hash, commandHash, answer.encoded(), position, stampMicros));
         table.add(hash, position.index(), stampMicros);
         return answer;
+    }
+
+    /** Old answers say who sat where, so they go with the names, also if no other request comes. */
+    void applied(SeatCommand command, long stampMicros) {
+        if (command instanceof NamesCommand.DropNames) {
+            table.forget(stampMicros, SECONDS_KEPT);
+        }
     }
 
     private static boolean isOf(RememberedRequest request, int actor, String requestId) {

@@ -16,6 +16,7 @@ import dlsms.seat.Actor;
 import dlsms.seat.Cluster;
 import dlsms.seat.Level;
 import dlsms.seat.Micros;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
 import dlsms.seat.Reservation;
@@ -25,11 +26,9 @@ import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatState;
 import dlsms.seat.UpgradeHold;
 import dlsms.seat.UserId;
-import dlsms.seat.Webhook;
 import dlsms.storage.AppliedState;
 import dlsms.storage.LatestTimeReset;
 import dlsms.storage.SeatRecords;
-import dlsms.storage.StateChange;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,18 +56,10 @@ public final class SeatMachine implements StateMachine {
     private final HashMarks marks = new HashMarks();
     private final UserRoles roles = new UserRoles();
     private final PresenceWatch presence = new PresenceWatch();
+    private final History history;
     private volatile Published published;
     private final AtomicReference<UpgradeHold> upgradeHoldHeard = new AtomicReference<>(UpgradeHold.NONE);
     private final List<Runnable> whenChanged = new CopyOnWriteArrayList<>();
-
-    /** The part of the state that other threads may read, as of the last entry of an {@link #apply}. */
-    private record Published(
-            AppliedState applied,
-            Optional<Instant> nextDue,
-            Optional<Instant> nextDrop,
-            Optional<Cluster> cluster,
-            int messages,
-            List<Webhook> webhooks) {}
 
     /** Loads the state from the records. @throws CorruptDataException if they can't be read */
     public SeatMachine(SeatRecords records, Policy policy) {
@@ -79,6 +70,8 @@ public final class SeatMachine implements StateMachine {
         this.records = records;
         this.policy = policy;
         this.requestIdsMax = requestIdsMax;
+        this.history =
+                new History(records, () -> published.applied().retention().names());
         this.rules = new SeatRules(policy, this::pastSoFar);
         reload();
     }
@@ -104,6 +97,7 @@ public final class SeatMachine implements StateMachine {
         dropDue = new DropDue();
         versions = new BranchVersions(applied.position().index());
         marks.forget();
+        history.changes();
         roles.load(state.users());
         presence.load(state);
         publish();
@@ -200,6 +194,7 @@ public final class SeatMachine implements StateMachine {
                 stamp,
                 rules.decide(state, actor, stamp, request.command()),
                 event -> happens(position.index(), event));
+        requestIds.applied(request.command(), stampMicros);
         changes.happened(position, stampMicros, actor, decision);
         presence.applied(request.command(), stamp, state);
         return new SeatAnswer(decision.outcome(), position);
@@ -213,17 +208,14 @@ public final class SeatMachine implements StateMachine {
         if (event instanceof SeatEvent.TimeSetBack(Instant before, Instant now)) {
             setBack = new LatestTimeReset(index, Micros.of(now));
             requestIds.timeSetBack(setBack);
+        } else if (event instanceof NamesEvent) {
+            history.changes();
         }
     }
 
     private void write() {
-        records.write(new StateChange(
-                applied,
-                changes.events(),
-                changes.forgotten(),
-                changes.messages(),
-                requestIds.unwritten(),
-                requestIds.keptFrom(applied.position().index() + 1)));
+        long keptFrom = requestIds.keptFrom(applied.position().index() + 1);
+        records.write(changes.change(applied, requestIds.unwritten(), keptFrom));
         requestIds.written();
         changes = new PendingWrite(applied.eventsHash());
     }
@@ -385,6 +377,16 @@ public final class SeatMachine implements StateMachine {
         return records.pastUpTo(last, max);
     }
 
+    /** Any thread. */
+    public History history() {
+        return history;
+    }
+
+    @Override
+    public long oldBeforeMicros() {
+        return Micros.of(history.names().droppedBefore());
+    }
+
     /** Rolling hash of all events applied so far, as of {@link #appliedIndex}. Any thread. */
     public long eventsHash() {
         return published.applied().eventsHash();
@@ -392,8 +394,6 @@ public final class SeatMachine implements StateMachine {
 
     /** Finds a past reservation for the rules, also if the entry that ended it is not on disk yet. */
     private Optional<Reservation> pastSoFar(ReservationId id) {
-        return id.value() < state.retention().next()
-                ? Optional.empty() // dropped, maybe by an entry that is not on disk yet
-                : changes.past(id).or(() -> records.past(id));
+        return id.value() < state.retention().next() ? Optional.empty() : changes.past(id, records);
     }
 }

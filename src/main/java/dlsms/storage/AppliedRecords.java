@@ -2,7 +2,9 @@ package dlsms.storage;
 
 import dlsms.codec.Levels;
 import dlsms.raft.LogPosition;
+import dlsms.seat.KeptNames;
 import dlsms.seat.Level;
+import dlsms.seat.Micros;
 import dlsms.seat.Retention;
 import dlsms.seat.SeatState;
 import dlsms.seat.UpgradeHold;
@@ -37,7 +39,10 @@ final class AppliedRecords {
                         record.getLastReservationId(),
                         record.getLastWaitlistId()),
                 // Records written before retention existed have 0, which means that nothing has been dropped.
-                new Retention(record.getRetentionDays(), Math.max(1, record.getNextKeptReservationId())),
+                new Retention(
+                        record.getRetentionDays(),
+                        Math.max(1, record.getNextKeptReservationId()),
+                        new KeptNames(record.getKeepNamesDays(), Micros.toInstant(record.getNamesDroppedBefore()))),
                 Levels.decode(record.getLevel()),
                 UpgradeHold.decode(record.getUpgradeHold()),
                 new LatestTimeReset(record.getSetBackIndex(), record.getSetBackStamp()));
@@ -69,6 +74,8 @@ final class AppliedRecords {
                 .setLastWaitlistId(applied.lastIds().waitlist())
                 .setRetentionDays(applied.retention().days())
                 .setNextKeptReservationId(applied.retention().next())
+                .setKeepNamesDays(applied.retention().names().days())
+                .setNamesDroppedBefore(Micros.of(applied.retention().names().droppedBefore()))
                 .setLevel(applied.level().number())
                 .setUpgradeHold(applied.upgradeHold().encoded())
                 .setSetBackIndex(applied.setBack().index())

@@ -1,5 +1,6 @@
 package dlsms.storage;
 
+import dlsms.wire.command.EventsRecord;
 import java.util.List;
 
 /**
@@ -8,6 +9,9 @@ import java.util.List;
  */
 final class OutboxWriter {
 
+    /** One write deletes at most this many entries for their age. The following writes delete the rest. */
+    private static final int OLD_ENTRIES_PER_WRITE_MAX = 10_000;
+
     private final RocksDatabase database;
     private final OutboxLimits limits;
     private OutboxExtent extent = new OutboxExtent(0, 0, 0);
@@ -15,6 +19,7 @@ final class OutboxWriter {
     // Whether the disk has the record of the contents. A new folder lacks it, as does one written before this record
     // existed.
     private boolean said;
+    private long noneBeforeMicros; // no entry has an earlier stamp
 
     OutboxWriter(RocksDatabase database, OutboxLimits limits) {
         this.database = database;
@@ -23,8 +28,35 @@ final class OutboxWriter {
     }
 
     private void reread() {
+        noneBeforeMicros = 0;
         extent = database.reading(OutboxExtent::read);
         said = database.get(ColumnFamily.META, MetaKey.OUTBOX).isPresent();
+    }
+
+    /** Deletes the oldest entries if their stamps are earlier than that. The caller must call {@link #write} next. */
+    void dropBefore(Batch batch, long stampMicros) {
+        if (stampMicros <= noneBeforeMicros) {
+            return;
+        }
+        long last = extent.completeAfter();
+        int found = 0;
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).at(BigEndianKeys.ofIndex(last + 1))) {
+            for (; found < OLD_ENTRIES_PER_WRITE_MAX && cursor.valid(); cursor.next()) {
+                EventsRecord entry =
+                        Frame.unwrap(ColumnFamily.EVENTS, cursor.key(), cursor.value(), EventsRecord.parser());
+                if (entry.getStamp() >= stampMicros) {
+                    break;
+                }
+                last = entry.getIndex();
+                found += 1;
+            }
+        }
+        if (found > 0) {
+            deleteOldest(batch, last, Long.MAX_VALUE);
+            said = false;
+        } else {
+            noneBeforeMicros = stampMicros;
+        }
     }
 
     /** @param appliedIndex last entry that the state has applied after these events */

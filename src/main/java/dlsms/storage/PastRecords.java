@@ -96,6 +96,18 @@ final class PastRecords {
         return found;
     }
 
+    /** Returns reservations of all users by number, both bounds included. */
+    List<Reservation> between(ReservationId first, ReservationId last) {
+        var found = new ArrayList<Reservation>();
+        byte[] prefix = {BY_NUMBER};
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).at(byNumber(first))) {
+            for (; cursor.validWithin(prefix) && numberOf(cursor.key()).value() <= last.value(); cursor.next()) {
+                find(cursor.key(), cursor.value()).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
     static Reservation decode(byte[] key, byte[] record) {
         return ReservationCodec.decode(Frame.unwrap(ColumnFamily.PAST, key, record, ReservationRecord.parser()));
     }

@@ -67,6 +67,7 @@ public final class Restore {
         FolderFiles.discard(folders.staged());
         try {
             Done done = stage(folders.staged(), target, backup);
+            LaterErasures.forget(dataDir); // the numbers may mean other people in this backup
             folders.switchOver();
             folders.clean();
             return done;

@@ -340,8 +340,21 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         }
     }
 
-    private void exclusively(Runnable work) {
+    /** See {@link RocksFolder#purge}. Any thread but the loop's. */
+    void purge() {
+        using(RocksFolder::purge);
+    }
+
+    // A purge holds the read lock for long, so it is cancelled first.
+    private void lockExclusively() {
+        closing.readLock().lock();
+        live.ifPresent(RocksFolder::cancelPurge);
+        closing.readLock().unlock();
         closing.writeLock().lock();
+    }
+
+    private void exclusively(Runnable work) {
+        lockExclusively();
         try {
             if (closed) {
                 throw new IllegalStateException("the data folder " + dataDir + " is closed");
@@ -361,7 +374,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     @Override
     public void close() {
         staging.close();
-        closing.writeLock().lock();
+        lockExclusively();
         try {
             if (!closed) {
                 closed = true;

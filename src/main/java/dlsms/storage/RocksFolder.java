@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
@@ -38,6 +39,7 @@ final class RocksFolder implements AutoCloseable {
     private final RocksDB database;
     private final WriteOptions synced;
     private final WriteOptions unsynced;
+    private final CompactRangeOptions purging;
 
     private interface Opener {
         RocksDB open(RocksOptions options, List<ColumnFamilyHandle> opened) throws RocksDBException;
@@ -53,6 +55,11 @@ final class RocksFolder implements AutoCloseable {
             closers.push(synced::close);
             unsynced = new WriteOptions();
             closers.push(unsynced::close);
+            purging = new CompactRangeOptions()
+                    .setCanceled(false)
+                    .setExclusiveManualCompaction(false)
+                    .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
+            closers.push(purging::close);
             closers.push(() -> List.copyOf(pinned).forEach(this::unpin));
         } catch (RuntimeException e) {
             close();
@@ -225,6 +232,23 @@ final class RocksFolder implements AutoCloseable {
         } catch (RocksDBException e) {
             throw RocksFailures.writing(e);
         }
+    }
+
+    /** Writes all tables anew, so that neither they nor the journals contain deleted records. It may take minutes. */
+    void purge() {
+        flush();
+        try {
+            for (ColumnFamilyHandle handle : handles.values()) {
+                database.compactRange(handle, null, null, purging);
+            }
+        } catch (RocksDBException e) {
+            throw RocksFailures.writing(e);
+        }
+    }
+
+    /** Makes {@link #purge} fail soon, now and from now on, so that the database can be closed. */
+    void cancelPurge() {
+        purging.setCanceled(true);
     }
 
     /** Closes everything in reverse order. Closing twice has no effect. */

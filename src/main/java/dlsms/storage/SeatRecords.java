@@ -46,4 +46,7 @@ public interface SeatRecords {
      * thread.
      */
     List<Reservation> pastUpTo(ReservationId last, int max);
+
+    /** Returns the reader of totals and of ranges of the history. Any thread. */
+    StoredHistory history();
 }

@@ -8,6 +8,9 @@ import dlsms.codec.UserCodec;
 import dlsms.codec.ValueCodec;
 import dlsms.raft.LogPosition;
 import dlsms.seat.Cluster;
+import dlsms.seat.DayTotals;
+import dlsms.seat.Micros;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.SeatEvent;
@@ -19,12 +22,14 @@ import dlsms.wire.command.ClusterRecord;
 import dlsms.wire.command.Event;
 import dlsms.wire.command.RequestRecord;
 import dlsms.wire.command.ReservationRecord;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The state in RocksDB. Live records are read once at start and written through. History is read on demand. */
-public final class SeatStore implements SeatRecords {
+public final class SeatStore implements SeatRecords, StoredHistory {
 
     /** Events are kept for this many entries of the log: 90 s at 11,000 per second. */
     public static final long OUTBOX_ENTRIES_MAX = 1_000_000;
@@ -34,6 +39,7 @@ public final class SeatStore implements SeatRecords {
 
     private final RocksDatabase database;
     private final PastRecords past;
+    private final TotalsRecords totals;
     private final OutboxWriter outbox;
     private final TrimmedFamily requests;
 
@@ -45,6 +51,7 @@ public final class SeatStore implements SeatRecords {
     SeatStore(RocksDatabase database, OutboxLimits outboxLimits) {
         this.database = database;
         this.past = new PastRecords(database);
+        this.totals = new TotalsRecords(database);
         this.outbox = new OutboxWriter(database, outboxLimits);
         this.requests = new TrimmedFamily(database, ColumnFamily.REQUESTS);
     }
@@ -105,8 +112,13 @@ public final class SeatStore implements SeatRecords {
         change.forgotten().forEach(reservation -> past.move(batch, ReservationCodec.encode(reservation)));
         change.requests().forEach(request -> put(batch, request));
         batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(change.applied()));
+        if (!change.totals().isEmpty()) {
+            totals.add(batch, change.totals());
+        }
+        Instant droppedBefore = change.applied().retention().names().droppedBefore();
+        outbox.dropBefore(batch, Micros.of(droppedBefore));
         outbox.write(batch, change.events(), change.applied().position().index());
-        requests.trim(batch, change.requestsKeptFrom());
+        requests.trim(batch, change.requestsKeptFrom(), droppedBefore);
         database.write(batch);
     }
 
@@ -125,6 +137,12 @@ public final class SeatStore implements SeatRecords {
                 batch.put(ColumnFamily.META, MetaKey.CLUSTER, ValueCodec.encode(cluster)); // with its secret
             case SeatEvent.HistoryDropped(List<Reservation> dropped, int next) ->
                 dropped.forEach(reservation -> past.drop(batch, reservation));
+            case NamesEvent.NamesDropped dropped -> {
+                dropped.records().forEach(reservation -> past.drop(batch, reservation));
+                dropped.waitlist()
+                        .forEach(id -> batch.delete(ColumnFamily.WAITLIST, RecordKind.WAITLIST_ENTRY.key(id.value())));
+            }
+            case NamesEvent other -> {} // written with the applied state, or with the totals
             case SeatEvent.Changed changed -> {} // already written
             case SeatEvent.WaiterNotified notified -> {} // already written
             case SeatEvent.RetentionSet set -> {} // written with the applied state
@@ -169,6 +187,33 @@ public final class SeatStore implements SeatRecords {
     @Override
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return database.watched(() -> past.upTo(last, max));
+    }
+
+    @Override
+    public StoredHistory history() {
+        return this;
+    }
+
+    @Override
+    public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
+        return database.watched(() -> past.between(first, last));
+    }
+
+    @Override
+    public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
+        return database.watched(() -> totals.of(branch, first, last));
+    }
+
+    @Override
+    public boolean hasEventsBefore(Instant moment) {
+        return new Outbox(database)
+                .after(0, 1, 1).entries().stream()
+                        .anyMatch(entry -> entry.stamp().isBefore(moment));
+    }
+
+    @Override
+    public void purge() {
+        database.purge();
     }
 
     private static RequestRecord encode(RememberedRequest request) {

@@ -1,6 +1,7 @@
 package dlsms.storage;
 
 import dlsms.codec.EventCodec;
+import dlsms.seat.DayTotals;
 import dlsms.seat.Reservation;
 import dlsms.seat.SeatEvent;
 import dlsms.wire.command.EventsRecord;
@@ -13,6 +14,7 @@ import java.util.List;
  * @param events the entries that have events, in order
  * @param forgotten reservations that left the state and become history
  * @param messages changes of messages to people, in order
+ * @param totals amounts that are added to the totals
  * @param requests applied requests
  * @param requestsKeptFrom index of the oldest request that is still remembered; older ones may be deleted
  */
@@ -21,17 +23,18 @@ public record StateChange(
         List<EntryEvents> events,
         List<Reservation> forgotten,
         List<SeatEvent.MessagesChanged> messages,
+        List<DayTotals> totals,
         List<RememberedRequest> requests,
         long requestsKeptFrom) {
 
-    /** Creates a change without messages. */
+    /** Creates a change without messages and totals. */
     public StateChange(
             AppliedState applied,
             List<EntryEvents> events,
             List<Reservation> forgotten,
             List<RememberedRequest> requests,
             long requestsKeptFrom) {
-        this(applied, events, forgotten, List.of(), requests, requestsKeptFrom);
+        this(applied, events, forgotten, List.of(), List.of(), requests, requestsKeptFrom);
     }
 
     /**

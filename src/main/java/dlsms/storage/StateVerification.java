@@ -167,6 +167,7 @@ final class StateVerification {
             switch (key[0]) {
                 case PastRecords.BY_USER -> pastByUser(key, record);
                 case PastRecords.BY_NUMBER -> pastByNumber(key, record);
+                case TotalsRecords.KIND -> TotalsRecords.decode(key, record);
                 default -> throw new CorruptDataException("a key of the unknown kind " + key[0]);
             }
         });

@@ -1,5 +1,7 @@
 package dlsms.storage;
 
+import java.time.Instant;
+
 /**
  * A column family whose keys are indexes and whose oldest records are deleted, many at a time. Only for the loop's
  * thread.
@@ -12,6 +14,7 @@ final class TrimmedFamily {
     private final RocksDatabase database;
     private final ColumnFamily family;
     private long from;
+    private Instant trimmedFor = Instant.EPOCH;
 
     TrimmedFamily(RocksDatabase database, ColumnFamily family) {
         this.database = database;
@@ -25,9 +28,14 @@ final class TrimmedFamily {
         }
     }
 
-    /** Deletes the records before {@code keptFrom} if there are enough of them. */
-    void trim(Batch batch, long keptFrom) {
-        if (keptFrom - from >= STEP_ENTRIES) {
+    /**
+     * Deletes the records before {@code keptFrom} if there are enough of them, or if names were dropped since.
+     *
+     * @param droppedBefore see {@link KeptNames}
+     */
+    void trim(Batch batch, long keptFrom, Instant droppedBefore) {
+        if (keptFrom - from >= (droppedBefore.equals(trimmedFor) ? STEP_ENTRIES : 1)) {
+            trimmedFor = droppedBefore;
             batch.deleteRange(family, BigEndianKeys.ofIndex(from), BigEndianKeys.ofIndex(keptFrom));
             from = keptFrom;
         }

@@ -1,7 +1,10 @@
 package dlsms.upkeep;
 
+import dlsms.seat.NamesCommand;
 import dlsms.seat.Outcome;
+import dlsms.seat.Retention;
 import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatState;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -29,7 +32,7 @@ public final class Retentions {
 
     /** @param days 1 to {@link #DAYS_MAX}; 0: for ever */
     public CompletableFuture<Result<Integer>> set(Call call, int days) {
-        return Inputs.check(days(days))
+        return Inputs.check(days("days", days))
                 .then(fine -> gateway.propose(
                         call,
                         new SeatCommand.SetRetention(days),
@@ -37,10 +40,25 @@ public final class Retentions {
                         Outcome.RetentionSet::days));
     }
 
-    private static Optional<Failure> days(int days) {
+    /** Returns both settings. */
+    public CompletableFuture<Result<Retention>> all(Call call) {
+        return gateway.read(call, SeatState::retention);
+    }
+
+    /** Sets {@code keep_names_days}. @param days 1 to {@link #DAYS_MAX}, or 0 for ever */
+    public CompletableFuture<Result<Integer>> keepNames(Call call, int days) {
+        return Inputs.check(days("keep_names_days", days))
+                .then(fine -> gateway.propose(
+                        call,
+                        new NamesCommand.KeepNames(days),
+                        Outcome.RetentionSet.class,
+                        Outcome.RetentionSet::days));
+    }
+
+    private static Optional<Failure> days(String field, int days) {
         return days >= 0 && days <= DAYS_MAX
                 ? Optional.empty()
                 : Optional.of(
-                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "days", "days is 1 to " + DAYS_MAX + ", or 0"));
+                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, field + " is 1 to " + DAYS_MAX + ", or 0"));
     }
 }

@@ -17,12 +17,19 @@ final class Masks {
 
     /** The new values of something of which only one field can be changed. */
     static <M extends Message> Result<M> only(String field, FieldMask mask, M values) {
+        return some(List.of(field), mask, values).map(named -> values);
+    }
+
+    /** Returns those of the changeable fields that count, in the order of {@code changeable}. There is at least one. */
+    static Result<List<String>> some(List<String> changeable, FieldMask mask, Message values) {
         List<String> named = mask.getPathsCount() > 0
                 ? mask.getPathsList()
                 : values.getAllFields().keySet().stream()
                         .map(FieldDescriptor::getName)
                         .toList();
-        return named.equals(List.of(field)) ? Result.ok(values) : refused(List.of(field), named);
+        return !named.isEmpty() && changeable.containsAll(named)
+                ? Result.ok(changeable.stream().filter(named::contains).toList())
+                : refused(changeable, named);
     }
 
     /**

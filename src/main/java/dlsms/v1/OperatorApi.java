@@ -6,6 +6,9 @@ import com.google.protobuf.util.Durations;
 import dlsms.auth.TokenKeyFingerprints;
 import dlsms.grpc.BackupStream;
 import dlsms.grpc.Replies;
+import dlsms.seat.Retention;
+import dlsms.service.Call;
+import dlsms.service.Result;
 import dlsms.upkeep.Backups;
 import dlsms.upkeep.Members;
 import dlsms.upkeep.Upkeep;
@@ -32,11 +35,14 @@ import dlsms.wire.v1.UpdateSettingsRequest;
 import dlsms.wire.v1.VerifyProjectionRequest;
 import dlsms.wire.v1.VerifyProjectionResponse;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** dlsms.v1.OperatorService. */
 final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBase {
 
     private static final String RETENTION_DAYS = "retention_days";
+    private static final String KEEP_NAMES_DAYS = "keep_names_days";
 
     private final Upkeep upkeep;
     private final Backups backups;
@@ -146,20 +152,43 @@ final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBase {
 
     @Override
     public void getSettings(GetSettingsRequest request, StreamObserver<Settings> to) {
-        Replies.send(to, incoming -> upkeep.retentions().get(incoming.read()), OperatorApi::settings);
+        Replies.send(to, incoming -> upkeep.retentions().all(incoming.read()), OperatorApi::settings);
     }
 
     @Override
     public void updateSettings(UpdateSettingsRequest request, StreamObserver<Settings> to) {
         Replies.send(
                 to,
-                incoming -> Masks.only(RETENTION_DAYS, request.getUpdateMask(), request.getSettings())
-                        .then(settings -> upkeep.retentions().set(incoming.call(""), settings.getRetentionDays())),
+                incoming -> {
+                    Call call = incoming.call("");
+                    Call read = incoming.read();
+                    return Masks.some(
+                                    List.of(KEEP_NAMES_DAYS, RETENTION_DAYS),
+                                    request.getUpdateMask(),
+                                    request.getSettings())
+                            .then(fields -> update(call, fields, request.getSettings()))
+                            .thenCompose(
+                                    done -> done.then(any -> upkeep.retentions().all(read)));
+                },
                 OperatorApi::settings);
     }
 
-    private static Settings settings(int retentionDays) {
-        return Settings.newBuilder().setRetentionDays(retentionDays).build();
+    // Only the first command can have the request id. It does no harm if the others are repeated.
+    private CompletableFuture<Result<Integer>> update(Call call, List<String> fields, Settings settings) {
+        CompletableFuture<Result<Integer>> first = fields.getFirst().equals(RETENTION_DAYS)
+                ? upkeep.retentions().set(call, settings.getRetentionDays())
+                : upkeep.retentions().keepNames(call, settings.getKeepNamesDays());
+        return fields.size() == 1
+                ? first
+                : first.thenCompose(done ->
+                        done.then(any -> update(call.as(""), fields.subList(1, fields.size()), settings)));
+    }
+
+    private static Settings settings(Retention retention) {
+        return Settings.newBuilder()
+                .setRetentionDays(retention.days())
+                .setKeepNamesDays(retention.names().days())
+                .build();
     }
 
     @Override

@@ -17,6 +17,7 @@ import dlsms.wire.v1.GetBranchReportRequest;
 import dlsms.wire.v1.GroupReport;
 import dlsms.wire.v1.HourReport;
 import dlsms.wire.v1.ReportServiceGrpc;
+import dlsms.wire.v1.UseSummary;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -42,8 +43,11 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
     @Override
     public void exportBranchReport(ExportBranchReportRequest request, StreamObserver<HttpBody> to) {
         boolean excel = request.getFormat() != ExportRequest.Format.CSV;
-        ReportTables table =
-                request.getTable() == ExportBranchReportRequest.Table.AREAS ? ReportTables.AREAS : ReportTables.HOURS;
+        ReportTables table = switch (request.getTable()) {
+            case AREAS -> ReportTables.AREAS;
+            case MONTHS -> ReportTables.MONTHS;
+            case HOURS, TABLE_UNSPECIFIED, UNRECOGNIZED -> ReportTables.HOURS;
+        };
         Replies.send(
                 to,
                 incoming -> days(request.getFirstDay(), request.getLastDay())
@@ -63,6 +67,9 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setFirstDay(report.first().toString())
                 .setLastDay(report.last().toString())
                 .addAllAreas(report.areas().stream().map(ReportApi::message).toList())
+                .addAllMonths(report.months().stream().map(ReportApi::message).toList())
+                .setSummary(message(report.summary()))
+                .setNamelessReservations(report.figures().nameless())
                 .setIncomplete(report.isIncomplete());
         report.figures()
                 .days()
@@ -122,6 +129,22 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                         .setPastOpenMinutes(minutes.pastOpen())
                         .setReservedMinutes(minutes.reserved())
                         .setUsedMinutes(minutes.used())));
+        return message.build();
+    }
+
+    private static UseSummary message(dlsms.service.UseSummary summary) {
+        var message = UseSummary.newBuilder()
+                .setFirstDay(summary.first().toString())
+                .setLastDay(summary.last().toString())
+                .setOpenDays(summary.openDays())
+                .setPastOpenMinutes(summary.openMinutes())
+                .setUsedMinutes(summary.usedMinutes())
+                .setPeakSeats(summary.peakSeats())
+                .setReservations(summary.reservations())
+                .setUsed(summary.used())
+                .setNoShows(summary.noShows())
+                .setCancelled(summary.cancelled());
+        summary.occupancyPercent().ifPresent(message::setOccupancyPercent);
         return message.build();
     }
 }

@@ -68,7 +68,7 @@ public final class WebNode implements AutoCloseable {
     private final HttpPort port;
     private final HttpClient client = HttpClient.newHttpClient();
 
-    private WebNode(OneNode one) throws IOException {
+    WebNode(OneNode one) throws IOException {
         this(one, 0, Access.SignIn.BY_PASSWORD);
     }
 

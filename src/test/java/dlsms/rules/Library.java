@@ -2,6 +2,7 @@ package dlsms.rules;
 
 import dlsms.seat.Actor;
 import dlsms.seat.Level;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
 import dlsms.seat.Reservation;
@@ -125,6 +126,8 @@ public final class Library {
                 .ifPresent(over -> past.put(over.id(), over));
         if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
             dropped.forEach(each -> past.remove(each.id()));
+        } else if (event instanceof NamesEvent.NamesDropped dropped) {
+            dropped.reservations().forEach(past::remove);
         }
     }
 

@@ -110,11 +110,12 @@ final class NaiveHistory {
         if (!actor.staff()) {
             return Refusal.NOT_ALLOWED.rejected();
         }
-        library.kept().stream()
+        library.reservations.stream()
+                .skip(dropped)
                 .takeWhile(each -> retentionDays > 0
-                        && each.status() != Status.CONFIRMED
-                        && each.status() != Status.CHECKED_IN
-                        && !now.isBefore(each.slot().end().plus(Duration.ofDays(retentionDays))))
+                        && (!library.names.isKept(each)
+                                || !each.status().isOpen()
+                                        && !now.isBefore(each.slot().end().plus(Duration.ofDays(retentionDays)))))
                 .limit(library.policy.droppedPerEntryMax())
                 .forEach(each -> dropped += 1);
         return new Outcome.Done();

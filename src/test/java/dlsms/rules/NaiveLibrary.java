@@ -6,6 +6,7 @@ import dlsms.seat.BookingRule;
 import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.Outcome;
 import dlsms.seat.PartyCommand;
 import dlsms.seat.Policy;
@@ -63,6 +64,7 @@ final class NaiveLibrary {
     final NaiveProofs proofs = new NaiveProofs(this);
     private final NaiveArrivals arrivals = new NaiveArrivals(this);
     private final NaiveHistory history = new NaiveHistory(this);
+    final NaiveNames names = new NaiveNames(this);
     final NaivePlaces places = new NaivePlaces(this);
     private final NaiveBranchStaff branchStaff = new NaiveBranchStaff(this);
     Level level = Level.ZERO;
@@ -124,6 +126,7 @@ final class NaiveLibrary {
         return switch (command) {
             case SeatCommand.OwnMessages own -> accounts.messages(actor, now, own);
             case MessagingCommand messages -> actor.staff() ? new Outcome.Done() : Refusal.NOT_ALLOWED.rejected();
+            case NamesCommand old -> names.decide(actor, now, old);
             case PresenceCommand presence -> arrivals.decide(actor, now, presence);
             case PartyCommand party -> parties.decide(actor, now, party);
             case ImportReservations list -> history.take(actor, now, list);
@@ -294,7 +297,7 @@ final class NaiveLibrary {
 
     /** Without those that were dropped. */
     List<Reservation> kept() {
-        return List.copyOf(reservations.subList(history.dropped, reservations.size()));
+        return reservations.stream().skip(history.dropped).filter(names::isKept).toList();
     }
 
     Reservation replace(Reservation changed) {

@@ -68,6 +68,13 @@ final class NaivePeriods {
         this.library = library;
     }
 
+    /** Returns the first day after the period of that use. */
+    LocalDate nextBegins(PeriodUse use, NaiveRules rules) {
+        return NaiveLibrary.first(LIMITS, limit -> limit.period() == use.period())
+                .orElseThrow()
+                .boundary(use.first().plusDays(1), 1, rules);
+    }
+
     private LocalDate day(SeatId seat, Slot slot) {
         return library.hours.local(seat, slot.start()).toLocalDate();
     }

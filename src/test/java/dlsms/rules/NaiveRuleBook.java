@@ -28,7 +28,7 @@ import java.util.function.Function;
 final class NaiveRuleBook {
 
     private final NaiveLibrary library;
-    private final List<BookingRules> all = new ArrayList<>();
+    final List<BookingRules> all = new ArrayList<>();
     private Optional<PlaceRecord> justSet = Optional.empty();
 
     NaiveRuleBook(NaiveLibrary library) {

@@ -2,6 +2,7 @@ package dlsms.rules;
 
 import dlsms.seat.Guest;
 import dlsms.seat.ImportReservations;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.PartyCommand;
 import dlsms.seat.PartyWish;
 import dlsms.seat.Passage;
@@ -52,6 +53,9 @@ final class NewerCommands {
                         seat,
                         Optional.empty(),
                         Optional.of(step.length() % 2 == 0 ? step.slot(now) : hours(step, now)));
+            case KEEP_NAMES ->
+                new NamesCommand.KeepNames(step.length() % 6 == 0 ? step.length() - 7 : step.from() % 2 + 1);
+            case DROP_NAMES -> NaiveNames.command(step, now, newest);
             case ARRIVE -> new PresenceCommand.Arrive(user, place(step), time(step, now), recent(newest));
             case PASS_GATE -> new PresenceCommand.PassGate(user, passage(step, now), recent(newest));
             case REPORT_EMPTY ->

@@ -108,6 +108,8 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         SIT_DOWN_WITH_PROOF(0),
         MOVE_WITH_PROOF(0),
         MOVE_IN_TIME(0),
+        KEEP_NAMES(0),
+        DROP_NAMES(0),
         ARRIVE(0),
         PASS_GATE(0),
         REPORT_EMPTY(0),

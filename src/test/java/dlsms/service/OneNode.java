@@ -41,6 +41,7 @@ import dlsms.storage.SeatStore;
 import dlsms.upkeep.Bootstrap;
 import dlsms.upkeep.ExpiryScheduler;
 import dlsms.upkeep.LevelRaiser;
+import dlsms.upkeep.NameSweeper;
 import dlsms.upkeep.Upkeep;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -83,6 +84,7 @@ public final class OneNode implements AutoCloseable {
     private final Node node;
     private final NoticeFeed notices;
     private final ExpiryScheduler sweeper;
+    private final NameSweeper names;
     private final Optional<Projection> projection;
     private final Bootstrap bootstrap;
 
@@ -133,6 +135,8 @@ public final class OneNode implements AutoCloseable {
         bootstrap = new Bootstrap(gateway, () -> wanted);
         node.start();
         sweeper.start();
+        names = new NameSweeper(gateway, useCases.noticeList());
+        names.start();
         bootstrap.start();
         projection.ifPresent(Projection::start);
     }
@@ -158,7 +162,12 @@ public final class OneNode implements AutoCloseable {
 
     /** The same, and all that happens goes to PostgreSQL, too. */
     public static OneNode withPostgres(Path folder, PostgresUrl url) {
-        var node = new OneNode(Setup.at(folder).with(url), List.of("n1"), SAMPLE, new NobodyElse(), IN_MEMORY);
+        return withPostgres(folder, url, IN_MEMORY);
+    }
+
+    /** Does the same with another cache than usual. */
+    public static OneNode withPostgres(Path folder, PostgresUrl url, AnswerCache.Settings cached) {
+        var node = new OneNode(Setup.at(folder).with(url), List.of("n1"), SAMPLE, new NobodyElse(), cached);
         node.bootstrap.done().join();
         return raised(node);
     }
@@ -252,6 +261,10 @@ public final class OneNode implements AutoCloseable {
         return new PersonalNotices(new Outbox(database));
     }
 
+    public RocksDatabase database() {
+        return database;
+    }
+
     public Node node() {
         return node;
     }
@@ -263,6 +276,7 @@ public final class OneNode implements AutoCloseable {
         notices.close();
         bootstrap.close();
         sweeper.close();
+        names.close();
         node.close();
         gateway.close();
         database.close();

@@ -2,16 +2,19 @@ package dlsms.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.codec.NamesCodec;
 import dlsms.hours.Calendar;
 import dlsms.hours.Hours;
 import dlsms.hours.OpenSpan;
 import dlsms.hours.ZoneOffsets;
-import dlsms.seat.NoticeId;
-import dlsms.seat.PersonalNotice;
+import dlsms.seat.DayTotals;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
 import dlsms.seat.ReservationDetails;
+import dlsms.seat.ReservationFigures;
 import dlsms.seat.ReservationId;
+import dlsms.seat.Scope;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatDetails;
 import dlsms.seat.SeatId;
@@ -89,7 +92,7 @@ class ReportsTest {
     @Test
     void aFileHasAllHoursOrAllAreas() {
         var day = LocalDate.of(2026, 12, 7);
-        var all = new Reports.Report("Main Library", day, day, report, List.of(), false);
+        var all = new Reports.Report("Main Library", day, day, report, List.of(), Calendar.ALWAYS, false);
         assertThat(lines(ReportTables.HOURS.file(all, false)))
                 .hasSize(5)
                 .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes");
@@ -109,17 +112,7 @@ class ReportsTest {
     void itIsKnownHowLongPeopleHaveWaited() {
         assertThat(report.areas().getFirst().waited()).isEmpty();
         for (int minutes : new int[] {90, 5, 20}) {
-            report.addWait(new PersonalNotice(
-                    new NoticeId(1, minutes),
-                    new UserId(minutes),
-                    PersonalNotice.Kind.SEAT_FREE,
-                    hour(10),
-                    Optional.empty(),
-                    Optional.of(new SeatId(1)),
-                    Optional.empty(),
-                    Optional.of(hour(10).minus(Duration.ofMinutes(minutes))),
-                    "",
-                    Optional.empty()));
+            report.add(new NamesCommand.Wait(new SeatId(1), hour(10), minutes));
         }
         assertThat(report.areas().getFirst().told()).isEqualTo(3);
         assertThat(report.areas().getFirst().waited()).contains(Duration.ofMinutes(20));
@@ -145,21 +138,59 @@ class ReportsTest {
     void aSeatThatChangesHandsCountsOnce() {
         var counts = new SeatCounts(new Slot(hour(8), hour(12)));
         assertThat(counts.peak()).isEmpty();
-        counts.add(new Slot(hour(10), hour(14)));
-        counts.add(new Slot(hour(6), hour(10)));
-        counts.add(new Slot(hour(9), hour(10)));
-        counts.add(new Slot(hour(13), hour(14)));
+        take(counts, 10, 14);
+        take(counts, 6, 10);
+        take(counts, 9, 10);
+        take(counts, 13, 14);
         assertThat(counts.peak()).contains(new SeatCounts.Peak(2, hour(9)));
         assertThat(counts.lengths()).containsExactly(Duration.ofHours(3), Duration.ofHours(1));
+    }
+
+    private static void take(SeatCounts counts, int from, int until) {
+        counts.change(hour(from), 1);
+        counts.change(hour(until), -1);
+    }
+
+    private static Reservation of(int user, Status status) {
+        return new Reservation(
+                new ReservationId(user),
+                new UserId(user),
+                new SeatId(1),
+                new Slot(hour(8), hour(9)),
+                status,
+                MIDNIGHT,
+                Optional.empty(),
+                Optional.empty(),
+                ReservationDetails.USUAL);
+    }
+
+    @Test
+    void theTotalsOfANightGiveTheFiguresOfItsReservation() {
+        Reservation night = reservation(1, 22, 27, Status.COMPLETED, 12);
+        var sums = new DayTotals.Sums();
+        new ReservationFigures(CALENDAR, hour(99), sums.of(new Scope("Main", "Silent"))).add(night);
+        for (Slot period :
+                List.of(new Slot(hour(0), hour(24)), new Slot(hour(24), hour(48)), new Slot(hour(0), hour(48)))) {
+            var named = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
+            var nameless = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
+            named.add(night);
+            sums.all().forEach(day -> nameless.add(NamesCodec.decode(NamesCodec.encode(day)), CALENDAR));
+            assertThat(nameless.areas()).usingRecursiveComparison().isEqualTo(named.areas());
+            assertThat(nameless.inUse().peak())
+                    .isPresent()
+                    .isEqualTo(named.inUse().peak());
+            assertThat(nameless.attendance().trials())
+                    .isEqualTo(named.attendance().trials());
+        }
     }
 
     @Test
     void onlyTheGroupsWithTheMostNoShowsAreListed() {
         var attendance = new Attendance();
         for (int user = 1; user <= Attendance.GROUPS_MAX; user++) {
-            attendance.came(new UserId(user), Duration.ZERO);
+            attendance.add(of(user, Status.COMPLETED));
         }
-        attendance.stayedAway(new UserId(99), Duration.ofMinutes(15));
+        attendance.add(of(99, Status.NO_SHOW));
         assertThat(attendance.groups(user -> "g" + user.value()))
                 .hasSize(Attendance.GROUPS_MAX)
                 .startsWith(new Attendance.Group("g99", new Attendance.Counts(0, 1)));

@@ -8,6 +8,7 @@ import dlsms.storage.AppliedState;
 import dlsms.storage.RememberedRequest;
 import dlsms.storage.SeatRecords;
 import dlsms.storage.StateChange;
+import dlsms.storage.StoredHistory;
 import java.util.List;
 import java.util.Optional;
 
@@ -55,5 +56,10 @@ final class SimulatedRecords implements SeatRecords {
     @Override
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return disk.records().pastUpTo(last, max);
+    }
+
+    @Override
+    public StoredHistory history() {
+        return disk.records().history();
     }
 }

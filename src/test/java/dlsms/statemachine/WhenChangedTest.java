@@ -20,6 +20,7 @@ import dlsms.storage.RocksDatabase;
 import dlsms.storage.SeatRecords;
 import dlsms.storage.SeatStore;
 import dlsms.storage.StateChange;
+import dlsms.storage.StoredHistory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -124,6 +125,11 @@ class WhenChangedTest {
         @Override
         public List<Reservation> pastUpTo(ReservationId last, int max) {
             return held.pastUpTo(last, max);
+        }
+
+        @Override
+        public StoredHistory history() {
+            return held.history();
         }
     }
 }

@@ -183,7 +183,7 @@ class BackupTest {
                 Optional.empty(),
                 List.of(Announcement.of(0, new Announcement.Part(7, NOON, "", List.of()))));
         AppliedState applied = source.records.load(new SeatState(Policy.DEFAULT));
-        source.records.write(new StateChange(applied, List.of(), List.of(), List.of(queued), List.of(), 1));
+        source.records.write(new StateChange(applied, List.of(), List.of(), List.of(queued), List.of(), List.of(), 1));
         Restore.into(target(false), file(backup()));
         try (var node = new FilledDatabase(restored, "r1")) {
             var state = new SeatState(Policy.DEFAULT);

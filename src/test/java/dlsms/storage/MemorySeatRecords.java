@@ -2,7 +2,9 @@ package dlsms.storage;
 
 import dlsms.raft.LogPosition;
 import dlsms.seat.Cluster;
+import dlsms.seat.DayTotals;
 import dlsms.seat.MessageQueue;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
@@ -14,14 +16,17 @@ import dlsms.seat.User;
 import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
 import dlsms.seat.WaitlistId;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** State that lives for as long as the object: each write is kept whole. One thread. */
-public final class MemorySeatRecords implements SeatRecords {
+public final class MemorySeatRecords implements SeatRecords, StoredHistory {
 
     private final List<Cluster> cluster = new ArrayList<>();
     private final SortedMap<UserId, User> users = new TreeMap<>();
@@ -32,6 +37,7 @@ public final class MemorySeatRecords implements SeatRecords {
     private final List<PlaceRecord> places = new ArrayList<>();
     private final SortedMap<Long, RememberedRequest> requests = new TreeMap<>();
     private final MessageQueue messages = new MessageQueue();
+    private final DayTotals.Sums totals = new DayTotals.Sums();
     private AppliedState applied = AppliedState.NONE;
 
     /** The last entry applied. */
@@ -71,6 +77,7 @@ public final class MemorySeatRecords implements SeatRecords {
     public void write(StateChange change) {
         change.events().forEach(entry -> entry.events().forEach(this::put));
         change.messages().forEach(messages::apply);
+        change.totals().forEach(totals::add);
         change.forgotten().forEach(this::end);
         change.requests().forEach(each -> requests.put(each.position().index(), each));
         requests.headMap(change.requestsKeptFrom()).clear();
@@ -83,6 +90,9 @@ public final class MemorySeatRecords implements SeatRecords {
             cluster.add(initialized);
         } else if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
             dropped.forEach(this::drop);
+        } else if (event instanceof NamesEvent.NamesDropped dropped) {
+            dropped.records().forEach(this::drop);
+            dropped.waitlist().forEach(waitlist::remove);
         }
     }
 
@@ -136,4 +146,33 @@ public final class MemorySeatRecords implements SeatRecords {
                         .limit(max)
                         .toList();
     }
+
+    @Override
+    public StoredHistory history() {
+        return this;
+    }
+
+    @Override
+    public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
+        return List.copyOf(past.subMap(first, true, last, true).values());
+    }
+
+    @Override
+    public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
+        return totals.all().stream()
+                .filter(each -> each.area().branch().equals(branch))
+                .filter(each -> !each.day().isBefore(first) && !each.day().isAfter(last))
+                .sorted(Comparator.comparing(DayTotals::day))
+                .toList();
+    }
+
+    /** There is no outbox here. */
+    @Override
+    public boolean hasEventsBefore(Instant moment) {
+        return false;
+    }
+
+    /** There are no files here. */
+    @Override
+    public void purge() {}
 }

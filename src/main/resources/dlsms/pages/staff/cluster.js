@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { count, say } from '../words.js';
 import { attempt, desk, look } from './desk.js';
+import { keepNames } from './keep-names.js';
 import { field, fields } from './parts.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
@@ -17,11 +18,13 @@ const state = {
   members: [],
   /** @type {number | undefined} */
   retention: undefined,
+  keepNamesDays: 0,
 };
 
 const refresh = () => look(async () => {
   const [node, members, settings] = await Promise.all([ask('/v1/node'), ask('/v1/members'), ask('/v1/settings')]);
   Object.assign(state, { node, members: members.members, retention: settings.retention_days });
+  state.keepNamesDays = settings.keep_names_days ?? 0;
 });
 
 setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && refresh(), everyMillis);
@@ -36,7 +39,7 @@ export const cluster = {
       <ul class="states">${sentences(state.node).map(([isGood, text]) => html`
         <li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b> ${text}</li>`)}</ul>
       ${table(state.node)}
-      ${history()}` : nothing}`,
+      ${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
 };
 
 /** @param {Schemas['Node']} node @returns {[boolean, string][]} whether all is well, and the sentence */

@@ -50,7 +50,7 @@ function actorName({ actor = '', actor_id: id = 0 }) {
   if (id) {
     return actor || say('did.erased-person', { id });
   }
-  return optional(`did.actor-${actor}`) || actor;
+  return optional(`did.actor-${actor}`) || actor || say('did.somebody');
 }
 
 /** @param {string} moment */
@@ -85,6 +85,9 @@ function sentenceFor(event, before, after) {
   if (event === 'PlaceChanged' && !(after.branch ?? before.branch)) {
     return ['LibraryChanged'];
   }
+  if (event === 'NamesKept' && !after.days) {
+    return ['NamesKeptForEver'];
+  }
   return [event === 'RetentionSet' && !after.days ? 'RetentionOff' : event];
 }
 
@@ -97,7 +100,7 @@ function valuesOf(entry, row, placeName) {
   const [start, end] = [row.starts_at ?? row.closed_from, row.ends_at ?? row.closed_until];
   return {
     actor: actorName(entry),
-    person: entry.person ? personName(entry.person) : '',
+    person: entry.person ? personName(entry.person) : say('did.somebody'),
     seat,
     from: seatName(entry.previous_seat),
     place,
@@ -187,7 +190,7 @@ export function tell(entry, placeName) {
   const isRetimed = event === 'Moved' && entry.previous_seat && entry.previous_seat.id === entry.seat?.id;
   const [name, ...said] = isRetimed ? ['Retimed'] : sentenceFor(event, before, after);
   const isByOther = entry.actor_id ? entry.actor_id !== entry.person?.id
-    : !['system', 'anonymous'].includes(entry.actor ?? '');
+    : !['system', 'anonymous', ''].includes(entry.actor ?? '');
   const kind = Object.entries(kinds).find(([, field]) => field in row)?.[0];
   // A newer server may know events that this page doesn't.
   const sentence = (isByOther && optional(`did.${name}-by`)) || optional(`did.${name}`)

@@ -22,7 +22,8 @@ export function mainFigures(report) {
     [say('report.of-open'), percent(use(all))],
     [say('report.hours-used'), hours(all.used_minutes)],
     [say('report.check-ins'), number(all.used)],
-    [say('report.people'), number(report.people)],
+    report.nameless_reservations ? [say('report.most'), number(report.peak_seats)]
+      : [say('report.people'), number(report.people)],
   ];
 }
 
@@ -118,7 +119,8 @@ export function stayedAway(report) {
   }
   const mostFirst = (/** @type {Due} */ one, /** @type {Due} */ other) => missed(other) - missed(one);
   const areas = report.areas.filter((each) => each.used + each.no_shows).sort(mostFirst);
-  const groups = report.groups.some((each) => each.group) ? [...report.groups].sort(mostFirst) : [];
+  const hasNames = !report.nameless_reservations;
+  const groups = hasNames && report.groups.some((each) => each.group) ? [...report.groups].sort(mostFirst) : [];
   const most = Math.max(...[...areas, ...groups].map(missed));
   /** @param {Due} each @returns {[import('./desk.js').Drawn, string, string]} */
   const cells = (each) =>
@@ -129,8 +131,8 @@ export function stayedAway(report) {
     lost: seatHours(all.no_show_minutes),
   }), html`
     <dl class="figures">
-      <div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>
-      <div><dt>${say('report.away-often')}</dt><dd>${number(report.frequent_no_show_people)}</dd></div>
+      ${hasNames ? html`<div><dt>${say('report.away-people')}</dt><dd>${number(report.no_show_people)}</dd></div>
+        <div><dt>${say('report.away-often')}</dt><dd>${number(report.frequent_no_show_people)}</dd></div>` : nothing}
       <div><dt>${say('report.hours-lost')}</dt><dd>${hours(all.no_show_minutes)}</dd></div>
       <div><dt>${say('report.hours-released')}</dt>
         <dd>${hours(all.no_show_booked_minutes - all.no_show_minutes)}</dd></div></dl>

@@ -14,7 +14,8 @@ const shades = 5;
 /**
  * A question with its answer in one sentence, and the figures behind it.
  *
- * @param {'full' | 'when' | 'where' | 'away' | 'change' | 'picture'} name @param {string} answer @param {Drawn} content
+ * @param {'full' | 'when' | 'where' | 'away' | 'change' | 'board' | 'picture'} name
+ * @param {string} answer @param {Drawn} content
  */
 export const question = (name, answer, content) => html`
   <section class="card question" data-question=${name}><h2>${say(`report.${name}`)}</h2>

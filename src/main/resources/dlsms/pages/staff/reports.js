@@ -9,8 +9,9 @@ import { value } from './parts.js';
 import { howFull, stayedAway, when, where } from './report-answers.js';
 import { changes, forgetTrial } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
-import { dayCount, fullestFirst, percent, plus, share, totals, use, week } from './report-figures.js';
+import { dayCount, fullestFirst, number, percent, plus, share, totals, use, week } from './report-figures.js';
 import { picture } from './report-picture.js';
+import { board } from './report-year.js';
 import { proofs } from './reservation.js';
 import { weekdayName } from './weekdays.js';
 
@@ -123,8 +124,11 @@ export const reports = {
 /** @param {Report} report @param {Loaded} loaded */
 const answers = (report, { before, branches = [], library = {} }) => html`
   ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
+  ${report.nameless_reservations ? html`<p class="card nameless">${count('report.nameless-one', 'report.nameless-many',
+    report.nameless_reservations, { number: number(report.nameless_reservations) })}</p>` : nothing}
   ${hasHistory(report) ? html`
     ${howFull(report, before)}${when(report)}${where(report, branches)}${stayedAway(report)}${changes(report)}
+    ${board(report, files('MONTHS'))}
     ${week(report.areas).length ? picture(report, library) : nothing}` : html`
     <section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
       <p>${say('report.nothing-yet')}</p></section>`}
@@ -133,7 +137,7 @@ const answers = (report, { before, branches = [], library = {} }) => html`
     ${report.areas.length ? summary(report.areas) : nothing}${proven(report.areas)}
     ${report.areas.filter((each) => each.used || each.waiters_told).map(area)}</section>`;
 
-/** @param {'HOURS' | 'AREAS'} table */
+/** @param {'HOURS' | 'AREAS' | 'MONTHS'} table */
 const files = (table) => ['CSV', 'XLSX'].map((format) => html`
   <a class="button" href="${path(desk.branch)}/report:export?${query()}&format=${format}&table=${table}"
     download="${desk.branch} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"

@@ -1,0 +1,55 @@
+package dlsms.server;
+
+import dlsms.seat.SeatCommand;
+import dlsms.seat.User;
+import dlsms.seat.UserId;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.statemachine.SeatAnswer;
+import dlsms.storage.LaterErasures;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+
+/** Erases the people again whom a restore has brought back, see {@link LaterErasures}. Confined to one thread. */
+final class ErasureRepeater {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int PER_LOOK_MAX = 500;
+
+    private final Gateway gateway;
+    private final Path dataDir;
+    private final List<UserId> pending;
+
+    ErasureRepeater(Gateway gateway, Path dataDir) {
+        this.gateway = gateway;
+        this.dataDir = dataDir;
+        this.pending = new ArrayList<>(LaterErasures.pending(dataDir));
+    }
+
+    void look() {
+        if (pending.isEmpty() || !gateway.node().leads()) {
+            return;
+        }
+        Map<UserId, CompletableFuture<Boolean>> erased = new HashMap<>();
+        pending.stream().limit(PER_LOOK_MAX).forEach(user -> erased.put(user, erase(user)));
+        pending.removeIf(user -> erased.containsKey(user) && erased.get(user).join());
+        if (pending.isEmpty()) {
+            LaterErasures.forget(dataDir);
+        }
+    }
+
+    /** Completes with whether the person is erased now. */
+    private CompletableFuture<Boolean> erase(UserId user) {
+        Call call = Call.bySystem("", TIMEOUT);
+        return gateway.propose(call, new SeatCommand.EraseUser(user), SeatAnswer::outcome)
+                .thenCompose(any -> gateway.read(
+                        call, state -> state.user(user).map(User::isErased).orElse(true)))
+                .thenApply(result -> result instanceof Result.Ok<Boolean> ok && ok.value());
+    }
+}

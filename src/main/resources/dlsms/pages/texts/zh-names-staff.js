@@ -1,0 +1,25 @@
+/** @type {Record<keyof typeof import('./en-names-staff.js').texts, string>} */
+export const texts = {
+  'names.title': '删除姓名，保留统计',
+  'names.for-ever': '图书馆目前永久保存谁坐过哪个座位。',
+  'names.kept-one': '谁坐过哪个座位的记录保存 1 天。',
+  'names.kept-many': '谁坐过哪个座位的记录保存 {count} 天。',
+  'names.how': '更早的预约会按区域、日期和小时计入汇总，然后删除；旧的候补记录和日志中的姓名也会删除。报表数据和账户不受影响。',
+  'names.days': '姓名保留天数（0 表示永久）',
+  'names.sure-one': '从现在起，谁坐过哪个座位的记录将在 1 天后删除。此操作无法撤销。',
+  'names.sure-many': '从现在起，谁坐过哪个座位的记录将在 {count} 天后删除，更早的记录会立即删除。此操作无法撤销。',
+  'names.delete': '删除旧姓名',
+  'names.said': '姓名保留期限已保存。',
+  'report.nameless-one': '本时段有 1 次预约已不含姓名。使用人数、未到场人数和按群体的统计需要姓名，因此不再显示。',
+  'report.nameless-many': '本时段有 {number} 次预约已不含姓名，但仍计入各项数据。使用人数、未到场人数和按群体的统计需要姓名，因此不再显示。',
+  'report.board': '图书馆委员会需要哪些数据？',
+  'report.board-answer': '座位占用率为 {share}（{period}）。',
+  'report.board-method': '按照 ISO 11620，座位占用率是使用中的座位占所提供座位的比例。'
+    + '这里给出全部开放时间的平均值，依据签到记录而非抽样。如需年度报告，请在上方选择去年。',
+  'report.months': '各月座位占用率',
+  'report.month': '月份',
+  'report.occupancy': '占用率',
+  'report.open-days': '开放天数',
+  'report.whole-period': '整个时段',
+  'staff.report-MONTHS': '按月 ({format})',
+};
