@@ -87,6 +87,23 @@ class LibraryCommandsTest {
     }
 
     @Test
+    void namesAreKeptForSomeDaysAndAYearIsReported() {
+        await().atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(node.type("retention", "900", "--keep-names", "30")
+                                .out()
+                                .lines())
+                        .containsExactly("900 days", "names: 30 days"));
+        assertThat(node.type("retention", "--keep-names", "0").text()).contains("1 to 36500 days");
+        assertThat(node.type("retention", "forever", "--keep-names", "forever")
+                        .out()
+                        .lines())
+                .containsExactly("forever", "names: forever");
+        assertThat(node.type("report", "Main Library", "--year", "2023-10").out())
+                .contains("2023-10-01 to 2024-09-30", "OCCUPANCY", "2024-02", "0.0 %", "ISO 11620");
+        assertThat(node.type("report", "Main Library", "--year", "last").text()).contains("--year is a year");
+    }
+
+    @Test
     void aSeatAndABranchAreChanged() {
         String[] change = {
             "seat",

@@ -146,14 +146,15 @@ class NamesGoTest {
         pass(Duration.ofHours(2));
         lane.rules("'week_minutes_max':600");
         int seat = lane.seat("'area':'" + ReportHistory.HALL + "'");
-        String hers = LaneLibrary.path(lane.reserve(zora.number(), seat, Duration.ZERO, ",'request_id':'hers'"));
+        String hers = LaneLibrary.path(lane.reserve(zora.number(), seat, Duration.ZERO, ""));
         lane.anybody(
                 "/v1/passages",
                 "{'key':'%s','card':'%s','direction':'IN'}".formatted(lane.key("GATE", ""), zora.card()));
         lane.by(zora.number(), hers + ":checkIn", "{}");
         lane.by(yuri.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
         lane.after(40, hers, "CHECKED_IN");
-        lane.by(zora.number(), hers + ":end", "{}");
+        // The state remembers the answer to a request that has an id.
+        node.send(WebNode.post(node.by(zora.number(), hers + ":end").header("Idempotency-Key", "hers"), "{}"));
         String his = LaneLibrary.path(lane.sitDown(yuri.number(), seat));
         lane.by(zora.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
         lane.after(30, his, "CHECKED_IN");
@@ -249,7 +250,7 @@ class NamesGoTest {
     /** Redis has only lists of seats, uncompressed, and each for a minute at most. */
     private String redisValues() {
         await(() -> {
-            node.send(node.request("/v1/seats?branch=Lane"));
+            node.send(node.request("/v1/branches/Lane/seats"));
             pass(Duration.ofMillis(1));
             assertThat(redis.keys()).isPositive();
         });

@@ -1,0 +1,74 @@
+package dlsms.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.raft.NodeId;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.UserId;
+import dlsms.service.Call;
+import dlsms.service.OneNode;
+import dlsms.statemachine.SeatAnswer;
+import dlsms.storage.DecodedRecords;
+import dlsms.storage.LaterErasures;
+import dlsms.storage.RocksDatabase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore brings back nobody who was erased after the backup, if a newer data folder says so. */
+class RestoredErasuresTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theNewClusterErasesThemAgain() throws IOException {
+        Path old = folder.resolve("old");
+        Path backup = folder.resolve("lib.backup");
+        try (var node = OneNode.withSampleData(old)) {
+            Files.write(backup, DecodedRecords.backup(node.database()));
+            var erase = new SeatCommand.EraseUser(new UserId(2));
+            node.gateway
+                    .propose(Call.bySystem("", Duration.ofMinutes(1)), erase, SeatAnswer::outcome)
+                    .join();
+        }
+        assertThat(restore(backup, folder.resolve("unknowing"), Optional.empty()))
+                .contains("are not known");
+        assertThatThrownBy(() -> restore(backup, folder.resolve("refused"), Optional.of(folder.resolve("unknowing"))))
+                .hasMessageContaining("--erasures-from");
+        assertThat(restore(backup, folder.resolve("new"), Optional.of(old))).endsWith("at the start: 1");
+        assertThat(restore(backup, old, Optional.empty())).endsWith("at the start: 1");
+
+        var options = Map.of(
+                NodeOption.ID,
+                "n1",
+                NodeOption.DATA,
+                old.toString(),
+                NodeOption.GRPC_PORT,
+                "0",
+                NodeOption.HTTP_PORT,
+                "0");
+        try (var server = new Server(ServerConfig.read(options, Map.of()))) {
+            assertThat(server.readyLine()).contains("grpc=");
+            await().atMost(Duration.ofMinutes(1))
+                    .until(() -> LaterErasures.pending(old).isEmpty());
+        }
+        try (var database = new RocksDatabase(old, new NodeId("n1"))) {
+            assertThat(String.join("\n", DecodedRecords.of(database).get("state")))
+                    .contains("S2021001")
+                    .doesNotContain("S2021002");
+        }
+    }
+
+    private static String restore(Path backup, Path data, Optional<Path> newer) {
+        return DataTools.restore(
+                new DataTools.Restoring(backup, data, Optional.empty(), Optional.empty(), true), newer);
+    }
+}
