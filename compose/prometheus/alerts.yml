@@ -220,3 +220,17 @@ groups:
         annotations:
           summary: "Somebody else writes into Redis under this cluster's keys"
           runbook: docs/runbook.md
+      - alert: AccountsNearlyFull
+        expr: max((dlsms_accounts + dlsms_accounts_expected) / (dlsms_accounts_limit > 0)) >= 0.9
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "Within 60 days the cluster may have no room for new accounts"
+          runbook: docs/runbook.md#the-cluster-is-nearly-full
+      - alert: SeatsNearlyFull
+        expr: max(dlsms_seats / (dlsms_seats_limit > 0)) >= 0.9
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster has 90 % of the seats that it can have"
+          runbook: docs/runbook.md#the-cluster-is-nearly-full

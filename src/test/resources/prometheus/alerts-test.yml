@@ -198,3 +198,24 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, node: n2}
             exp_annotations: {summary: "n2 has made no backup for 3d 0h 0m 0s", runbook: "docs/runbook.md#a-backup-failed"}
+  - name: the new term's students come within 60 days, and then old accounts end
+    interval: 1m
+    input_series:
+      - {series: 'dlsms_accounts{node="n1"}', values: "80000x120 50000x60"}
+      - {series: 'dlsms_accounts_expected{node="n1"}', values: "20000x181"}
+      - {series: 'dlsms_accounts_limit{node="n1"}', values: "100000x181"}
+      - {series: 'dlsms_seats{node="n1"}', values: "17999x60 18000x120"}
+      - {series: 'dlsms_seats_limit{node="n1"}', values: "20000x181"}
+    alert_rule_test:
+      - eval_time: 90m
+        alertname: AccountsNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "Within 60 days the cluster may have no room for new accounts", runbook: "docs/runbook.md#the-cluster-is-nearly-full"}
+      - {eval_time: 3h, alertname: AccountsNearlyFull}
+      - {eval_time: 90m, alertname: SeatsNearlyFull}
+      - eval_time: 3h
+        alertname: SeatsNearlyFull
+        exp_alerts:
+          - exp_labels: {severity: warning}
+            exp_annotations: {summary: "The cluster has 90 % of the seats that it can have", runbook: "docs/runbook.md#the-cluster-is-nearly-full"}

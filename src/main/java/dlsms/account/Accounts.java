@@ -126,7 +126,11 @@ public final class Accounts {
 
     public CompletableFuture<Result<User>> get(Call call, UserId id) {
         return Inputs.check(Inputs.mayAskFor(call, id))
-                .then(fine -> gateway.read(call, state -> state.user(id)))
+                .then(fine -> gateway.read(
+                        call,
+                        state -> gateway.machine().accounts().isRemoved(id)
+                                ? Optional.of(state.accounts().orErased(id))
+                                : state.user(id)))
                 .thenApply(result -> result.flatMap(user -> user.map(Result::ok).orElseGet(Accounts::unknown)));
     }
 
@@ -157,6 +161,10 @@ public final class Accounts {
 
     CompletableFuture<Result<Boolean>> isLastAdministrator(Call call, User user) {
         return gateway.read(call, state -> state.isLastAdministrator(user));
+    }
+
+    void noteUse(User user) {
+        gateway.machine().accounts().use(user.id());
     }
 
     Clock clock() {

@@ -342,6 +342,7 @@ public final class LogIns {
 
     private Result<LoggedIn> loggedIn(Known known) {
         User user = known.user();
+        accounts.noteUse(user);
         return (known.byUniversity() ? tokens.issueByUniversity(user) : tokens.issue(user))
                 .map(token -> Result.ok(new LoggedIn(user, token)))
                 .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET));

@@ -3,6 +3,7 @@ package dlsms.api;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import dlsms.wire.library.Library;
 import dlsms.wire.raft.Raft;
+import dlsms.wire.v1.AccountEndsProto;
 import dlsms.wire.v1.Accounts;
 import dlsms.wire.v1.Audit;
 import dlsms.wire.v1.BookingRulesProto;
@@ -30,6 +31,7 @@ public final class PublicApi {
     public static Stream<FileDescriptor> v1() {
         return Stream.of(
                 Accounts.getDescriptor(),
+                AccountEndsProto.getDescriptor(),
                 Seats.getDescriptor(),
                 Reservations.getDescriptor(),
                 RoomsProto.getDescriptor(),

@@ -25,6 +25,7 @@ final class CommandList {
         ALL.put("reservation", ReservationCommand.class);
         ALL.put("waitlist", WaitlistCommand.class);
         ALL.put("user", UserCommand.class);
+        ALL.put("accounts", AccountsCommand.class);
         ALL.put("rules", RulesCommand.class);
         ALL.put("hours", HoursCommand.class);
         ALL.put("message", MessageCommand.class);

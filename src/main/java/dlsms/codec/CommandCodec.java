@@ -9,6 +9,7 @@ import dlsms.hours.ZoneOffsets;
 import dlsms.node.NodeTooOldException;
 import dlsms.raft.LogEntry;
 import dlsms.raft.Membership;
+import dlsms.seat.AccountCommand;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Cluster;
 import dlsms.seat.ImportReservations;
@@ -210,6 +211,7 @@ public final class CommandCodec {
             case PresenceCommand presence -> PresenceCodec.put(target, presence);
             case PartyCommand party -> PartyCodec.put(target, party);
             case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
+            case AccountCommand accounts -> AccountEndCodec.put(target, accounts);
         }
     }
 
@@ -332,6 +334,7 @@ public final class CommandCodec {
             case ANSWER_INVITATION -> PartyCodec.decode(command.getAnswerInvitation());
             case DECIDE_APPROVAL -> PartyCodec.decode(command.getDecideApproval());
             case IMPORT_RESERVATIONS -> ReservationCodec.decode(command.getImportReservations());
+            case SET_UNUSED_MONTHS, NOTE_USE, END_ACCOUNTS, REVIEW_ACCOUNTS -> AccountEndCodec.decode(command);
             default -> throw unknown(command);
         };
     }

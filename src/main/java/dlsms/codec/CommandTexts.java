@@ -1,6 +1,7 @@
 package dlsms.codec;
 
 import dlsms.hours.ZoneOffsets;
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Cluster;
 import dlsms.seat.ImportReservations;
 import dlsms.seat.Level;
@@ -151,6 +152,7 @@ final class CommandTexts {
             case NamesCommand names -> NamesCodec.describe(names);
             case MessagingCommand messages -> describe(messages);
             case ImportReservations list -> "import " + list.rows().size() + " past reservations";
+            case AccountCommand accounts -> AccountEndCodec.describe(accounts);
             case PresenceCommand.Arrive arrive ->
                 "user " + arrive.user() + " scanned a screen" + place(arrive.place()) + " at " + arrive.time();
             case PresenceCommand.PassGate(UserId user, Passage passage, var recent) ->

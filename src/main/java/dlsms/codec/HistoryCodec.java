@@ -1,6 +1,7 @@
 package dlsms.codec;
 
 import dlsms.seat.AccountHistory;
+import dlsms.seat.AccountLife;
 import dlsms.seat.LimitPeriod;
 import dlsms.seat.Micros;
 import dlsms.seat.PeriodUse;
@@ -36,6 +37,9 @@ final class HistoryCodec {
         history.pauses().forEach(pause -> record.addPauses(ValueCodec.encode(pause)));
         history.pausedFor().forEach(start -> record.addPausedFor(Micros.of(start)));
         history.passage().map(PresenceCodec::encode).ifPresent(record::setPassage);
+        history.life().used().map(Micros::of).ifPresent(record::setUsed);
+        history.life().ends().map(Micros::of).ifPresent(record::setEnds);
+        record.setEndedByStaff(history.life().endedByStaff());
     }
 
     private static dlsms.wire.command.PeriodUse encode(PeriodUse use) {
@@ -70,7 +74,17 @@ final class HistoryCodec {
                 uses,
                 record.getPausesList().stream().map(ValueCodec::decode).toList(),
                 record.getPausedForList().stream().map(Micros::toInstant).toList(),
-                record.hasPassage() ? Optional.of(PresenceCodec.decode(record.getPassage())) : Optional.empty());
+                record.hasPassage() ? Optional.of(PresenceCodec.decode(record.getPassage())) : Optional.empty(),
+                life(record));
+    }
+
+    private static AccountLife life(Standing record) {
+        return record.hasUsed() || record.hasEnds()
+                ? new AccountLife(
+                        ValueCodec.optional(record.hasUsed(), record.getUsed()),
+                        ValueCodec.optional(record.hasEnds(), record.getEnds()),
+                        record.getEndedByStaff())
+                : AccountLife.UNKNOWN;
     }
 
     private static PeriodUse decode(LimitPeriod period, dlsms.wire.command.PeriodUse record) {

@@ -95,7 +95,7 @@ record ImportPreview<W, R extends StateRecord>(
                 .filter(each -> each.kind() == ImportReport.Kind.ADDED)
                 .count();
         List<ImportReport.Problem> wrong = Stream.of(
-                        problems, cells.problems(), refused(decisions), tooMany(all.size() + added, max))
+                        problems, cells.problems(), refused(decisions), tooMany(counted(all) + added, max))
                 .flatMap(List::stream)
                 .sorted((one, other) -> Integer.compare(one.row(), other.row()))
                 .toList();
@@ -130,6 +130,10 @@ record ImportPreview<W, R extends StateRecord>(
     private int row(int piece, Optional<Integer> item) {
         return item.map(number -> lines.get(piece * Imports.PIECE + number - 1).row())
                 .orElse(0);
+    }
+
+    private int counted(List<R> all) {
+        return (int) all.stream().filter(table::counts).count();
     }
 
     private static List<ImportReport.Problem> tooMany(int count, int max) {

@@ -66,6 +66,9 @@ interface ImportTable<W, R extends StateRecord> {
     /** To be called on the loop's thread. */
     List<R> all(SeatState state);
 
+    /** Whether the record counts towards {@link #max}. */
+    boolean counts(R record);
+
     /** How many there can be. */
     int max(Policy policy);
 

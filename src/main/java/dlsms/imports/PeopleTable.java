@@ -228,6 +228,11 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     }
 
     @Override
+    public boolean counts(User user) {
+        return !user.isNobody();
+    }
+
+    @Override
     public int max(Policy policy) {
         return policy.usersMax();
     }

@@ -304,6 +304,11 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     }
 
     @Override
+    public boolean counts(Seat seat) {
+        return !seat.details().retired();
+    }
+
+    @Override
     public int max(Policy policy) {
         return policy.seatsMax();
     }

@@ -187,7 +187,8 @@ public final class Courier implements AutoCloseable {
     }
 
     private PersonalNotices.Batch noticesFrom(NoticeId from) {
-        PersonalNotices.Batch batch = notices.forMessages(from.index() - 1, gateway.machine()::hearsOfOwnReservations);
+        PersonalNotices.Batch batch =
+                notices.forMessages(from.index() - 1, gateway.machine().roles()::hearsOfOwn);
         if (batch.missed() > 0) {
             LOG.warn("event=messages-missed after={} entries={}", from.index() - 1, batch.missed());
         }

@@ -52,6 +52,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
                 link(words, "mine", "/#mine");
             case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
             case PAUSED, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
+            case ACCOUNT_ENDS -> link(words, "keep", "/#me");
         };
     }
 

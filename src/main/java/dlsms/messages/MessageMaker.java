@@ -117,7 +117,7 @@ final class MessageMaker {
 
     static Instant usefulUntil(PersonalNotice notice) {
         return switch (notice.kind()) {
-            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON ->
+            case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON, ACCOUNT_ENDS ->
                 notice.until().orElse(notice.time().plus(SEAT_FREE));
             default ->
                 notice.reservation()
@@ -145,6 +145,10 @@ final class MessageMaker {
                                         .guest(notice.user())
                                         .filter(guest -> guest.accepted().isEmpty())
                                         .isPresent());
+            case ACCOUNT_ENDS ->
+                state.user(notice.user())
+                        .filter(user -> user.life().ends().equals(notice.until()))
+                        .map(same -> notice);
             case REPORTED_EMPTY -> holds(notice, Reservation::isReportedEmpty);
             default -> Optional.of(notice);
         };

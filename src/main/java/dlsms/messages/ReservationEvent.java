@@ -33,6 +33,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                     BLOCKED,
                     UNBLOCKED,
                     PASSWORD_SET,
+                    ACCOUNT_ENDS,
                     CHECK_IN_SOON,
                     ENDS_SOON,
                     CLOSES_SOON,

@@ -21,10 +21,10 @@ final class AuditSeals {
     /** All rows that speak of a user, or of what the same entry did. */
     private static final String OF_USER = "SELECT number, seal, " + AuditSeal.COLUMNS + """
              FROM projection.audit_log WHERE cluster = :cluster AND number IS NOT NULL AND (
-                actor_user_id = :user OR log_index IN (
+                actor_user_id = ANY(:users) OR log_index IN (
                     SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND (
-                        (after->>'user_id')::integer = :user
-                        OR (after->>'id')::integer = :user AND jsonb_exists(after, 'student_id'))))""";
+                        (after->>'user_id')::integer = ANY(:users)
+                        OR (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id'))))""";
 
     private static final String NUMBERED = "SELECT number, " + AuditSeal.COLUMNS
             + " FROM projection.audit_log WHERE cluster = :cluster AND number = ANY(:numbers)";
@@ -76,9 +76,9 @@ final class AuditSeals {
         return Optional.of(new Sealed(number, seal.of(number, AuditSeal.texts(row))));
     }
 
-    /** The numbers of the rows that speak of a user, but for those that somebody has changed. */
-    List<Long> soundOf(int user) {
-        return sound(handle.createQuery(OF_USER).bind("cluster", cluster).bind("user", user));
+    /** The numbers of the rows that speak of these users, but for those that somebody has changed. */
+    List<Long> soundOf(List<Integer> users) {
+        return sound(handle.createQuery(OF_USER).bind("cluster", cluster).bindArray("users", Integer.class, users));
     }
 
     /** Returns the numbers of the query's rows that nobody has changed. */

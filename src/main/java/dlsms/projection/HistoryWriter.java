@@ -32,19 +32,19 @@ final class HistoryWriter {
     /** Only records of users have a student id. */
     private static final String FORGET = """
             UPDATE projection.audit_log
-            SET before = before - '{student_id,name,card,email}'::text[],
-                after = after - '{student_id,name,card,email}'::text[]
-            WHERE cluster = :cluster AND (after->>'id')::integer = :user AND jsonb_exists(after, 'student_id')""";
+            SET before = before - '{student_id,name,card,email,language,messages}'::text[],
+                after = after - '{student_id,name,card,email,language,messages}'::text[]
+            WHERE cluster = :cluster AND (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id')""";
 
     private static final String FORGET_ACTOR =
-            "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = :user";
+            "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = ANY(:users)";
 
     /** What staff wrote of somebody may say who it is. It stands at all that the same entry did. */
     private static final String FORGET_REASONS = """
             UPDATE projection.audit_log SET reason = '' WHERE cluster = :cluster AND reason <> '' AND log_index IN (
                 SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND reason <> '' AND (
-                    (after->>'user_id')::integer = :user
-                    OR (after->>'id')::integer = :user AND jsonb_exists(after, 'student_id')))""";
+                    (after->>'user_id')::integer = ANY(:users)
+                    OR (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id')))""";
 
     private final Handle handle;
     private final int cluster;
@@ -63,19 +63,26 @@ final class HistoryWriter {
         audit(rows);
         notifications(entries);
         OldNames.droppedBefore(entries).ifPresent(before -> OldNames.advance(handle, before));
-        entries.stream()
+        forget(entries.stream()
                 .flatMap(entry -> entry.events().stream())
                 .flatMap(event -> event.changed().stream())
                 .filter(changed -> changed.cause() == Cause.USER_ERASED)
-                .forEach(changed -> forget(changed.record().number()));
+                .map(changed -> changed.record().number())
+                .toList());
         return rows.size();
     }
 
-    /** What happened stays; who it was goes. */
-    private void forget(int user) {
-        List<Long> sound = seals.map(known -> known.soundOf(user)).orElse(List.of());
+    /** What happened stays; who it was goes. Each statement reads the whole log, so it takes all users at once. */
+    private void forget(List<Integer> users) {
+        if (users.isEmpty()) {
+            return;
+        }
+        List<Long> sound = seals.map(known -> known.soundOf(users)).orElse(List.of());
         for (String sql : List.of(FORGET_REASONS, FORGET, FORGET_ACTOR)) {
-            handle.createUpdate(sql).bind("cluster", cluster).bind("user", user).execute();
+            handle.createUpdate(sql)
+                    .bind("cluster", cluster)
+                    .bindArray("users", Integer.class, users)
+                    .execute();
         }
         seals.ifPresent(known -> known.renew(sound));
     }

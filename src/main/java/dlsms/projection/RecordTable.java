@@ -62,6 +62,7 @@ final class RecordTable {
                     flag("blocked", user -> user.standing().blocked()),
                     number("no_shows", user -> user.standing().noShows().size()),
                     optionalTime("paused_until_at", user -> user.standing().pausedUntil()),
+                    optionalTime("ends_at", user -> user.life().ends()),
                     text(
                             "staff_branches",
                             user -> String.join("\n", user.standing().branches())))));

@@ -205,7 +205,11 @@ final class ArrivalRules {
         Slot rest = context.rest(missed.slot());
         var request = new SeatRequest(missed.user(), rest, Optional.empty(), List.copyOf(made));
         boolean isPossible = isInTime(context, arrival, missed)
-                && !context.state().user(missed.user()).orElseThrow().standing().blocked()
+                && !context.state()
+                        .accounts()
+                        .orErased(missed.user())
+                        .standing()
+                        .blocked()
                 && ReservationRules.seatRefused(context, context.seatOf(missed), request)
                         .isEmpty()
                 && context.state().offersOf(missed.seat()).stream()

@@ -1,6 +1,7 @@
 package dlsms.rules;
 
 import dlsms.seat.AccountStanding;
+import dlsms.seat.Capacity;
 import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
@@ -56,14 +57,14 @@ final class CatalogueRules {
         if (context.state().isTaken(command.studentId(), new UserId(0))) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        if (context.state().users().size() >= policy.usersMax()) {
+        if (Capacity.users(context.state()) >= policy.usersMax()) {
             return Optional.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
         return Optional.empty();
     }
 
     Decision addSeat(RuleContext context, SeatCommand.AddSeat command) {
-        if (context.state().seats().size() >= policy.seatsMax()) {
+        if (!Capacity.hasRoomForSeat(context.state(), policy)) {
             return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
         var seat = new Seat(

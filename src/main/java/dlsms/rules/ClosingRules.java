@@ -1,5 +1,6 @@
 package dlsms.rules;
 
+import dlsms.seat.Capacity;
 import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
@@ -40,6 +41,10 @@ final class ClosingRules {
         }
         Seat before = found.get();
         Seat after = command.change().at(context::area).of(before);
+        boolean isBack = !Capacity.counts(context.state(), before) && Capacity.counts(context.state(), after);
+        if (isBack && !Capacity.hasRoomForSeat(context.state(), policy)) {
+            return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
+        }
         List<Reservation> hit = hit(context, before, after);
         if (!hit.isEmpty() && command.reserved() == SeatCommand.WhenReserved.REFUSE) {
             return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit.size()));

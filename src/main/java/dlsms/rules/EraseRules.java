@@ -1,18 +1,14 @@
 package dlsms.rules;
 
-import dlsms.seat.AccountFlag;
-import dlsms.seat.AccountHistory;
-import dlsms.seat.AccountStanding;
 import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
-import dlsms.seat.Profile;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
-import dlsms.seat.Role;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.User;
+import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,11 +39,12 @@ final class EraseRules {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
         List<SeatEvent> events = leaves(context, open, context.state().waitlistOf(command.user()));
-        MessageRules.withdrawn(context, command.user()).ifPresent(events::add);
-        User nobody = nobody(user.get(), context.now());
-        // The event must not say who it was either.
-        events.add(SeatEvent.Changed.updated(Cause.USER_ERASED, nobody, nobody));
-        return new Decision(new Outcome.Changed(nobody), List.copyOf(events));
+        // Only clusters from level 2 on have guests and messages.
+        events.addAll(uninvited(context, command.user()));
+        MessageRules.withdrawn(context, command.user()::equals).ifPresent(events::add);
+        SeatEvent.Changed erased = erased(user.get(), context.now());
+        events.add(erased);
+        return new Decision(new Outcome.Changed(erased.record()), List.copyOf(events));
     }
 
     private static List<SeatEvent> leaves(RuleContext context, List<Reservation> open, List<WaitlistEntry> waiting) {
@@ -66,19 +63,20 @@ final class EraseRules {
         return events;
     }
 
-    /** An account without a name that nobody can sign in to. */
-    static User nobody(User user, Instant now) {
-        var standing = new AccountStanding(
-                Profile.EMPTY,
-                List.of(AccountFlag.BLOCKED),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(now),
-                List.of(),
-                AccountHistory.NONE,
-                List.of(),
-                List.of());
-        return new User(user.id(), User.ERASED + user.number(), "", "", Role.STUDENT, user.created(), standing);
+    /** Takes the user off the lists of guests. The hosts keep their rooms, even if too few guests are left. */
+    private List<SeatEvent> uninvited(RuleContext context, UserId user) {
+        return context.state().parties().invitationsOf(user).stream()
+                .limit(policy.duePerTickMax())
+                .<SeatEvent>map(room -> SeatEvent.Changed.updated(
+                        Cause.PARTY_CHANGED,
+                        room,
+                        room.with(room.details().with(room.party().without(user)))))
+                .toList();
+    }
+
+    /** Returns the event that erases an account. It must not say who it was either. */
+    static SeatEvent.Changed erased(User user, Instant now) {
+        User nobody = User.nobody(user.id(), user.created(), now);
+        return SeatEvent.Changed.updated(Cause.USER_ERASED, nobody, nobody);
     }
 }

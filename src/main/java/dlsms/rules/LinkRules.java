@@ -1,6 +1,7 @@
 package dlsms.rules;
 
 import dlsms.seat.AccountStanding;
+import dlsms.seat.Capacity;
 import dlsms.seat.Cause;
 import dlsms.seat.ExternalIdentity;
 import dlsms.seat.OneTimeCode;
@@ -108,7 +109,7 @@ final class LinkRules {
         if (state.isTaken(command.studentId(), new UserId(0))) {
             return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        if (state.users().size() >= policy.usersMax()) {
+        if (Capacity.users(state) >= policy.usersMax()) {
             return Decision.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
         var user = new User(

@@ -6,8 +6,10 @@ import dlsms.seat.MessageProgress;
 import dlsms.seat.MessageQueue;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.Outcome;
+import dlsms.seat.PersonalNotice;
 import dlsms.seat.QueuedMessage;
 import dlsms.seat.Refusal;
+import dlsms.seat.Reservation;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.UserId;
 import dlsms.seat.Webhook;
@@ -122,9 +124,17 @@ final class MessageRules {
                 .toList();
     }
 
-    /** Removes all messages to a user. */
-    static Optional<SeatEvent> withdrawn(RuleContext context, UserId user) {
-        List<String> theirs = ids(context, message -> message.notice().user().equals(user));
+    /** Removes all messages to these users, and their invitations to others, which say their names. */
+    static Optional<SeatEvent> withdrawn(RuleContext context, Predicate<UserId> users) {
+        List<String> theirs = ids(
+                context,
+                message -> users.test(message.notice().user())
+                        || message.notice().kind() == PersonalNotice.Kind.INVITED
+                                && message.notice()
+                                        .reservation()
+                                        .map(Reservation::user)
+                                        .filter(users)
+                                        .isPresent());
         return theirs.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new SeatEvent.MessagesChanged(Optional.empty(), List.of(), theirs));

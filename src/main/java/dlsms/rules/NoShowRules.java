@@ -77,7 +77,8 @@ final class NoShowRules {
     /** Takes back the no-show of a reservation, and the pause that it has caused. Empty if it wasn't counted. */
     static Optional<SeatEvent> forgiven(RuleContext context, Reservation reservation, DoneSoFar done) {
         Instant start = reservation.slot().start();
-        User before = done.user(context.state(), reservation.user()).orElseThrow();
+        User before = done.user(context.state(), reservation.user())
+                .orElse(context.state().accounts().orErased(reservation.user()));
         AccountStanding standing = before.standing();
         AccountHistory history = standing.history();
         var noShows = new ArrayList<>(standing.noShows());

@@ -1,5 +1,6 @@
 package dlsms.rules;
 
+import dlsms.seat.Capacity;
 import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
@@ -30,11 +31,13 @@ final class SeatImport {
     private final Map<String, String> names = new TreeMap<>(); // of places that are new
     private final ImportedChanges changes = new ImportedChanges();
     private final SortedSet<Integer> changed = new TreeSet<>();
+    private int counted;
 
     SeatImport(RuleContext context, Policy policy) {
         this.context = context;
         this.policy = policy;
         context.state().seats().forEach(this::keep);
+        counted = Capacity.seats(context.state());
     }
 
     private static String key(String branch, String area, String label) {
@@ -71,11 +74,12 @@ final class SeatImport {
         if (row.seat().isPresent()) {
             return Optional.of(Refusal.SEAT_UNKNOWN.rejected());
         }
-        if (state.seats().size() + changes.added() >= policy.seatsMax()) {
+        if (counted >= policy.seatsMax()) {
             return Optional.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
         var id = new SeatId(state.lastIds().seat() + 1 + changes.added());
         Seat seat = row.change().of(new Seat(id, branch, area, false, false, false, "", SeatDetails.USUAL));
+        counted += count(seat);
         changes.add(Cause.SEAT_ADDED, seat);
         keep(seat);
         return Optional.empty();
@@ -90,6 +94,10 @@ final class SeatImport {
                         .flatMap(gone -> oldest(gone + RETIRED)));
     }
 
+    private int count(Seat seat) {
+        return Capacity.counts(context.state(), seat) ? 1 : 0;
+    }
+
     private Optional<Seat> oldest(String key) {
         return byLabel.getOrDefault(key, new TreeMap<>()).values().stream().findFirst();
     }
@@ -99,6 +107,10 @@ final class SeatImport {
         int hit = ClosingRules.hit(context, before, after).size();
         if (hit > 0) {
             return Optional.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit));
+        }
+        counted += count(after) - count(before);
+        if (count(after) > count(before) && counted > policy.seatsMax()) {
+            return Optional.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
         changes.change(Cause.SEAT_CHANGED, before, after);
         changed.add(before.number());

@@ -1,5 +1,6 @@
 package dlsms.rules;
 
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Actor;
 import dlsms.seat.ImportReservations;
 import dlsms.seat.MessagingCommand;
@@ -144,6 +145,7 @@ public final class SeatRules {
             case PresenceCommand present -> presence.decide(context, present);
             case PartyCommand party -> parties.decide(context, party);
             case ImportReservations list -> pastImport.decide(context, list);
+            case AccountCommand accounts -> AccountEndRules.decide(context, accounts);
         };
     }
 }

@@ -1,6 +1,7 @@
 package dlsms.rules;
 
 import dlsms.seat.AccountStanding;
+import dlsms.seat.Capacity;
 import dlsms.seat.Cause;
 import dlsms.seat.OneTimeCode;
 import dlsms.seat.Outcome;
@@ -45,6 +46,9 @@ final class UserImport {
                 return Optional.of(Refusal.OWN_ACCOUNT.rejected());
             }
             User after = row.change().of(before.get());
+            if (after.life().endedByStaff()) {
+                after = after.with(after.life().kept()); // The person is on the university's list again.
+            }
             changes.change(Cause.USER_CHANGED, before.get(), after);
             seen.put(key, after);
             return Optional.empty();
@@ -52,7 +56,7 @@ final class UserImport {
         if (state.isTaken(row.studentId(), new UserId(0))) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        if (state.users().size() + changes.added() >= policy.usersMax()) {
+        if (Capacity.users(state) + changes.added() >= policy.usersMax()) {
             return Optional.of(Refusal.limitReached("usersMax", policy.usersMax()));
         }
         User user = user(row);

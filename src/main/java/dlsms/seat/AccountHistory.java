@@ -16,9 +16,10 @@ import java.util.stream.Stream;
  * @param passage the newest one through a gate that was of use
  */
 public record AccountHistory(
-        List<PeriodUse> uses, List<Slot> pauses, List<Instant> pausedFor, Optional<Passage> passage) {
+        List<PeriodUse> uses, List<Slot> pauses, List<Instant> pausedFor, Optional<Passage> passage, AccountLife life) {
 
-    public static final AccountHistory NONE = new AccountHistory(List.of(), List.of(), List.of(), Optional.empty());
+    public static final AccountHistory NONE =
+            new AccountHistory(List.of(), List.of(), List.of(), Optional.empty(), AccountLife.UNKNOWN);
 
     /** Places may have terms that begin on different days, so several terms can be under way. */
     private static final int TERMS_MAX = 4;
@@ -54,15 +55,19 @@ public record AccountHistory(
         List<PeriodUse> all = LimitPeriod.ALL.stream()
                 .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
                 .toList();
-        return new AccountHistory(all, pauses, pausedFor, passage);
+        return new AccountHistory(all, pauses, pausedFor, passage, life);
     }
 
     public AccountHistory withPauses(List<Slot> remembered, List<Instant> causesOfLatest) {
-        return new AccountHistory(uses, remembered, causesOfLatest, passage);
+        return new AccountHistory(uses, remembered, causesOfLatest, passage, life);
     }
 
     public AccountHistory with(Passage newest) {
-        return new AccountHistory(uses, pauses, pausedFor, Optional.of(newest));
+        return new AccountHistory(uses, pauses, pausedFor, Optional.of(newest), life);
+    }
+
+    AccountHistory with(AccountLife next) {
+        return new AccountHistory(uses, pauses, pausedFor, passage, next);
     }
 
     /** Older releases know only the week, and must come to the same hash. */
@@ -85,5 +90,6 @@ public record AccountHistory(
                 .add(Micros.of(newest.time()))
                 .add(newest.number())
                 .add(newest.entered()));
+        life.hashInto(hash);
     }
 }

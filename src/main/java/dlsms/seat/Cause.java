@@ -106,7 +106,15 @@ public enum Cause {
     /** Staff have refused to approve the reservation, so it is cancelled. */
     APPROVAL_REFUSED,
     /** Staff did not decide in time, so the reservation is cancelled. */
-    NOT_APPROVED;
+    NOT_APPROVED,
+    /** A use of the account was noted. That happens about once a month, and only where unused accounts end. */
+    ACCOUNT_USED,
+    /** The end of the account was announced. */
+    ACCOUNT_ENDS,
+    /** The end of the account was taken back. */
+    ACCOUNT_KEPT,
+    /** An erased account has left the table of accounts. Its number is never given again. */
+    ACCOUNT_REMOVED;
 
     /** As the audit log has it: {@code NoShow}. */
     public String label() {

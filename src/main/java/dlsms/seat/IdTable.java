@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Things with numbers from 1 on, given one after the other and never taken back: found in one step. One thread.
+ * Things with numbers from 1 on, given one after the other and never twice: found in one step. One thread.
  *
- * <p>After a gap, as a restored backup leaves one, they are found too, but by a search.
+ * <p>After a gap, as a removal or a restored backup leaves one, they are found too, but by a search.
  */
 final class IdTable<T> {
 
     private final TreeMap<Integer, T> all = new TreeMap<>();
-    private final List<T> beforeFirstGap = new ArrayList<>();
+    private List<T> beforeFirstGap = new ArrayList<>();
 
     /** Adds it, or replaces the one with its number. */
     void put(int number, T thing) {
@@ -25,6 +25,22 @@ final class IdTable<T> {
         } else if (number == beforeFirstGap.size() + 1) {
             beforeFirstGap.add(thing);
         }
+    }
+
+    void remove(int number) {
+        all.remove(number);
+        if (isBeforeFirstGap(number)) {
+            beforeFirstGap = new ArrayList<>(beforeFirstGap.subList(0, number - 1));
+        }
+    }
+
+    /** Returns at most {@code max} things with higher numbers, by number. */
+    List<T> after(int number, int max) {
+        var found = new ArrayList<T>();
+        for (var each = all.tailMap(number, false).values().iterator(); each.hasNext() && found.size() < max; ) {
+            found.add(each.next());
+        }
+        return found;
     }
 
     /** Absent: nothing has this number. */

@@ -12,7 +12,10 @@ public enum LibraryDetail implements NamedField {
     LOGO(100_000, LibraryDetail.PICTURE, "a PNG, JPEG, WebP or SVG picture, such as data:image/png;base64,iVBORw0K..."),
     IMPRINT_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
     PRIVACY_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
-    ACCESSIBILITY_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK);
+    ACCESSIBILITY_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
+    /** This and the next one store {@link UnusedAccounts}. They have a command of their own, and are not shown. */
+    UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
+    USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970");
 
     /** A data URL. The characters after the comma are the first bytes of PNG, JPEG and WebP files. */
     private static final String PICTURE =
@@ -36,6 +39,13 @@ public enum LibraryDetail implements NamedField {
         this.charactersMax = charactersMax;
         this.isPossible = isPossible;
         this.example = example;
+    }
+
+    /** Returns the details that the pages show to everybody. */
+    public static LibraryDetail[] shown() {
+        return Stream.of(values())
+                .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE)
+                .toArray(LibraryDetail[]::new);
     }
 
     /** The detail with this name on the disk and in the log. */

@@ -55,14 +55,15 @@ public final class MessageChoices {
                 case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY -> CHANGES;
                 case INVITED, MEETING_MOVED, MEETING_CANCELLED, GUEST_DECLINED, GUESTS_CONFIRMED -> CHANGES;
                 case NOT_CONFIRMED, APPROVED, APPROVAL_REFUSED, NOT_APPROVED, REPORTED_EMPTY -> CHANGES;
-                case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET -> ACCOUNT;
+                case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET, ACCOUNT_ENDS -> ACCOUNT;
             };
         }
     }
 
     /** The channels that the user has chosen for such a notice. Empty: they see it on the page only. */
     public static Set<MessageChannel> of(User user, PersonalNotice.Kind kind) {
-        return of(user, Group.of(kind));
+        // Somebody who doesn't use the pages must not lose their account without a word.
+        return kind == PersonalNotice.Kind.ACCOUNT_ENDS ? Group.ACCOUNT.usual : of(user, Group.of(kind));
     }
 
     /** The channels that the user has chosen for a group, or its usual ones. */

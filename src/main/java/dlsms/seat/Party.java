@@ -48,6 +48,13 @@ public record Party(
         return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved);
     }
 
+    /** Returns a copy without a guest. What the reservation waits for stays the same. */
+    public Party without(UserId guest) {
+        List<Guest> others =
+                guests.stream().filter(each -> !each.user().equals(guest)).toList();
+        return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved);
+    }
+
     public Party withApproval() {
         return new Party(people, guests, confirmationsNeeded, confirmBy, Optional.empty(), true);
     }

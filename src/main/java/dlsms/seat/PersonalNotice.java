@@ -70,6 +70,8 @@ public record PersonalNotice(
         UNBLOCKED,
         /** Staff have set the user's password. */
         PASSWORD_SET,
+        /** The account ends, unless the user signs in before. */
+        ACCOUNT_ENDS,
         /** Somebody has invited the user to a room; the reason is their name. */
         INVITED,
         /** A meeting to which the user is invited has another seat. */

@@ -57,6 +57,7 @@ public final class SeatState {
             case Reservation imported
             when isNew && !imported.status().blocks() -> restore(new LastIds(0, 0, imported.number(), 0));
             case StateRecord added when isNew -> restore(added);
+            case User gone when changed.after().isEmpty() -> users.remove(gone.id());
             case User user -> restore(user);
             case Seat seat -> restore(seat);
             case Reservation reservation -> reservations.update(reservation);
@@ -126,16 +127,16 @@ public final class SeatState {
 
     /** Whether another account than {@code own} has that student id, or one that people take for the same. */
     public boolean isTaken(String studentId, UserId own) {
-        return users.alike(studentId).stream()
-                .filter(user -> !user.id().equals(own))
-                .anyMatch(user -> level != Level.ZERO || user.studentId().equals(studentId));
+        return users.isTaken(studentId, own, level);
     }
 
     /** Whether no other user could give rights back. Programs don't count. */
     public boolean isLastAdministrator(User user) {
-        return users.all().stream()
-                .noneMatch(other ->
-                        other.staff() && !other.id().equals(user.id()) && !OwnIds.isProgram(other.studentId()));
+        return users.isLastAdministrator(user);
+    }
+
+    public UserTable accounts() {
+        return users;
     }
 
     /** By id. */

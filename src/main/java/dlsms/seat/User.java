@@ -23,9 +23,47 @@ public record User(
         return user.map(each -> each.standing().group()).orElse("");
     }
 
+    /** Returns an account without a name that nobody can sign in to. */
+    public static User nobody(UserId id, Instant created, Instant erased) {
+        var standing = new AccountStanding(
+                Profile.EMPTY,
+                List.of(AccountFlag.BLOCKED),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(erased),
+                List.of(),
+                AccountHistory.NONE,
+                List.of(),
+                List.of());
+        return new User(id, ERASED + id.value(), "", "", Role.STUDENT, created, standing);
+    }
+
     /** Whether nobody can tell any more who it was. */
     public boolean isErased() {
         return studentId.equals(ERASED + number());
+    }
+
+    /** Whether the account is erased, and was not given to anybody since. Such an account leaves the table. */
+    public boolean isNobody() {
+        return name.isEmpty() && passwordHash.isEmpty() && isErased();
+    }
+
+    /** Whether the account can end. Those of staff, operators, programs and screens can't. */
+    public boolean canEnd() {
+        return role == Role.STUDENT
+                && standing.branches().isEmpty()
+                && !OwnIds.isProgram(studentId)
+                && !OwnIds.isScreen(studentId)
+                && !isNobody();
+    }
+
+    public AccountLife life() {
+        return standing.history().life();
+    }
+
+    public User with(AccountLife next) {
+        return with(standing.with(standing.history().with(next)));
     }
 
     @Override

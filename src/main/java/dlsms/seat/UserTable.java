@@ -1,5 +1,6 @@
 package dlsms.seat;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -10,7 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** All accounts, found by number, by student ID and by the person at the university. One thread. */
-final class UserTable {
+public final class UserTable {
 
     private final IdTable<User> users = new IdTable<>();
     private final TreeMap<String, List<User>> byStudentId = new TreeMap<>(); // by its key
@@ -19,6 +20,11 @@ final class UserTable {
     // By the hash of the text's key. That takes a fifth of the memory of a map of texts.
     private final NumberMap<UserId> byCard = new NumberMap<>();
     private final NumberMap<UserId> byEmail = new NumberMap<>();
+
+    private int erased;
+    private int ending;
+
+    UserTable() {}
 
     /** Adds a user, or replaces the one with the same number. */
     void put(User user) {
@@ -31,9 +37,53 @@ final class UserTable {
         user.standing().identities().forEach(identity -> byIdentity.put(identity, user.id()));
         hashOf(user, ProfileField.CARD).ifPresent(hash -> byCard.add(hash, user.number(), user.id()));
         hashOf(user, ProfileField.EMAIL).ifPresent(hash -> byEmail.add(hash, user.number(), user.id()));
+        count(user, 1);
+    }
+
+    void remove(UserId id) {
+        get(id).ifPresent(this::forget);
+        users.remove(id.value());
+    }
+
+    private void count(User user, int change) {
+        erased += user.isNobody() ? change : 0;
+        ending += user.life().ends().isPresent() ? change : 0;
+    }
+
+    /** Returns the number of erased accounts that have not left the table yet. */
+    public int erased() {
+        return erased;
+    }
+
+    /** Returns the number of accounts whose end is announced. */
+    public int ending() {
+        return ending;
+    }
+
+    /** Returns at most {@code max} accounts with higher numbers, by number. */
+    public List<User> after(UserId id, int max) {
+        return users.after(id.value(), max);
+    }
+
+    /** Returns the user of a record. If the account has left the table, it returns one that is erased. */
+    public User orErased(UserId id) {
+        return get(id).orElseGet(() -> User.nobody(id, Instant.EPOCH, Instant.EPOCH));
+    }
+
+    boolean isLastAdministrator(User user) {
+        return all().stream()
+                .noneMatch(other ->
+                        other.staff() && !other.id().equals(user.id()) && !OwnIds.isProgram(other.studentId()));
+    }
+
+    boolean isTaken(String studentId, UserId own, Level level) {
+        return alike(studentId).stream()
+                .filter(user -> !user.id().equals(own))
+                .anyMatch(user -> level != Level.ZERO || user.studentId().equals(studentId));
     }
 
     private void forget(User before) {
+        count(before, -1);
         byStudentId.computeIfPresent(TypedText.key(before.studentId()), (key, alike) -> without(alike, before));
         before.standing().identities().forEach(identity -> byIdentity.remove(identity, before.id()));
         hashOf(before, ProfileField.CARD).ifPresent(hash -> byCard.remove(hash, before.number()));

@@ -125,7 +125,7 @@ public final class Server implements AutoCloseable {
         pages = Optional.of(serve(http, api.directCalls(metrics.calls()), new WallClocks(gateway), access));
         takePart(links, loop);
         parts.own(new NameSweeper(gateway, useCases.noticeList())).start();
-        serveThemselves(gateway, bootstrap, links);
+        serveThemselves(gateway, bootstrap, links, metrics);
         ready();
         afterwards(metrics, tokens);
     }
@@ -240,7 +240,7 @@ public final class Server implements AutoCloseable {
     }
 
     /** Starts what the cluster does without requests. */
-    private void serveThemselves(Gateway gateway, Bootstrap bootstrap, PeerLinks links) {
+    private void serveThemselves(Gateway gateway, Bootstrap bootstrap, PeerLinks links, NodeMetrics metrics) {
         var level = parts.own(new LevelRaiser(gateway, links::reports));
         if (bootstrap.isFirstStart()) {
             level.raiseNew();
@@ -249,6 +249,7 @@ public final class Server implements AutoCloseable {
                 new StateComparison(gateway, links::reports, unfit)::look, level::look, new TimeZones(gateway)::look));
         looks.addAll(List.of(new HeapGrowth()::look, new ScreenWatch(gateway)::look));
         looks.add(new ErasureRepeater(gateway, config.data())::look);
+        looks.add(CapacityMetrics.watch(metrics.registry(), gateway)::look);
         if (config.sampleData()) {
             looks.add(new SampleRules(gateway)::look);
         }

@@ -108,6 +108,7 @@ public final class CallGuard {
                         : unauthenticated(Failure.Credentials.TOKEN_EXPIRED);
             case TokenStatus.Valid valid -> {
                 attempts.uses(valid.studentId(), from);
+                gateway.machine().accounts().use(valid.actor().user());
                 Actor actor = asOfNow(valid.actor());
                 yield isScreen(valid, actor) && method.effect() == MethodRule.Effect.WRITES
                         ? Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()))
@@ -122,9 +123,11 @@ public final class CallGuard {
     /** Tokens tell their time in full seconds: one of the same second may be newer. */
     private boolean isSignedOut(TokenStatus.Valid valid) {
         return gateway.machine()
-                .signedOut(valid.actor().user())
-                .filter(moment -> valid.made().isBefore(moment.truncatedTo(ChronoUnit.SECONDS)))
-                .isPresent();
+                        .roles()
+                        .signedOut(valid.actor().user())
+                        .filter(moment -> valid.made().isBefore(moment.truncatedTo(ChronoUnit.SECONDS)))
+                        .isPresent()
+                || gateway.machine().accounts().isRemoved(valid.actor().user());
     }
 
     /** Anybody may set one up, also where others can't make accounts: so it only reads. */
@@ -135,7 +138,7 @@ public final class CallGuard {
     /** The account has got rights of staff, or a password, since the university's word opened it. */
     private boolean isClosedToUniversity(TokenStatus.Valid valid) {
         return valid.byUniversity()
-                && gateway.machine().isStaffWithPassword(valid.actor().user());
+                && gateway.machine().roles().hasPassword(valid.actor().user());
     }
 
     // A token says what its user was when it was made. Who has number 0 is no user: there the token's word counts, and

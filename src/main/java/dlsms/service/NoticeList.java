@@ -3,7 +3,6 @@ package dlsms.service;
 import dlsms.seat.NamesCommand;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.Slot;
-import dlsms.seat.User;
 import dlsms.seat.UserId;
 import dlsms.statemachine.PersonalNotices;
 import java.time.Duration;
@@ -50,10 +49,20 @@ public final class NoticeList {
                 .then(fine -> gateway.read(
                         call,
                         state -> Optional.of(gateway.appliedIndex())
-                                .filter(any ->
-                                        state.user(user).filter(User::isErased).isEmpty())))
+                                .filter(any -> !state.accounts().orErased(user).isErased())))
                 .thenCompose(result -> result.then(applied -> gateway.aside(() -> new Result.Ok<>(
-                        applied.map(index -> newest(user, index)).orElse(List.of()), result.basis()))));
+                        applied.stream()
+                                .flatMap(index -> newest(user, index).stream())
+                                .filter(notice -> !namesRemovedHost(notice))
+                                .toList(),
+                        result.basis()))));
+    }
+
+    private boolean namesRemovedHost(PersonalNotice notice) {
+        return notice.kind() == PersonalNotice.Kind.INVITED
+                && gateway.machine()
+                        .accounts()
+                        .isRemoved(notice.reservation().orElseThrow().user());
     }
 
     /** Returns the waits that ended with a free seat in that time and aren't in the totals yet. Reads the disk. */

@@ -233,21 +233,21 @@ public final class Reservations {
                         .thenApply(shown -> new Result.Ok<>(found.details(shown), result.index()))));
     }
 
-    /** All that is asked of the state for one user's reservations. Users and seats are never removed. */
-    private record OfUser(Held held, Optional<User> user, Timetable seats, List<User> guests) {
+    /** All that is asked of the state for one user's reservations. Seats are never removed. */
+    private record OfUser(Held held, User user, Timetable seats, List<User> guests) {
 
         static OfUser of(SeatState state, UserId user) {
             Held held = Held.of(state, user);
             List<User> guests = held.live().stream()
                     .flatMap(each -> guestsOf(state, each).stream())
                     .toList();
-            return new OfUser(held, state.user(user), state.timetable(), guests);
+            return new OfUser(held, state.accounts().orErased(user), state.timetable(), guests);
         }
 
         List<Detail> details(List<Reservation> shown) {
             return shown.stream()
                     .map(each -> new Detail(
-                            each, seats.seat(each.seat()).orElseThrow().seat(), user.orElseThrow(), guests))
+                            each, seats.seat(each.seat()).orElseThrow().seat(), user, guests))
                     .toList();
         }
     }
@@ -294,12 +294,12 @@ public final class Reservations {
                 .toList();
     }
 
-    // Users and seats are never removed, so they are there.
+    // Seats are never removed, so they are there.
     static Detail detail(SeatState state, Reservation reservation) {
         return new Detail(
                 reservation,
                 state.seat(reservation.seat()).orElseThrow(),
-                state.user(reservation.user()).orElseThrow(),
+                state.accounts().orErased(reservation.user()),
                 guestsOf(state, reservation));
     }
 

@@ -83,9 +83,8 @@ public final class Waitlist {
     /** An entry with its user, and their place among those who wait for the same. @param place 0: no longer waits */
     public record Waiting(WaitlistEntry entry, User user, int place) {
 
-        // Users are never removed, so they are there.
         private static Waiting of(SeatState state, WaitlistEntry entry) {
-            return new Waiting(entry, state.user(entry.user()).orElseThrow(), state.placeInQueue(entry, PLACE_MAX));
+            return new Waiting(entry, state.accounts().orErased(entry.user()), state.placeInQueue(entry, PLACE_MAX));
         }
     }
 
@@ -106,7 +105,7 @@ public final class Waitlist {
         return gateway.readAfter(
                 call,
                 left,
-                (state, entry) -> new Waiting(entry, state.user(entry.user()).orElseThrow(), 0));
+                (state, entry) -> new Waiting(entry, state.accounts().orErased(entry.user()), 0));
     }
 
     /** What somebody has just begun to wait for, with their place. */

@@ -138,6 +138,7 @@ public final class PersonalNotices {
             case PASSWORD_SET ->
                 Optional.of(PersonalNotice.Kind.PASSWORD_SET)
                         .filter(any -> !entry.actor().user().equals(after.id()));
+            case ACCOUNT_ENDS -> Optional.of(PersonalNotice.Kind.ACCOUNT_ENDS);
             case USER_CHANGED ->
                 Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED)
                         .filter(any -> wasBlocked != after.standing().blocked());
@@ -150,7 +151,7 @@ public final class PersonalNotices {
                 entry.stamp(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.empty(),
+                after.life().ends().filter(any -> found == PersonalNotice.Kind.ACCOUNT_ENDS),
                 Optional.empty(),
                 entry.actor().reason(),
                 Optional.empty()));

@@ -55,6 +55,7 @@ public final class SeatMachine implements StateMachine {
     private BranchVersions versions;
     private final HashMarks marks = new HashMarks();
     private final UserRoles roles = new UserRoles();
+    private final AccountWatch accounts = new AccountWatch();
     private final PresenceWatch presence = new PresenceWatch();
     private final History history;
     private volatile Published published;
@@ -98,6 +99,7 @@ public final class SeatMachine implements StateMachine {
         versions = new BranchVersions(applied.position().index());
         marks.forget();
         history.changes();
+        accounts.load(state);
         roles.load(state.users());
         presence.load(state);
         publish();
@@ -203,6 +205,7 @@ public final class SeatMachine implements StateMachine {
     private void happens(long index, SeatEvent event) {
         versions.happens(index, event, state);
         state.apply(event);
+        event.changed().ifPresent(accounts::happens);
         event.changed().ifPresent(roles::happens);
         UpgradeHold.of(index, event).ifPresent(state::restore);
         if (event instanceof SeatEvent.TimeSetBack(Instant before, Instant now)) {
@@ -221,6 +224,7 @@ public final class SeatMachine implements StateMachine {
     }
 
     private void publish() {
+        accounts.publish(state);
         published = published(dropDue.of(state, this::pastSoFar));
     }
 
@@ -347,19 +351,14 @@ public final class SeatMachine implements StateMachine {
         return user.value() <= published.applied().lastIds().user() ? Optional.of(roles.of(user)) : Optional.empty();
     }
 
-    /** Whether the user has rights of staff and a password. Any thread. */
-    public boolean isStaffWithPassword(UserId user) {
-        return roles.hasPassword(user);
+    /** Any thread. */
+    public UserRoles roles() {
+        return roles;
     }
 
-    /** Whether the user wants messages about what they have reserved themselves. Any thread. */
-    public boolean hearsOfOwnReservations(UserId user) {
-        return roles.hearsOfOwn(user);
-    }
-
-    /** When the user has signed out everywhere; absent: never, or this node doesn't know of it yet. Any thread. */
-    public Optional<Instant> signedOut(UserId user) {
-        return roles.signedOut(user);
+    /** Any thread. */
+    public AccountWatch accounts() {
+        return accounts;
     }
 
     /** A reservation that is over, from the disk. Any thread; not from the loop's. */

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -20,21 +21,23 @@ import java.util.stream.Collectors;
  * the main loop has other things to do. Also who wants messages about their own reservations, because the thread that
  * makes messages looks at each reservation. Changed on the loop's thread only.
  */
-final class UserRoles {
+public final class UserRoles {
 
     /** Of all but students, by their numbers. Never changed: replaced as a whole, which is seldom. */
     private volatile Map<Integer, Role> roles = Map.of();
 
-    private volatile Map<Integer, Instant> signedOut = Map.of();
+    private volatile Map<Integer, Instant> signedOut = new ConcurrentHashMap<>();
 
     /** Those of them that have a password. */
     private volatile Set<Integer> withPassword = Set.of();
 
     private volatile Set<Integer> hearOfOwn = Set.of();
 
+    UserRoles() {}
+
     void load(Collection<User> users) {
         var known = new HashMap<Integer, Role>();
-        var out = new HashMap<Integer, Instant>();
+        var out = new ConcurrentHashMap<Integer, Instant>();
         for (User user : users) {
             if (of(user) != Role.STUDENT) {
                 known.put(user.number(), of(user));
@@ -67,14 +70,11 @@ final class UserRoles {
             boolean isThere = change.after().isPresent();
             withPassword = changed(withPassword, user, isThere && user.isStaffWithPassword());
             hearOfOwn = changed(hearOfOwn, user, isThere && hearsOfOwn(user));
-            user.standing()
-                    .signedOut()
-                    .filter(moment -> !moment.equals(signedOut.get(user.number())))
-                    .ifPresent(moment -> {
-                        var changed = new HashMap<>(signedOut);
-                        changed.put(user.number(), moment);
-                        signedOut = changed;
-                    });
+            if (isThere) {
+                user.standing().signedOut().ifPresent(moment -> signedOut.put(user.number(), moment));
+            } else {
+                signedOut.remove(user.number());
+            }
         }
     }
 
@@ -101,17 +101,17 @@ final class UserRoles {
     }
 
     /** Whether the user has rights of staff and a password. */
-    boolean hasPassword(UserId user) {
+    public boolean hasPassword(UserId user) {
         return withPassword.contains(user.value());
     }
 
     /** Whether the user wants messages about what they have reserved themselves. */
-    boolean hearsOfOwn(UserId user) {
+    public boolean hearsOfOwn(UserId user) {
         return hearOfOwn.contains(user.value());
     }
 
-    /** Absent: never. */
-    Optional<Instant> signedOut(UserId user) {
+    /** When the user has signed out everywhere; absent: never, or this node doesn't know of it yet. */
+    public Optional<Instant> signedOut(UserId user) {
         return Optional.ofNullable(signedOut.get(user.value()));
     }
 }

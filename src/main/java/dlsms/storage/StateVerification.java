@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dlsms.codec.CorruptDataException;
 import dlsms.codec.EventCodec;
+import dlsms.seat.Level;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.Policy;
 import dlsms.seat.Reservation;
@@ -29,6 +30,7 @@ final class StateVerification {
     private final Findings findings;
     private final SeatState state = new SeatState(Policy.DEFAULT);
     private LastIds lastIds = AppliedState.NONE.lastIds();
+    private boolean removesUsers;
     private long applied;
     private long eventsEntries;
     private long eventsBytes;
@@ -42,6 +44,7 @@ final class StateVerification {
         try {
             AppliedState read = AppliedRecords.read(folder);
             lastIds = read.lastIds();
+            removesUsers = read.level().compareTo(Level.TWO) >= 0;
             applied = read.position().index();
         } catch (CorruptDataException e) {
             return; // already reported as a problem of its family, and there is nothing to compare with
@@ -109,7 +112,10 @@ final class StateVerification {
     }
 
     private void refersToUserAndSeat(Reservation reservation) {
-        require(isUser(reservation.user()), "user " + reservation.user() + " is missing");
+        // A reservation that is over outlives its account.
+        int user = reservation.user().value();
+        boolean mayBeGone = removesUsers && !reservation.status().isOpen() && user <= lastIds.user();
+        require(mayBeGone || isUser(reservation.user()), "user " + reservation.user() + " is missing");
         require(isSeat(reservation.seat()), "seat " + reservation.seat() + " is missing");
     }
 

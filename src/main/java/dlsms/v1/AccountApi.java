@@ -263,6 +263,7 @@ final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
         user.standing().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
         NamedFieldCodec.write(user.standing(), message);
         user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
+        user.life().ends().map(Convert::timestamp).ifPresent(message::setEndTime);
         user.standing().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
         return message.build();
     }

@@ -11,7 +11,9 @@ import dlsms.wire.v1.LibraryServiceGrpc;
 import dlsms.wire.v1.UpdateLibraryRequest;
 import io.grpc.stub.StreamObserver;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** dlsms.v1.LibraryService. */
 final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase {
@@ -42,13 +44,15 @@ final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase {
                 Optional.empty(),
                 Optional.of(request.getContact()).filter(any -> request.hasContact()),
                 Optional.empty(),
-                NamedFieldCodec.read(LibraryDetail.values(), request),
+                NamedFieldCodec.read(LibraryDetail.shown(), request),
                 Collections.emptySortedMap());
     }
 
     private static Library library(PlaceDetails details) {
         var message = Library.newBuilder().setName(details.name()).setContact(details.contact());
-        NamedFieldCodec.write(details.library(), message);
+        var shown = new TreeMap<>(details.library());
+        shown.keySet().retainAll(List.of(LibraryDetail.shown()));
+        NamedFieldCodec.write(shown, message);
         return message.build();
     }
 }

@@ -20,6 +20,7 @@ public final class V1 {
             UseCases useCases, Upkeep upkeep, Backups backups, Access access, SeatFeed feed) {
         return List.of(
                 new AccountApi(access),
+                new AccountEndApi(useCases.gateway()),
                 new LibraryApi(useCases.places()),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
                 new ReservationApi(useCases, access.accounts()),

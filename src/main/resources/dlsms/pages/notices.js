@@ -42,6 +42,7 @@ export function sentence(notice, seat) {
     case 'BLOCKED': return say('news.blocked') + why;
     case 'UNBLOCKED': return say('news.unblocked') + why;
     case 'PASSWORD_SET': return say('news.password-set') + why;
+    case 'ACCOUNT_ENDS': return say('news.account-kept');
     case 'INVITED': return say('news.invited', { name: notice.reason ?? '', seat, when });
     case 'MEETING_MOVED': return say('news.meeting-moved', { seat, when });
     case 'MEETING_CANCELLED': return say('news.meeting-cancelled', { seat, when });

@@ -75,7 +75,7 @@ public final class SampleLetters {
 
     static PersonalNotice notice(PersonalNotice.Kind kind, int number, String reason) {
         boolean isAboutSeat = switch (kind) {
-            case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET, CLOSED_THEN, TAKEN_OFF_WAITLIST -> false;
+            case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET, ACCOUNT_ENDS, CLOSED_THEN, TAKEN_OFF_WAITLIST -> false;
             default -> true;
         };
         boolean isReserved = switch (kind) {
@@ -96,7 +96,7 @@ public final class SampleLetters {
         Optional<Instant> until = switch (kind) {
             case SEAT_FREE -> Optional.of(NOW.plus(Duration.ofMinutes(10)));
             case CHECK_IN_SOON -> Optional.of(TIME.start().plus(Duration.ofMinutes(15)));
-            case PAUSED -> Optional.of(NOW.plus(Duration.ofDays(3)));
+            case PAUSED, ACCOUNT_ENDS -> Optional.of(NOW.plus(Duration.ofDays(3)));
             default -> Optional.empty();
         };
         return new PersonalNotice(

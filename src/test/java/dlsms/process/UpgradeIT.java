@@ -80,6 +80,7 @@ class UpgradeIT {
                             .allSatisfy(status ->
                                     assertThat(status.getUpgradeHeld()).isTrue())
                             .allSatisfy(status -> assertThat(status.getLevel()).isEqualTo(level)));
+            eraseWhileHeld(cluster, level);
             for (int node = 0; node < 4; node++) {
                 move(cluster, node, released, load);
             }
@@ -89,6 +90,16 @@ class UpgradeIT {
         }
         move(cluster, 4, released);
         assertSameStates(cluster);
+    }
+
+    /** The released version must come to the same state, so the erased account stays and nothing can end yet. */
+    private static void eraseWhileHeld(RealCluster cluster, int level) {
+        assertThat(dlsms(cluster, "accounts", "unused", "12").exitCode()).isNotZero();
+        if (level >= 1) {
+            assertThat(dlsms(cluster, "user", "erase", "L1", "--yes").exitCode())
+                    .isZero();
+            assertThat(dlsms(cluster, "user", "find", "erased-").output()).contains("erased-");
+        }
     }
 
     private static void upgradeForGood(RealCluster cluster, Path released, ReleasedVersion version) {
@@ -104,6 +115,7 @@ class UpgradeIT {
                         .extracting(NodeClient::status)
                         .allSatisfy(status -> assertThat(status.getLevel()).isEqualTo(status.getLevelKnown())));
         assertThat(dlsms(cluster, "upgrade", "hold").exitCode()).isEqualTo(ExitCode.CLUSTER_REFUSED.number());
+        assertThat(dlsms(cluster, "accounts", "unused", "12").output()).contains("after 12 months", "about to end: 0");
         // Now there is no way back: the released version refuses this data and leaves it as it is.
         cluster.node(4).terminate();
         var old = cluster.exchange(cluster.node(4), released);

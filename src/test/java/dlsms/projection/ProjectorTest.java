@@ -5,16 +5,19 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.rules.SeatChanges;
 import dlsms.seat.ImportReservations;
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Level;
 import dlsms.seat.LocalName;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.PlanShape;
 import dlsms.seat.Reservation;
+import dlsms.seat.ProfileField;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
+import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
 import dlsms.storage.Outbox;
 import dlsms.storage.SeatStore;
@@ -94,6 +97,31 @@ class ProjectorTest {
         assertThat(site.rows("SELECT student_id FROM users WHERE id = 1")).containsExactly("erased-1");
         assertThat(site.rows("SELECT event FROM audit_log WHERE (after->>'user_id')::integer = 1"))
                 .contains("Reserved", "Cancelled");
+    }
+
+    @Test
+    void anAccountThatEndsLeavesItsReservationsAndNoAddress() {
+        site.library.furnished(2, 1);
+        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, Long.MAX_VALUE));
+        site.library.reserve(1, 1, 0, 2);
+        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)));
+        var ann = new UserId(1);
+        site.library.apply(new SeatCommand.ChangeUser(
+                ann, UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"))));
+        site.library.apply(new AccountCommand.EndAccounts(List.of(ann), 0));
+        site.start("n1");
+        site.caughtUp();
+        String named = "SELECT count(*) FROM audit_log WHERE concat(before, after) LIKE '%ann@uni.example%'";
+        assertThat(site.rows(named)).doesNotContain("0");
+        assertThat(site.rows("SELECT id FROM users WHERE ends_at IS NOT NULL")).containsExactly("1");
+
+        site.library.apply(new AccountCommand.ReviewAccounts(List.of(ann)));
+        site.caughtUp();
+
+        assertThat(site.rows(named)).containsExactly("0");
+        assertThat(site.rows("SELECT id FROM users")).containsExactly("2");
+        assertThat(site.rows("SELECT student_id FROM report_user_history")).containsExactly("erased-1");
+        site.isRight();
     }
 
     @Test

@@ -4,18 +4,42 @@ import static dlsms.rules.Library.hours;
 import static dlsms.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Actor;
+import dlsms.seat.ExternalIdentity;
+import dlsms.seat.Guest;
+import dlsms.seat.MessageChannel;
+import dlsms.seat.MessagingCommand;
+import dlsms.seat.NoticeId;
+import dlsms.seat.Outcome;
+import dlsms.seat.PartyWish;
+import dlsms.seat.Passage;
+import dlsms.seat.PersonalNotice;
+import dlsms.seat.PlaceRecord;
+import dlsms.seat.PresenceCommand;
+import dlsms.seat.ProfileField;
+import dlsms.seat.PushSubscription;
+import dlsms.seat.QueuedMessage;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
 import dlsms.seat.Role;
+import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
+import dlsms.seat.Slot;
+import dlsms.seat.StateRecord;
+import dlsms.seat.User;
+import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EraseTest {
+
+    private static final ExternalIdentity IDENTITY = new ExternalIdentity("https://login.example", "subject-7");
 
     private final Library library = Library.open();
 
@@ -33,6 +57,78 @@ class EraseTest {
         assertThat(library.events.getLast().toString()).doesNotContain("Ann", "S1");
         assertThat(library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(1), hours(1, 2))))
                 .isEqualTo(Refusal.BLOCKED.rejected());
+    }
+
+    @Test
+    void nothingThatNewerFeaturesStoreIsLeft() {
+        library.raiseLevel();
+        var ann = new UserId(1);
+        Reservation hosted = room(1, 2, hours(1, 2));
+        Reservation visited = room(2, 1, hours(3, 4));
+        giveEverythingTo(ann);
+        library.does(new MessagingCommand.QueueMessages(
+                List.of(invitation("from", hosted, 2, "Ann"), invitation("to", visited, 1, "Ben"))));
+        String[] traces = {"Ann", "S1", "CARD-7", "ann@uni.example", "subject-7", "push.example", "Passage", "code-7"};
+        assertThat(everything()).contains(traces);
+
+        library.does(new SeatCommand.EraseUser(ann));
+
+        assertThat(everything()).doesNotContain(traces);
+        assertThat(library.state.messages().all()).isEmpty();
+        assertThat(library.state.user(ann)).contains(User.nobody(ann, Library.MORNING, Library.MORNING));
+        assertThat(library.state.userWith(ProfileField.EMAIL, "ann@uni.example"))
+                .isEmpty();
+        assertThat(library.state.userByIdentity(IDENTITY)).isEmpty();
+        assertThat(library.state.parties().invitationsOf(ann)).isEmpty();
+        assertThat(library.status(visited)).contains(Status.CONFIRMED);
+    }
+
+    private Reservation room(int host, int guest, Slot slot) {
+        var party = new PartyWish(2, List.of(Guest.invited(new UserId(guest), true)));
+        var reserve = new SeatCommand.Reserve(new UserId(host), new SeatId(1), slot, false, party);
+        return ((Outcome.Reserved) library.does(reserve)).reservation();
+    }
+
+    private void giveEverythingTo(UserId user) {
+        UserChange texts = UserChange.NONE
+                .with(ProfileField.CARD, Optional.of("CARD-7"))
+                .with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
+        var keys = new PushSubscription.Keys("key", "secret");
+        library.does(new SeatCommand.LinkPerson(IDENTITY, "S1", "Ann", texts, "hash"));
+        library.does(new SeatCommand.Subscribe(user, "https://push.example/7", Optional.of(keys)));
+        library.does(new SeatCommand.MarkAddress(user, "ann@uni.example", true));
+        library.does(new SeatCommand.SetCode(user, "code-7", 3));
+        library.does(new PresenceCommand.PassGate(user, new Passage("Main", library.now(), 1, true), List.of()));
+        library.does(new AccountCommand.EndAccounts(List.of(user), 30));
+        library.waits(user.value(), 2);
+    }
+
+    private QueuedMessage invitation(String id, Reservation room, int guest, String host) {
+        var notice = new PersonalNotice(
+                new NoticeId(1, 1),
+                new UserId(guest),
+                PersonalNotice.Kind.INVITED,
+                library.now(),
+                Optional.of(room),
+                Optional.of(room.seat()),
+                Optional.empty(),
+                Optional.empty(),
+                host,
+                Optional.empty());
+        return new QueuedMessage(
+                id, MessageChannel.MAIL, "", notice, room.slot().end());
+    }
+
+    /** Returns all records that can speak of a person. A new kind of record has to be considered here. */
+    private String everything() {
+        assertThat(StateRecord.class.getPermittedSubclasses())
+                .containsExactly(User.class, Seat.class, Reservation.class, WaitlistEntry.class, PlaceRecord.class);
+        return List.of(
+                        List.copyOf(library.state.users()),
+                        library.reservations(),
+                        library.waitlist(),
+                        List.copyOf(library.state.messages().all()))
+                .toString();
     }
 
     @Test

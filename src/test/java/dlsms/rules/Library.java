@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -149,8 +150,10 @@ public final class Library {
     }
 
     private List<Reservation> live() {
-        return state.users().stream()
-                .flatMap(user -> state.reservationsOf(user.id()).stream())
+        // A completed reservation may outlive its account.
+        return IntStream.rangeClosed(1, state.lastIds().user())
+                .boxed()
+                .flatMap(user -> state.reservationsOf(new UserId(user)).stream())
                 .toList();
     }
 

@@ -50,14 +50,14 @@ final class NaiveAccounts {
     }
 
     private UserId next() {
-        return new UserId(library.users.size() + 1);
+        return library.nextUser();
     }
 
     private Optional<Outcome> refused(String studentId) {
         if (isTaken(studentId, next())) {
             return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
         }
-        return library.users.size() == library.policy.usersMax()
+        return library.isFullOfUsers()
                 ? Optional.of(Refusal.limitReached("usersMax", library.policy.usersMax()))
                 : Optional.empty();
     }

@@ -38,15 +38,10 @@ final class NaiveClosing {
         }
         Seat seat = found.get();
         Seat changed = command.change().at(library::area).of(seat);
-        List<Reservation> hit = library.kept().stream()
-                .filter(each -> each.seat().equals(seat.id())
-                        && each.status().isOpen()
-                        && each.slot().end().isAfter(now)
-                        && !isClosed(seat, rest(each, now))
-                        && isClosed(changed, rest(each, now)))
-                .sorted((one, other) ->
-                        one.slot().start().compareTo(other.slot().start()))
-                .toList();
+        if (NaiveImports.isOneTooMany(library, seat, changed)) {
+            return Refusal.limitReached("seatsMax", library.policy.seatsMax());
+        }
+        List<Reservation> hit = hit(seat, changed, now);
         if (!hit.isEmpty() && command.reserved() == SeatCommand.WhenReserved.REFUSE) {
             return Refusal.SEAT_HAS_RESERVATIONS.rejected(hit.size());
         }
@@ -66,6 +61,18 @@ final class NaiveClosing {
             library.waitlist.opened(changed, now);
         }
         return new Outcome.Changed(changed);
+    }
+
+    private List<Reservation> hit(Seat seat, Seat changed, Instant now) {
+        return library.kept().stream()
+                .filter(each -> each.seat().equals(seat.id())
+                        && each.status().isOpen()
+                        && each.slot().end().isAfter(now)
+                        && !isClosed(seat, rest(each, now))
+                        && isClosed(changed, rest(each, now)))
+                .sorted((one, other) ->
+                        one.slot().start().compareTo(other.slot().start()))
+                .toList();
     }
 
     /** Everything is given back, one thing after the other. */
@@ -90,6 +97,11 @@ final class NaiveClosing {
             library.replace(NaiveStays.left(each, now));
             library.waitlist.tellAWaiter(each, now);
         }
+        library.kept().stream()
+                .filter(each -> each.status().isOpen() && each.party().guest(id).isPresent())
+                .limit(library.policy.duePerTickMax())
+                .forEach(room -> library.replace(
+                        room.with(room.details().with(room.party().without(id)))));
         User user = library.user(id).orElseThrow();
         return new Outcome.Changed(
                 library.replace(new User(id, "erased-" + id, "", "", Role.STUDENT, user.created(), nobodys(now))));

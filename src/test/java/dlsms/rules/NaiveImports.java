@@ -12,7 +12,6 @@ import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatDetails;
 import dlsms.seat.SeatId;
 import dlsms.seat.User;
-import dlsms.seat.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -71,10 +70,11 @@ final class NaiveImports {
                 if (row.change().blocked().orElse(false) && actor.user().equals(old.id())) {
                     return Refusal.OWN_ACCOUNT.rejected().ofItem(number);
                 }
-                changed += library.replace(row.change().of(old)).equals(old) ? 0 : 1;
+                User listed = old.life().endedByStaff() ? old.with(old.life().kept()) : old;
+                changed += library.replace(row.change().of(listed)).equals(old) ? 0 : 1;
             } else if (library.users.stream().anyMatch(each -> library.areSame(each.studentId(), row.studentId()))) {
                 return Refusal.STUDENT_ID_TAKEN.rejected().ofItem(number);
-            } else if (library.users.size() == library.policy.usersMax()) {
+            } else if (library.isFullOfUsers()) {
                 return Refusal.limitReached("usersMax", library.policy.usersMax())
                         .ofItem(number);
             } else {
@@ -89,7 +89,7 @@ final class NaiveImports {
         String id = row.studentId().strip();
         AccountStanding standing =
                 row.codeHash().isEmpty() ? AccountStanding.NEW : AccountStanding.NEW.with(Optional.of(code));
-        return row.change().of(new User(new UserId(library.users.size() + 1), id, id, "", Role.STUDENT, now, standing));
+        return row.change().of(new User(library.nextUser(), id, id, "", Role.STUDENT, now, standing));
     }
 
     Outcome seats(Actor actor, Instant now, SeatCommand.ImportSeats command) {
@@ -115,14 +115,16 @@ final class NaiveImports {
                     return Refusal.SEAT_HAS_RESERVATIONS.rejected(hit).ofItem(number);
                 }
                 Seat after = row.change().of(found.get());
+                if (isOneTooMany(library, found.get(), after)) {
+                    return full(number);
+                }
                 changed += after.equals(found.get()) ? 0 : 1;
                 library.seats.set(library.seats.indexOf(found.get()), after);
                 touched.add(after.id());
             } else if (row.seat().isPresent()) {
                 return Refusal.SEAT_UNKNOWN.rejected().ofItem(number);
-            } else if (library.seats.size() == library.policy.seatsMax()) {
-                return Refusal.limitReached("seatsMax", library.policy.seatsMax())
-                        .ofItem(number);
+            } else if (library.isFullOfSeats()) {
+                return full(number);
             } else {
                 var id = new SeatId(library.seats.size() + 1);
                 library.seats.add(
@@ -131,6 +133,18 @@ final class NaiveImports {
         }
         touched.forEach(id -> library.waitlist.waitOn(library.seat(id).orElseThrow(), now));
         return new Outcome.Imported(library.seats.size() - before, changed);
+    }
+
+    private Outcome full(int row) {
+        return Refusal.limitReached("seatsMax", library.policy.seatsMax()).ofItem(row);
+    }
+
+    /** Whether a retired seat comes back to a library that is full. */
+    static boolean isOneTooMany(NaiveLibrary library, Seat before, Seat after) {
+        return !library.isReleased()
+                && before.details().retired()
+                && !after.details().retired()
+                && library.isFullOfSeats();
     }
 
     private Optional<Seat> labelled(String branch, String area, SeatChange row) {

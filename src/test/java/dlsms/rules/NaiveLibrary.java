@@ -1,6 +1,7 @@
 package dlsms.rules;
 
 import dlsms.hours.ZoneOffsets;
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.ImportReservations;
@@ -72,6 +73,8 @@ final class NaiveLibrary {
     /** The number of reservations before the current command. */
     int madeBefore;
 
+    int removedUsers;
+
     NaiveLibrary(Policy policy) {
         this.policy = policy;
         this.waitlist = new NaiveWaitlist(policy, this);
@@ -130,6 +133,7 @@ final class NaiveLibrary {
             case PresenceCommand presence -> arrivals.decide(actor, now, presence);
             case PartyCommand party -> parties.decide(actor, now, party);
             case ImportReservations list -> history.take(actor, now, list);
+            case AccountCommand ends -> new NaiveAccountEnds(this, now).decide(actor, ends);
         };
     }
 
@@ -141,7 +145,7 @@ final class NaiveLibrary {
         if (!actor.staff()) {
             return Refusal.NOT_ALLOWED.rejected();
         }
-        if (seats.size() == policy.seatsMax()) {
+        if (isFullOfSeats()) {
             return Refusal.limitReached("seatsMax", policy.seatsMax());
         }
         seats.add(new Seat(
@@ -154,6 +158,24 @@ final class NaiveLibrary {
                 "",
                 SeatDetails.USUAL));
         return new Outcome.SeatAdded(seats.getLast());
+    }
+
+    boolean isFullOfSeats() {
+        return seats.stream()
+                        .filter(each -> isReleased() || !each.details().retired())
+                        .count()
+                >= policy.seatsMax();
+    }
+
+    boolean isFullOfUsers() {
+        return users.stream()
+                        .filter(each -> isReleased() || !NaiveAccountEnds.isErased(each))
+                        .count()
+                >= policy.usersMax();
+    }
+
+    UserId nextUser() {
+        return new UserId(users.size() + removedUsers + 1);
     }
 
     /** Whether it decides as both releases did. */
@@ -309,7 +331,7 @@ final class NaiveLibrary {
     }
 
     User replace(User changed) {
-        users.set(changed.number() - 1, changed);
+        users.replaceAll(each -> each.id().equals(changed.id()) ? changed : each);
         return changed;
     }
 

@@ -190,7 +190,7 @@ final class NaivePeriods {
         if (alike.size() > limit.remembered()) {
             uses.remove(alike.getFirst());
         }
-        var after = new AccountHistory(uses, history.pauses(), history.pausedFor(), history.passage());
+        var after = new AccountHistory(uses, history.pauses(), history.pausedFor(), history.passage(), history.life());
         library.replace(user.with(user.standing().with(after)));
     }
 }

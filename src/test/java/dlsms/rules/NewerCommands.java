@@ -1,5 +1,6 @@
 package dlsms.rules;
 
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Guest;
 import dlsms.seat.ImportReservations;
 import dlsms.seat.NamesCommand;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Makes the commands about presence, rooms and past reservations from the numbers of a {@link Step}. */
+/** Makes the commands of level 2 from the numbers of a {@link Step}. */
 final class NewerCommands {
 
     private static final int RECENT = 4;
@@ -66,6 +67,13 @@ final class NewerCommands {
             case ANSWER_INVITATION -> new PartyCommand.AnswerInvitation(newest, user, step.length() % 5 != 0);
             case DECIDE_APPROVAL -> new PartyCommand.DecideApproval(newest, step.length() % 3 != 1);
             case IMPORT_RESERVATIONS -> new ImportReservations(List.of(past(step, now, 0), past(step, now, 1)), 0);
+            case SET_UNUSED_MONTHS -> new AccountCommand.SetUnusedMonths(step.length() % 4 == 0 ? 0 : 3);
+            case NOTE_USE -> new AccountCommand.NoteUse(List.of(user, user));
+            case END_ACCOUNTS -> new AccountCommand.EndAccounts(List.of(user), 1 + Math.floorMod(step.length(), 3));
+            case REVIEW_ACCOUNTS ->
+                new AccountCommand.ReviewAccounts(IntStream.rangeClosed(0, step.length() == 0 ? 200 : 8)
+                        .mapToObj(UserId::new)
+                        .toList());
             default -> throw new IllegalStateException("no command for " + step.kind());
         };
     }

@@ -70,11 +70,26 @@ final class NewerSteps {
                 .list()
                 .ofMinSize(max / 10)
                 .ofMaxSize(max / 4);
-        return Combinators.combine(Arbitraries.of(0, 0, TO_END_OF_MONTH), parts).as((pause, drawn) -> {
-            var all = new ArrayList<>(List.of(new Step(Kind.RAISE_LEVEL, pause, 0, 1, 1, 0, 1)));
-            List.of(1, 2, 3).forEach(seat -> all.add(new Step(Kind.MAKE_ROOM, 0, 0, 1, seat, 0, seat)));
-            all.add(new Step(Kind.CHANGE_USER, 0, 0, 3, 1, 7, 2));
-            drawn.forEach(part -> part.forEach(step -> all.add(withActor(step))));
+        return Combinators.combine(Arbitraries.of(0, 0, TO_END_OF_MONTH), parts, lastMonths(single))
+                .as((pause, drawn, last) -> {
+                    var all = new ArrayList<>(List.of(new Step(Kind.RAISE_LEVEL, pause, 0, 1, 1, 0, 1)));
+                    List.of(1, 2, 3).forEach(seat -> all.add(new Step(Kind.MAKE_ROOM, 0, 0, 1, seat, 0, seat)));
+                    all.add(new Step(Kind.CHANGE_USER, 0, 0, 3, 1, 7, 2));
+                    drawn.forEach(part -> part.forEach(step -> all.add(withActor(step))));
+                    last.forEach(step -> all.add(withActor(step)));
+                    return all;
+                });
+    }
+
+    /** Lets some months pass at the end of a list, so that accounts end. */
+    private static Arbitrary<List<Step>> lastMonths(Arbitrary<List<Step>> single) {
+        return single.list().ofMaxSize(12).map(between -> {
+            var all = new ArrayList<>(List.of(new Step(Kind.SET_UNUSED_MONTHS, 0, 0, 1, 1, 0, 1)));
+            for (List<Step> some : between) {
+                all.add(new Step(Kind.TICK, TO_END_OF_MONTH, 0, 1, 1, 0, 1));
+                all.addAll(some);
+                all.add(new Step(Kind.REVIEW_ACCOUNTS, 0, 0, 1, 1, 0, 1));
+            }
             return all;
         });
     }

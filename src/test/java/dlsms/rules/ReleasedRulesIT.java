@@ -51,6 +51,19 @@ class ReleasedRulesIT {
         decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide);
     }
 
+    /** Only from level 2 on do erased accounts make room. */
+    @Example
+    void erasedAccountsStayAndCountAsInTheSecondRelease() {
+        var steps = new ArrayList<>(List.of(new Step(Step.Kind.ERASE_USER, 0, 0, 1, 1, 0, 1)));
+        for (int user = 4; user <= 8; user++) {
+            steps.add(new Step(Step.Kind.REGISTER, 300, 0, user, 1, 0, 1));
+            steps.add(new Step(Step.Kind.REVIEW_ACCOUNTS, 0, 0, 1, 1, 0, 1));
+            steps.add(new Step(Step.Kind.TICK, 0, 0, 1, 1, 0, 1));
+        }
+        RELEASED.computeIfAbsent(ReleasedVersion.SECOND, ReleasedRulesIT::load)
+                .ifPresent(any -> decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide));
+    }
+
     /** Nobody who waits is told. */
     @Example
     void aRuleWithoutItsLevelIsFound() {

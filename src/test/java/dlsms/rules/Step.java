@@ -118,7 +118,11 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         CHANGE_PARTY(0),
         ANSWER_INVITATION(0),
         DECIDE_APPROVAL(0),
-        IMPORT_RESERVATIONS(0);
+        IMPORT_RESERVATIONS(0),
+        SET_UNUSED_MONTHS(0),
+        NOTE_USE(0),
+        END_ACCOUNTS(0),
+        REVIEW_ACCOUNTS(0);
 
         final int weight;
 

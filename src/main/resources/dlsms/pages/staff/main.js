@@ -9,6 +9,7 @@ import {
 import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
 import { attention, refreshAttention } from './attention.js';
+import { capacityNotice, refreshCapacity } from './capacity.js';
 import {
   attempt, branchName, choose, close, desk, drawWith, enter, isOperator, isStaff, looked, show, signedOut,
 } from './desk.js';
@@ -48,6 +49,8 @@ const pages = {
   rules: { title: 'staff.rules', page: async () => (await import('./rules.js')).rules, isForAll: true,
     isOfLibrary: true },
   people: { title: 'staff.people', page: async () => (await import('./people.js')).people, isForAll: true },
+  accounts: { title: 'ends.title', page: async () => (await import('./account-ends.js')).accountEnds,
+    isNeeded: () => false },
   waiting: { title: 'staff.waiting', page: async () => (await import('./waiting.js')).waiting, isForAll: true,
     isOfLibrary: true, count: () => desk.waiting },
   approvals: { title: 'staff.approvals', page: async () => (await import('./approvals.js')).approvals, isForAll: true,
@@ -91,6 +94,7 @@ async function turn() {
   show();
   refreshAttention();
   refreshSteps();
+  refreshCapacity();
 }
 
 drawWith(() => {
@@ -187,6 +191,7 @@ const work = () => html`
   <main id="content" tabindex="-1" class=${shown === 'today' && desk.branch ? 'at-today' : nothing}>
     ${desk.dialog ? nothing : desk.live?.isOld() ? html`<p class="alert" role="status">
       ${say('hall-stale', { time: clock(new Date(desk.live.lostAt ?? 0)) })}</p>` : problem()}
+    ${capacityNotice()}
     ${!desk.branch && pages[shown].isOfLibrary ? welcome() : desk.page?.view()}
   </main>
   <p class="said" role="status">${desk.dialog || desk.isReturning ? '' : desk.said}</p>

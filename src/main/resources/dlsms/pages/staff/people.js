@@ -49,6 +49,7 @@ export const people = {
       ${desk.user?.role === 'STAFF' ? html`
         <button @click=${() => importTable('users', imported)}>${say('staff.import')}</button>
         <a class="button" href="/v1/users:export?format=XLSX" download>${say('staff.export')}</a>
+        <a class="button" href="#accounts">${say('ends.title')}</a>
         <button class="main" @click=${add}>${say('staff.add-person')}</button>` : nothing}</div>
     <p><input type="search" class="search" aria-label=${say('staff.who-hint')} placeholder=${say('staff.who-hint')}
       .value=${state.query} @input=${(/** @type {Event} */ event) => {
@@ -77,6 +78,7 @@ const standing = (each) => [
   each.role === 'OPERATOR' ? say('staff.role-operator') : '',
   each.blocked ? say('staff.blocked') : '',
   each.paused_until_time ? say('staff.paused') : '',
+  each.end_time ? say('ends.soon') : '',
 ].filter(Boolean).join(', ');
 
 // The person is imported like one row of a table. They get a code instead of a password that others know.

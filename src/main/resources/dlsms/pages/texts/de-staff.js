@@ -1,10 +1,12 @@
 import { texts as desk } from './de-desk-staff.js';
+import { texts as ends } from './de-ends-staff.js';
 import { texts as manage } from './de-manage-staff.js';
 import { texts as rules } from './de-rules-staff.js';
 
 /** @type {Record<keyof typeof import('./en-staff.js').texts, string>} */
 export const texts = {
   ...desk,
+  ...ends,
   ...manage,
   ...rules,
   'staff.desk': 'Bibliothek – Theke',

@@ -315,6 +315,7 @@ export const texts = {
   'news.blocked': 'Die Bibliothek hat Ihr Konto gesperrt: Sie können keine Plätze reservieren.',
   'news.unblocked': 'Ihr Konto ist nicht mehr gesperrt: Sie können wieder Plätze reservieren.',
   'news.password-set': 'Die Bibliothek hat für Ihr Konto ein neues Passwort gesetzt.',
+  'news.account-kept': 'Ihr Konto sollte enden. Es bleibt, weil Sie es genutzt haben.',
   'news.other': 'Es gibt etwas Neues zu Ihren Plätzen.',
 
   'library.logo': 'Logo der Bibliothek',

@@ -309,6 +309,7 @@ export const texts = {
   'news.blocked': 'The library has blocked your account: you can’t reserve seats.',
   'news.unblocked': 'Your account is no longer blocked: you can reserve seats again.',
   'news.password-set': 'The library has set a new password for your account.',
+  'news.account-kept': 'Your account was about to end. It stays, because you have used it.',
   'news.other': 'There is something new about your seats.',
 
   'library.logo': 'Logo of the library',

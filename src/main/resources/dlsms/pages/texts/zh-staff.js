@@ -1,10 +1,12 @@
 import { texts as desk } from './zh-desk-staff.js';
+import { texts as ends } from './zh-ends-staff.js';
 import { texts as manage } from './zh-manage-staff.js';
 import { texts as rules } from './zh-rules-staff.js';
 
 /** @type {Record<keyof typeof import('./en-staff.js').texts, string>} */
 export const texts = {
   ...desk,
+  ...ends,
   ...manage,
   ...rules,
   'staff.desk': '图书馆服务台',

@@ -307,6 +307,7 @@ export const texts = {
   'news.blocked': '图书馆已停用您的账户：您无法预约座位。',
   'news.unblocked': '您的账户已恢复：您可以重新预约座位。',
   'news.password-set': '图书馆已为您的账户设置了新密码。',
+  'news.account-kept': '您的账户原定注销。由于您已使用，账户将继续保留。',
   'news.other': '您的座位有新消息。',
 
   'library.logo': '图书馆标志',

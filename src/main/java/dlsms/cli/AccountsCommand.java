@@ -1,0 +1,190 @@
+package dlsms.cli;
+
+import dlsms.client.LibraryClient;
+import dlsms.server.ExitCode;
+import dlsms.server.FatalCondition;
+import dlsms.wire.v1.AccountEndServiceGrpc;
+import dlsms.wire.v1.AccountEnds;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.EndUsersRequest;
+import dlsms.wire.v1.FindMissingUsersRequest;
+import dlsms.wire.v1.GetAccountEndsRequest;
+import dlsms.wire.v1.GetUserRequest;
+import dlsms.wire.v1.KeepUsersRequest;
+import dlsms.wire.v1.ListEndingUsersRequest;
+import dlsms.wire.v1.UpdateAccountEndsRequest;
+import dlsms.wire.v1.User;
+import dlsms.wire.v1.UserList;
+import java.nio.file.Path;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code accounts}: ends accounts that nobody needs, and shows how full the cluster is. */
+@Command(description = "Ends accounts that nobody needs any more.", synopsisSubcommandLabel = "COMMAND")
+final class AccountsCommand {
+
+    private static final String NEVER = "never";
+    private static final List<String> HEADER = List.of("USER", "STUDENT ID", "NAME", "GROUP", "MAIL", "ENDS");
+
+    @Command(name = "show", description = "Shows how full the cluster is, and when unused accounts end.")
+    int show(@Mixin ClusterOptions cluster, @Mixin Output output) {
+        try (LibraryClient client = cluster.open()) {
+            var request = GetAccountEndsRequest.getDefaultInstance();
+            return print(output, client.call(AccountEndServiceGrpc.getGetAccountEndsMethod(), request));
+        }
+    }
+
+    @Command(
+            name = "unused",
+            description = "Sets after how many months without use people are told that their account ends in 30 days.")
+    int unused(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Parameters(paramLabel = "MONTHS|never", description = "3 to 120 months, counted from now on")
+                    String text) {
+        if (!text.matches(NEVER + "|[1-9][0-9]{0,2}")) {
+            throw new FatalCondition(ExitCode.USAGE, "give 3 to 120 months or 'never', not '" + text + "'");
+        }
+        var request =
+                UpdateAccountEndsRequest.newBuilder().setUnusedMonths(text.equals(NEVER) ? 0 : Integer.parseInt(text));
+        try (LibraryClient client = cluster.open()) {
+            return print(output, client.call(AccountEndServiceGrpc.getUpdateAccountEndsMethod(), request.build()));
+        }
+    }
+
+    /** The options of {@code accounts missing}. */
+    static final class Missing {
+
+        @Option(
+                names = "--end",
+                paramLabel = "COUNT",
+                defaultValue = "0",
+                description = "end the accounts, if the list still has this many; else it only shows them")
+        private int count;
+
+        @Option(
+                names = "--days",
+                paramLabel = "DAYS",
+                defaultValue = "30",
+                description = "until they end, 1 to 365 (${DEFAULT-VALUE})")
+        private int days;
+
+        @Option(names = "--except-group", paramLabel = "GROUP", description = "its accounts stay; once for each group")
+        private List<String> groups = List.of();
+
+        @Option(
+                names = "--encoding",
+                paramLabel = "NAME",
+                defaultValue = "",
+                description = "of a CSV file, such as windows-1250; else it is found out")
+        private String encoding;
+    }
+
+    @Command(
+            name = "missing",
+            description = "Shows the accounts that are missing from a table of people, or ends them.")
+    int missing(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Mixin Missing options,
+            @Parameters(paramLabel = "FILE", description = "all people of the university, as for 'user import'")
+                    Path file) {
+        var request = FindMissingUsersRequest.newBuilder()
+                .setFile(TableFiles.read(file))
+                .setEncoding(options.encoding);
+        try (LibraryClient client = cluster.openForLong()) {
+            UserList found = client.callLong(AccountEndServiceGrpc.getFindMissingUsersMethod(), request.build());
+            List<User> users = found.getUsersList().stream()
+                    .filter(user -> !options.groups.contains(user.getGroup()))
+                    .toList();
+            if (options.count == 0) {
+                String next = "Nothing was changed. To end these accounts, add --end " + users.size() + ".";
+                return print(output, users, users.isEmpty() ? "Nobody is missing." : next + rest(found));
+            }
+            if (options.count != users.size()) {
+                throw new FatalCondition(
+                        ExitCode.USAGE,
+                        "the list has " + users.size() + " accounts, not " + options.count + ": look at it again");
+            }
+            var end = EndUsersRequest.newBuilder()
+                    .addAllUserIds(users.stream().map(User::getId).toList())
+                    .setDays(options.days);
+            return print(output, client.callLong(AccountEndServiceGrpc.getEndUsersMethod(), end.build()));
+        }
+    }
+
+    @Command(name = "ending", description = "Shows the accounts whose end is announced.")
+    int ending(@Mixin ClusterOptions cluster, @Mixin Output output) {
+        try (LibraryClient client = cluster.open()) {
+            UserList found = client.call(
+                    AccountEndServiceGrpc.getListEndingUsersMethod(), ListEndingUsersRequest.getDefaultInstance());
+            return print(
+                    output,
+                    found.getUsersList(),
+                    "Accounts that will end: " + found.getTotalCount() + "." + rest(found));
+        }
+    }
+
+    @Command(name = "keep", description = "Takes back the end of accounts.")
+    int keep(
+            @Mixin ClusterOptions cluster,
+            @Mixin Output output,
+            @Parameters(paramLabel = "STUDENT_ID", arity = "1..*", description = "whose accounts") List<String> ids) {
+        try (LibraryClient client = cluster.open()) {
+            var request = KeepUsersRequest.newBuilder();
+            for (String id : ids) {
+                var user = GetUserRequest.newBuilder().setUser(ReservationCommand.name(id));
+                request.addUserIds(client.call(AccountServiceGrpc.getGetUserMethod(), user.build())
+                        .getId());
+            }
+            return print(output, client.call(AccountEndServiceGrpc.getKeepUsersMethod(), request.build()));
+        }
+    }
+
+    private static String rest(UserList list) {
+        int more = list.getTotalCount() - list.getUsersCount();
+        return more == 0 ? "" : " " + more + " more are not shown.";
+    }
+
+    private static int print(Output output, List<User> users, String below) {
+        output.print(
+                () -> users.isEmpty()
+                        ? below
+                        : TextTable.of(HEADER, users, AccountsCommand::row) + System.lineSeparator() + below,
+                () -> Json.list(users, Json::of));
+        return ExitCode.OK.number();
+    }
+
+    private static List<String> row(User user) {
+        return List.of(
+                Integer.toString(user.getId()),
+                user.getStudentId(),
+                user.getName(),
+                user.getGroup().isEmpty() ? "-" : user.getGroup(),
+                user.getEmail().isEmpty() ? "-" : user.getEmail(),
+                user.hasEndTime() ? TimeText.of(user.getEndTime()) : "-");
+    }
+
+    private static int print(Output output, AccountEnds ends) {
+        String unused = ends.getUnusedMonths() == 0
+                ? "stay"
+                : "end 30 days after a warning, which comes after " + ends.getUnusedMonths() + " months";
+        output.print(
+                () -> String.join(
+                        System.lineSeparator(),
+                        "accounts: " + filled(ends.getUserCount(), ends.getUsersMax(), ends.getUsersNearlyFull()),
+                        "expected in the next 60 days: " + ends.getExpectedCount(),
+                        "about to end: " + ends.getEndingCount(),
+                        "unused accounts: " + unused,
+                        "seats: " + filled(ends.getSeatCount(), ends.getSeatsMax(), ends.getSeatsNearlyFull())),
+                () -> Json.of(ends));
+        return ExitCode.OK.number();
+    }
+
+    private static String filled(int count, int max, boolean isNearlyFull) {
+        return count + " of " + max + (isNearlyFull ? ", NEARLY FULL" : "");
+    }
+}
