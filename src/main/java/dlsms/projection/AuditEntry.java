@@ -6,7 +6,7 @@ import com.google.gson.JsonParser;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -64,14 +64,14 @@ public record AuditEntry(
     }
 
     /** Returns the entry as it is in PostgreSQL once the erasure of these users has arrived there. */
-    public AuditEntry without(Set<Integer> erased) {
-        boolean isAboutErased = person().filter(erased::contains).isPresent();
+    public AuditEntry without(Predicate<Integer> erased) {
+        boolean isAboutErased = person().filter(erased).isPresent();
         UnaryOperator<String> cleaned = isAboutErased ? AuditEntry::impersonal : UnaryOperator.identity();
         return new AuditEntry(
                 place,
                 at,
                 user,
-                erased.contains(user) ? "" : actor,
+                erased.test(user) ? "" : actor,
                 event,
                 before.map(cleaned),
                 after.map(cleaned),

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -44,7 +44,7 @@ public final class OutboxSearch {
      * @param applied the newest entry of the node's state
      * @param erased the users whose names are neither searched nor returned
      */
-    public List<AuditEntry> find(AuditQuery query, long applied, Set<Integer> erased) {
+    public List<AuditEntry> find(AuditQuery query, long applied, Predicate<Integer> erased) {
         long dropped = outbox.completeAfter();
         long newest = Math.min(
                 applied, query.before().map(AuditQuery.LogPosition::index).orElse(applied));
@@ -88,10 +88,10 @@ public final class OutboxSearch {
                 .toList();
     }
 
-    private static List<AuditEntry> matches(OutboxEntry entry, AuditQuery query, Set<Integer> erased) {
+    private static List<AuditEntry> matches(OutboxEntry entry, AuditQuery query, Predicate<Integer> erased) {
         // What staff wrote about an erased person stands at all events of the entry.
         boolean isAboutErased =
-                entry.events().stream().flatMap(OutboxSearch::users).anyMatch(erased::contains);
+                entry.events().stream().flatMap(OutboxSearch::users).anyMatch(erased);
         String reason = isAboutErased ? "" : entry.actor().reason();
         int end = query.before()
                 .filter(place -> place.index() == entry.position().index())

@@ -7,7 +7,6 @@ import dlsms.seat.Cause;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Scope;
-import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.UnusedAccounts;
 import dlsms.seat.User;
@@ -47,7 +46,7 @@ final class AccountEndRules {
         var setting = new UnusedAccounts(
                 months,
                 UnusedAccounts.of(context.state()).map(UnusedAccounts::since).orElse(context.now()));
-        return PlaceRules.change(context, new SeatCommand.ChangePlace(Scope.ALL, setting.change()));
+        return PlaceRules.change(context, Cause.UNUSED_MONTHS_SET, setting.change(), Scope.ALL);
     }
 
     /** Accounts that have left the table meanwhile are skipped. */

@@ -70,7 +70,8 @@ public final class OldFacts {
                 history.uses().stream().filter(use -> !isOld(user, use)).toList(),
                 history.pauses(),
                 history.pausedFor().stream().allMatch(noShowsBefore::isAfter) ? List.of() : history.pausedFor(),
-                history.passage().filter(passage -> !passage.time().isBefore(before)));
+                history.passage().filter(passage -> !passage.time().isBefore(before)),
+                history.life());
         List<Instant> noShows = standing.noShows().stream()
                 .filter(start -> !start.isBefore(noShowsBefore))
                 .toList();

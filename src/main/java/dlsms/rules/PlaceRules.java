@@ -21,15 +21,15 @@ final class PlaceRules {
                 // Below level 2 nothing could be said of the whole library.
                 scope -> scope.branch().isEmpty() && !context.isFrom(Level.TWO)
                         ? Decision.of(Refusal.BRANCH_UNKNOWN.rejected())
-                        : change(context, command, scope));
+                        : change(context, Cause.PLACE_CHANGED, command.change(), scope));
     }
 
-    private static Decision change(RuleContext context, SeatCommand.ChangePlace command, Scope scope) {
+    static Decision change(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {
         PlaceTable<PlaceDetails> details = context.state().places().details();
         Optional<PlaceDetails> before = details.get(scope);
         return details.numberFor(scope)
-                .map(number -> command.change().of(before.orElse(PlaceDetails.none(number, scope))))
-                .map(after -> Decision.set(Cause.PLACE_CHANGED, before, after, after.isEmpty()))
+                .map(number -> change.of(before.orElse(PlaceDetails.none(number, scope))))
+                .map(after -> Decision.set(cause, before, after, after.isEmpty()))
                 .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.NUMBERS_MAX)));
     }
 }

@@ -107,6 +107,8 @@ public enum Cause {
     APPROVAL_REFUSED,
     /** Staff did not decide in time, so the reservation is cancelled. */
     NOT_APPROVED,
+    /** Staff have set after how many months unused accounts end. */
+    UNUSED_MONTHS_SET,
     /** A use of the account was noted. That happens about once a month, and only where unused accounts end. */
     ACCOUNT_USED,
     /** The end of the account was announced. */

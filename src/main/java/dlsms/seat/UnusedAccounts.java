@@ -1,7 +1,6 @@
 package dlsms.seat;
 
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -32,9 +31,10 @@ public record UnusedAccounts(int months, Instant since) {
 
     /** Returns the change that stores this setting, or that removes it if it has no months. */
     public PlaceDetails.Change change() {
-        var details = new TreeMap<>(Map.of(
-                LibraryDetail.UNUSED_MONTHS, months == 0 ? "" : Integer.toString(months),
-                LibraryDetail.USE_NOTED_SINCE, months == 0 ? "" : Long.toString(Micros.of(since))));
-        return new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
+        var details = new TreeMap<LibraryDetail, String>();
+        details.put(LibraryDetail.UNUSED_MONTHS, months == 0 ? "" : Integer.toString(months));
+        details.put(LibraryDetail.USE_NOTED_SINCE, months == 0 ? "" : Long.toString(Micros.of(since)));
+        return new PlaceDetails.Change(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
     }
 }

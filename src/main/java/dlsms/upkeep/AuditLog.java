@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -49,16 +50,20 @@ public final class AuditLog {
     /** The names come from this node's state, so the search works without a majority too. */
     public CompletableFuture<Result<Found>> search(Call call, AuditQuery query) {
         Call here = call.here(0);
-        return gateway.read(here, AuditLog::erased)
+        return gateway.read(here, this::erased)
                 .thenCompose(result -> result.then(erased -> entries(query, erased)))
                 .thenCompose(result -> result.then(entries -> named(here, entries)));
     }
 
-    private static Set<Integer> erased(SeatState state) {
-        return state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
+    /** Most erased accounts have left the table. */
+    private Predicate<Integer> erased(SeatState state) {
+        Set<Integer> inTable =
+                state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
+        return number ->
+                inTable.contains(number) || gateway.machine().accounts().isRemoved(new UserId(number));
     }
 
-    private CompletableFuture<Result<List<AuditEntry>>> entries(AuditQuery query, Set<Integer> erased) {
+    private CompletableFuture<Result<List<AuditEntry>>> entries(AuditQuery query, Predicate<Integer> erased) {
         if (!projections.hasDatabase()) {
             return gateway.aside(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), erased)));
         }
@@ -78,7 +83,8 @@ public final class AuditLog {
                         call,
                         state -> new Found(
                                 entries,
-                                byNumber(mentioned.users().stream().map(state::user)),
+                                byNumber(mentioned.users().stream()
+                                        .map(id -> Optional.of(state.accounts().orErased(id)))),
                                 byNumber(mentioned.seats().stream().map(state::seat)),
                                 mentioned.keptSince())));
     }

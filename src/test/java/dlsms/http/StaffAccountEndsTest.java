@@ -6,6 +6,11 @@ import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonObject;
+import dlsms.seat.Policy;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.UserChange;
+import dlsms.service.Call;
 import dlsms.upkeep.AccountUpkeep;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -28,6 +34,8 @@ import org.openqa.selenium.Keys;
 @EnabledIf("dlsms.http.Browser#isThere")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StaffAccountEndsTest {
+
+    private static final int USERS_MAX = Policy.DEFAULT.usersMax();
 
     private static WebNode node;
     private static Browser browser;
@@ -62,7 +70,7 @@ class StaffAccountEndsTest {
     }
 
     private static void awaitFigure(String name, int expected) {
-        await().untilAsserted(() -> {
+        await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).untilAsserted(() -> {
             upkeep.look();
             assertThat(figure(name)).isEqualTo(expected);
         });
@@ -113,20 +121,29 @@ class StaffAccountEndsTest {
         assertThat(node.send(node.request("/v1/library")).statusCode()).isEqualTo(200);
     }
 
-    /** Filling a real cluster takes 90,000 accounts, so the page is given the figures. */
+    private static void fillTheCluster() {
+        for (int from = 12; from <= USERS_MAX; from += 2_000) {
+            List<SeatCommand.UserRow> rows = IntStream.range(from, Math.min(from + 2_000, USERS_MAX + 1))
+                    .mapToObj(number -> new SeatCommand.UserRow("N" + number, UserChange.NONE, ""))
+                    .toList();
+            var call = Call.bySystem("", Duration.ofMinutes(1));
+            node.one
+                    .gateway
+                    .propose(call, new SeatCommand.ImportUsers(rows, 1), answer -> true)
+                    .join();
+        }
+        assertThat(figure("user_count")).isEqualTo(USERS_MAX);
+    }
+
     @Test
     @Order(3)
     void thePagesSayInEachLanguageThatTheClusterIsNearlyFull() {
+        fillTheCluster();
         for (var title : List.of("de:Ende von Konten", "zh:账户注销", "en:End of accounts")) {
             browser.set(".menu footer select", title.substring(0, 2));
             browser.await("h1", title.substring(3));
             browser.find("tbody tr");
-            browser.run("""
-                    await (await import('/staff/desk.js')).looked();
-                    Object.assign((await import('/staff/capacity.js')).capacity.known,
-                      { user_count: 84000, expected_count: 19000, users_nearly_full: true });
-                    (await import('/staff/desk.js')).show();""");
-            browser.await(".alert.full", "84");
+            browser.await(".alert.full", "100");
             look("full-" + title.substring(0, 2));
         }
         browser.press("nav a[href='#people']");
@@ -139,7 +156,7 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(4)
-    void aSignInKeepsAnAccountAndTheOtherOneEnds() {
+    void aSignInKeepsAnAccountAndThirtyPercentEndToMakeRoom() {
         String sits = "{\"user\":\"1\",\"end_time\":\"" + node.one.clock.now().plusSeconds(3_600) + "\"}";
         int past = json(node.send(post(node.byStaff("/v1/seats/1:sitDown"), sits)))
                 .get("id")
@@ -148,9 +165,14 @@ class StaffAccountEndsTest {
         assertThat(node.send(post(node.request("/v1/sessions"), bob)).statusCode())
                 .isEqualTo(200);
         awaitFigure("ending_count", 1);
+        endAccounts(101, 15_000);
+        endAccounts(15_101, 14_999);
+        String newcomer = "{\"student_id\":\"X1\",\"name\":\"X\",\"password\":\"password123\"}";
+        assertThat(node.send(post(node.request("/v1/users:register"), newcomer)).body())
+                .contains("usersMax");
 
         node.one.clock.forward(Duration.ofDays(31));
-        awaitFigure("user_count", 10);
+        awaitFigure("user_count", 70_000);
 
         assertThat(node.send(node.by(1, "/v1/sessions/current")).statusCode()).isEqualTo(401);
         assertThat(node.send(node.by(2, "/v1/sessions/current")).statusCode()).isEqualTo(200);
@@ -159,11 +181,18 @@ class StaffAccountEndsTest {
                     .contains("erased-1")
                     .doesNotContain("Alice");
         }
+        assertThat(node.send(node.byStaff("/v1/auditEntries?user=1")).body())
+                .contains("AccountRemoved")
+                .doesNotContain("Alice", "alice@", "S2021001");
         String again = "{\"student_id\":\"S2021001\",\"name\":\"Alice\",\"password\":\"password123\"}";
-        assertThat(json(node.send(post(node.request("/v1/users:register"), again)))
-                        .getAsJsonObject("user")
-                        .get("id")
-                        .getAsInt())
-                .isEqualTo(12);
+        JsonObject session = json(node.send(post(node.request("/v1/users:register"), again)));
+        assertThat(session.getAsJsonObject("user").get("id").getAsInt()).isEqualTo(USERS_MAX + 1);
+    }
+
+    private static void endAccounts(int first, int count) {
+        String body =
+                "{\"user_ids\":" + IntStream.range(first, first + count).boxed().toList() + "}";
+        assertThat(node.send(post(node.byStaff("/v1/users:end"), body)).statusCode())
+                .isEqualTo(200);
     }
 }

@@ -110,7 +110,8 @@ final class NaiveNames {
                         .toList(),
                 history.pauses(),
                 history.pausedFor().stream().allMatch(isOld) ? List.of() : history.pausedFor(),
-                history.passage().filter(passage -> !passage.time().isBefore(before)));
+                history.passage().filter(passage -> !passage.time().isBefore(before)),
+                history.life());
         List<Instant> noShows =
                 user.standing().noShows().stream().filter(isOld.negate()).toList();
         library.replace(user.with(

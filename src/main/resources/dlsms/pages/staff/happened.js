@@ -128,6 +128,7 @@ function valueInWords(name, value, areaName) {
     features: () => value.split(',').map((/** @type {string} */ each) => optional(`staff.has-${each}`)).join(', '),
     language: () => languages[/** @type {'en'} */ (value)] ?? value,
     presence: () => optional(`staff.choice-${value}`),
+    ends_at: () => dayAndTime(value),
     paused_until_at: () => dayAndTime(value),
     staff_branches: () => value.split('\n').join(', '),
   };
