@@ -56,7 +56,7 @@ public final class HttpPort implements AutoCloseable {
     /** The same limit for tables that staff import. */
     static final int IMPORT_BYTES_MAX = 8 << 20;
 
-    private static final String IMPORTS = "/v1/[A-Za-z]+:import/?";
+    private static final String IMPORTS = "/v1/[A-Za-z]+:(?:import|findMissing)/?";
 
     private static final int HEADERS_BYTES_MAX = 16 << 10;
     private static final int LINE_BYTES_MAX = 8 << 10;

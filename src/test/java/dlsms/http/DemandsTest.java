@@ -52,6 +52,7 @@ class DemandsTest {
         String until = "\"" + node.one.clock.now().plus(25, ChronoUnit.HOURS) + "\"";
         SAMPLES.put("start_time", from);
         SAMPLES.put("end_time", until);
+        SAMPLES.put("user_ids", "[9]");
         SAMPLES.put("reservations", "[{\"seat_id\":5,\"start_time\":%s,\"end_time\":%s}]".formatted(from, until));
     }
 

@@ -7,16 +7,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Policy;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.UserChange;
+import dlsms.seat.UserId;
 import dlsms.service.Call;
+import dlsms.service.Result;
 import dlsms.upkeep.AccountUpkeep;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,11 +40,13 @@ import org.openqa.selenium.Keys;
 class StaffAccountEndsTest {
 
     private static final int USERS_MAX = Policy.DEFAULT.usersMax();
+    private static final Call BY_SYSTEM = Call.bySystem("", Duration.ofMinutes(1));
 
     private static WebNode node;
     private static Browser browser;
     private static AccountUpkeep upkeep;
     private static Path list;
+    private static Instant beforeFilling;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
@@ -69,11 +75,22 @@ class StaffAccountEndsTest {
         return json(node.send(node.byStaff("/v1/accountEnds"))).get(name).getAsInt();
     }
 
-    private static void awaitFigure(String name, int expected) {
-        await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).untilAsserted(() -> {
+    /** Lets the node do its upkeep, which a server does once a second. */
+    private static void awaitEnding(int expected) {
+        await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).until(() -> {
             upkeep.look();
-            assertThat(figure(name)).isEqualTo(expected);
+            return node.one
+                                    .gateway
+                                    .read(BY_SYSTEM, state -> state.accounts().ending())
+                                    .join()
+                            instanceof Result.Ok<Integer>(Integer ending, var basis)
+                    && ending == expected;
         });
+    }
+
+    private static void propose(SeatCommand command) {
+        assertThat(node.one.gateway.propose(BY_SYSTEM, command, answer -> true).join())
+                .isInstanceOf(Result.Ok.class);
     }
 
     @Test
@@ -92,6 +109,9 @@ class StaffAccountEndsTest {
         assertThat(node.send(post(node.by(2, "/v1/users:end"), "{\"user_ids\":[1]}"))
                         .statusCode())
                 .isEqualTo(403);
+        String large = "{\"file\":\"" + strangers + "\"" + " ".repeat(2 << 20) + "}";
+        assertThat(node.send(post(node.byStaff("/v1/users:findMissing"), large)).statusCode())
+                .isEqualTo(400);
         assertThat(figure("ending_count")).isZero();
     }
 
@@ -122,15 +142,12 @@ class StaffAccountEndsTest {
     }
 
     private static void fillTheCluster() {
-        for (int from = 12; from <= USERS_MAX; from += 2_000) {
-            List<SeatCommand.UserRow> rows = IntStream.range(from, Math.min(from + 2_000, USERS_MAX + 1))
+        beforeFilling = node.one.clock.now();
+        for (int from = 12; from <= USERS_MAX; from += 500) {
+            List<SeatCommand.UserRow> rows = IntStream.range(from, Math.min(from + 500, USERS_MAX + 1))
                     .mapToObj(number -> new SeatCommand.UserRow("N" + number, UserChange.NONE, ""))
                     .toList();
-            var call = Call.bySystem("", Duration.ofMinutes(1));
-            node.one
-                    .gateway
-                    .propose(call, new SeatCommand.ImportUsers(rows, 1), answer -> true)
-                    .join();
+            propose(new SeatCommand.ImportUsers(rows, 1));
         }
         assertThat(figure("user_count")).isEqualTo(USERS_MAX);
     }
@@ -164,15 +181,15 @@ class StaffAccountEndsTest {
         String bob = "{\"student_id\":\"S2021002\",\"password\":\"password123\"}";
         assertThat(node.send(post(node.request("/v1/sessions"), bob)).statusCode())
                 .isEqualTo(200);
-        awaitFigure("ending_count", 1);
-        endAccounts(101, 15_000);
-        endAccounts(15_101, 14_999);
+        awaitEnding(1);
+        endThirtyPercent();
         String newcomer = "{\"student_id\":\"X1\",\"name\":\"X\",\"password\":\"password123\"}";
         assertThat(node.send(post(node.request("/v1/users:register"), newcomer)).body())
                 .contains("usersMax");
 
         node.one.clock.forward(Duration.ofDays(31));
-        awaitFigure("user_count", 70_000);
+        awaitEnding(0);
+        assertThat(figure("user_count")).isEqualTo(70_000);
 
         assertThat(node.send(node.by(1, "/v1/sessions/current")).statusCode()).isEqualTo(401);
         assertThat(node.send(node.by(2, "/v1/sessions/current")).statusCode()).isEqualTo(200);
@@ -181,18 +198,25 @@ class StaffAccountEndsTest {
                     .contains("erased-1")
                     .doesNotContain("Alice");
         }
-        assertThat(node.send(node.byStaff("/v1/auditEntries?user=1")).body())
-                .contains("AccountRemoved")
+        assertThat(node.send(node.byStaff("/v1/auditEntries?user=1&end_time=" + beforeFilling))
+                        .body())
+                .contains("AccountEnds")
                 .doesNotContain("Alice", "alice@", "S2021001");
         String again = "{\"student_id\":\"S2021001\",\"name\":\"Alice\",\"password\":\"password123\"}";
         JsonObject session = json(node.send(post(node.request("/v1/users:register"), again)));
         assertThat(session.getAsJsonObject("user").get("id").getAsInt()).isEqualTo(USERS_MAX + 1);
     }
 
-    private static void endAccounts(int first, int count) {
-        String body =
-                "{\"user_ids\":" + IntStream.range(first, first + count).boxed().toList() + "}";
-        assertThat(node.send(post(node.byStaff("/v1/users:end"), body)).statusCode())
-                .isEqualTo(200);
+    /** Alice's account is the first of 30,000. The API splits a list into entries of the log. */
+    private static void endThirtyPercent() {
+        String body = "{\"user_ids\":" + IntStream.range(401, 1_000).boxed().toList() + "}";
+        assertThat(json(node.send(post(node.byStaff("/v1/users:end"), body)))
+                        .get("ending_count")
+                        .getAsInt())
+                .isEqualTo(600);
+        for (int from = 1_000; from < 30_400; from += 200) {
+            propose(new AccountCommand.EndAccounts(
+                    IntStream.range(from, from + 200).mapToObj(UserId::new).toList(), 30));
+        }
     }
 }

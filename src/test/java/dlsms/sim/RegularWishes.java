@@ -1,5 +1,6 @@
 package dlsms.sim;
 
+import dlsms.seat.AccountCommand;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.Guest;
@@ -51,6 +52,7 @@ final class RegularWishes {
     private static final List<String> STUDENT_IDS = List.of("R1", "R2", "R3", "R4");
     private static final Duration STAY = Duration.ofHours(2);
     private static final int RECENT_MAX = 8;
+    private static final int LEAVER_EVERY_STEPS = 12;
 
     private final RandomGenerator dice;
     private final List<PresenceCommand.PassGate> passages = new ArrayList<>();
@@ -91,7 +93,24 @@ final class RegularWishes {
             steps += 1;
             return byStaff(missing.get(steps % missing.size()));
         }
+        steps += 1;
+        if (steps % LEAVER_EVERY_STEPS == 0) {
+            return byStaff(leaving(state));
+        }
         return dice.nextInt(6) == 0 ? byDevice(now) : at(any(seats), open(state), now);
+    }
+
+    /** One more person gets an account again and again, and each of these accounts ends. */
+    private SeatCommand leaving(SeatState state) {
+        Optional<User> leaver = state.userByStudentId("leaver");
+        if (leaver.isEmpty()) {
+            return new SeatCommand.ImportUsers(List.of(account("leaver")), 1);
+        }
+        List<UserId> one = List.of(leaver.get().id());
+        if (leaver.get().life().ends().isEmpty()) {
+            return new AccountCommand.EndAccounts(one, 0);
+        }
+        return dice.nextInt(3) == 0 ? new AccountCommand.NoteUse(one) : new AccountCommand.ReviewAccounts(one);
     }
 
     private List<SeatCommand> missing(SeatState state, List<Seat> seats) {

@@ -25,7 +25,10 @@ class RegularsTest {
             "AnswerInvitation yes",
             "AnswerInvitation no",
             "DecideApproval yes",
-            "DecideApproval no");
+            "DecideApproval no",
+            "EndAccounts",
+            "NoteUse",
+            "ReviewAccounts");
 
     @Test
     void everyCommandOfPresenceAndRoomsIsAcceptedUnderFaults() {

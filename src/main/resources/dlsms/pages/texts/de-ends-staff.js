@@ -17,7 +17,7 @@ export const texts = {
   'ends.expected': 'Erwartete neue Konten in den nächsten 60 Tagen: {count}',
   'ends.accounts': '{count} von {max} Konten',
   'ends.seats': '{count} von {max} Plätzen',
-  'ends.users-full': 'Bald ist kein Platz mehr für neue Studierende: {count} von {max} Konten sind vergeben.',
+  'ends.users-full': 'Die Konten für neue Studierende werden knapp: {count} von {max} Konten sind vergeben.',
   'ends.make-room': 'Alte Konten beenden',
   'ends.seats-full': 'Es gibt {count} von höchstens {max} Plätzen. Entfernen Sie Plätze, die es nicht mehr gibt.',
   'ends.none-ending': 'Zurzeit endet kein Konto.',

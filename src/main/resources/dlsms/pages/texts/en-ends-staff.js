@@ -17,7 +17,7 @@ export const texts = {
   'ends.expected': 'New accounts to expect in the next 60 days: {count}',
   'ends.accounts': '{count} of {max} accounts',
   'ends.seats': '{count} of {max} seats',
-  'ends.users-full': 'Soon there is no room for new students: {count} of {max} accounts are taken.',
+  'ends.users-full': 'Room for new students is running out: {count} of {max} accounts are taken.',
   'ends.make-room': 'End old accounts',
   'ends.seats-full': 'There are {count} of at most {max} seats. Retire those that are gone for good.',
   'ends.none-ending': 'No account is about to end.',

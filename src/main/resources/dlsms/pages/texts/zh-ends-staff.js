@@ -15,7 +15,7 @@ export const texts = {
   'ends.expected': '预计未来 60 天新增账户：{count}',
   'ends.accounts': '账户：{count} / {max}',
   'ends.seats': '座位：{count} / {max}',
-  'ends.users-full': '即将无法接纳新学生：{max} 个账户中已使用 {count} 个。',
+  'ends.users-full': '可供新学生使用的账户不足：{max} 个账户中已使用 {count} 个。',
   'ends.make-room': '注销旧账户',
   'ends.seats-full': '座位上限为 {max} 个，现有 {count} 个。请移除已不存在的座位。',
   'ends.none-ending': '目前没有即将注销的账户。',
