@@ -15,6 +15,7 @@ import dlsms.wire.v1.Notices;
 import dlsms.wire.v1.OpeningHoursProto;
 import dlsms.wire.v1.Operator;
 import dlsms.wire.v1.PresenceProto;
+import dlsms.wire.v1.Privacy;
 import dlsms.wire.v1.ReportsProto;
 import dlsms.wire.v1.Reservations;
 import dlsms.wire.v1.RoomsProto;
@@ -46,6 +47,7 @@ public final class PublicApi {
                 Imports.getDescriptor(),
                 ReportsProto.getDescriptor(),
                 Audit.getDescriptor(),
+                Privacy.getDescriptor(),
                 Operator.getDescriptor());
     }
 

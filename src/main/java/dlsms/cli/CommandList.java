@@ -43,6 +43,7 @@ final class CommandList {
         ALL.put("rebuild", RebuildCommand.class);
         ALL.put("recover", RecoverCommand.class);
         ALL.put("retention", RetentionCommand.class);
+        ALL.put("privacy", PrivacyCommand.class);
         ALL.put("projection", ProjectionCommand.class);
         ALL.put("certs", CertsCommand.class);
         ALL.put(SignInCommand.NAME, SignInCommand.class);

@@ -216,6 +216,14 @@ final class UserCommand {
         }
     }
 
+    @Command(name = "data", description = "Writes all that is stored about a person into a new file, as JSON.")
+    int data(
+            @Mixin PersonalDataFile file,
+            @Parameters(index = "0", paramLabel = "USER", description = ReservationCommand.WHO) String user,
+            @Parameters(index = "1", paramLabel = "FILE", description = "only its owner can read it") Path path) {
+        return file.save(user, path);
+    }
+
     @Command(name = "code", description = "Makes a code with which somebody can set a new password.")
     int code(
             @Mixin ClusterOptions cluster,

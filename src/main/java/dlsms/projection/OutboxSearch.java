@@ -9,6 +9,7 @@ import dlsms.seat.Seat;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatId;
 import dlsms.seat.User;
+import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
 import dlsms.storage.Outbox;
 import java.time.Instant;
@@ -63,6 +64,17 @@ public final class OutboxSearch {
         return found;
     }
 
+    /** Returns what a person may read of the newest {@code entriesMax} entries. */
+    public PersonalAudit.Rows of(UserId user, long applied, int entriesMax, int rowsMax) {
+        long dropped = outbox.completeAfter();
+        long oldest = Math.max(dropped, applied - entriesMax);
+        var found = new ArrayList<PersonalAudit>();
+        for (long last = applied; last > oldest && found.size() <= rowsMax; last -= PIECE_ENTRIES) {
+            piece(last).reversed().forEach(entry -> found.addAll(PersonalAudit.of(entry, user).reversed()));
+        }
+        return PersonalAudit.Rows.of(found, rowsMax, oldest == dropped);
+    }
+
     /** Finds the last index before a time by bisection, because stamps rise with the index. */
     private long lastBefore(Instant time, long oldest, long newest) {
         long low = oldest;
@@ -115,7 +127,7 @@ public final class OutboxSearch {
                         .orElse(true);
     }
 
-    private static Stream<Integer> users(SeatEvent event) {
+    static Stream<Integer> users(SeatEvent event) {
         return event.changed().stream().flatMap(changed -> switch (changed.record()) {
             case User user -> Stream.of(user.number());
             case Reservation reservation -> Stream.of(reservation.user().value());

@@ -1,5 +1,6 @@
 package dlsms.projection;
 
+import dlsms.seat.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -127,6 +128,11 @@ public final class Projection implements AutoCloseable {
     /** Entries of the audit log. */
     public List<AuditEntry> audit(AuditQuery query) {
         return database.inTransaction(handle -> AuditSearch.find(handle, query));
+    }
+
+    /** The newest rows of the audit log about one person. It reads the whole log. */
+    public PersonalAudit.Rows auditOf(UserId user, int rowsMax) {
+        return database.inTransaction(handle -> PersonalAudit.find(handle, user, rowsMax));
     }
 
     /** What went wrong, in one line that shows no values of rows. */

@@ -30,7 +30,7 @@ public final class UserSet {
         return new UserSet(next);
     }
 
-    boolean contains(UserId user) {
+    public boolean contains(UserId user) {
         return bits.get(user.value());
     }
 

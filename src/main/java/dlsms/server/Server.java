@@ -180,6 +180,7 @@ public final class Server implements AutoCloseable {
         var feed = parts.own(new SeatFeed(useCases.gateway()));
         var services = new ArrayList<>(OriginalApi.services(useCases, upkeep, backups, access));
         services.addAll(V1.services(useCases, upkeep, backups, access, feed));
+        services.add(V1.privacy(useCases, upkeep, access, Installations.of(config)));
         var probe = OriginalApi.probe(upkeep.operations());
         var api = parts.own(new GrpcApi(access.guard(), useCases.gateway(), gate, services, probe));
         GateMetrics.watch(metrics.registry(), api, access.attempts());

@@ -44,6 +44,10 @@ public final class NoticeList {
 
     /** The newest first. */
     public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user) {
+        return of(call, user, LISTED_MAX);
+    }
+
+    CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user, int max) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 // Reasons may say who somebody was.
                 .then(fine -> gateway.read(
@@ -52,7 +56,7 @@ public final class NoticeList {
                                 .filter(any -> !state.accounts().orErased(user).isErased())))
                 .thenCompose(result -> result.then(applied -> gateway.aside(() -> new Result.Ok<>(
                         applied.stream()
-                                .flatMap(index -> newest(user, index).stream())
+                                .flatMap(index -> newest(user, index, max).stream())
                                 .filter(notice -> !namesRemovedHost(notice))
                                 .toList(),
                         result.basis()))));
@@ -104,11 +108,11 @@ public final class NoticeList {
         forgetOld();
     }
 
-    private synchronized List<PersonalNotice> newest(UserId user, long applied) {
+    private synchronized List<PersonalNotice> newest(UserId user, long applied, int max) {
         readUpTo(applied);
         List<PersonalNotice> found = new ArrayList<>();
         for (Iterator<PersonalNotice> each = remembered.descendingIterator();
-                each.hasNext() && found.size() < LISTED_MAX; ) {
+                each.hasNext() && found.size() < max; ) {
             PersonalNotice notice = each.next();
             if (notice.user().equals(user)) {
                 found.add(notice);

@@ -83,7 +83,7 @@ public final class Waitlist {
     /** An entry with its user, and their place among those who wait for the same. @param place 0: no longer waits */
     public record Waiting(WaitlistEntry entry, User user, int place) {
 
-        private static Waiting of(SeatState state, WaitlistEntry entry) {
+        static Waiting of(SeatState state, WaitlistEntry entry) {
             return new Waiting(entry, state.accounts().orErased(entry.user()), state.placeInQueue(entry, PLACE_MAX));
         }
     }

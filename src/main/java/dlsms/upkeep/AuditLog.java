@@ -3,6 +3,7 @@ package dlsms.upkeep;
 import dlsms.projection.AuditEntry;
 import dlsms.projection.AuditQuery;
 import dlsms.projection.OutboxSearch;
+import dlsms.projection.PersonalAudit;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatId;
 import dlsms.seat.SeatState;
@@ -61,6 +62,18 @@ public final class AuditLog {
                 state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
         return number ->
                 inTable.contains(number) || gateway.machine().accounts().isRemoved(new UserId(number));
+    }
+
+    /** Returns the rows about a person. People get the rest of their data also while PostgreSQL is away. */
+    CompletableFuture<PersonalFiles.Audit> of(UserId user, int entriesMax, int rowsMax) {
+        if (!projections.hasDatabase()) {
+            return gateway.aside(() ->
+                    new PersonalFiles.Audit(false, outbox.of(user, gateway.appliedIndex(), entriesMax, rowsMax)));
+        }
+        return projections.auditOf(user, rowsMax).thenApply(result -> new PersonalFiles.Audit(
+                true,
+                result instanceof Result.Ok<PersonalAudit.Rows> ok ? ok.value() : new PersonalAudit.Rows(List.of(), false)));
+    
     }
 
     private CompletableFuture<Result<List<AuditEntry>>> entries(AuditQuery query, Predicate<Integer> erased) {

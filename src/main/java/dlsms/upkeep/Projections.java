@@ -9,6 +9,8 @@ import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
+import dlsms.projection.PersonalAudit;
+import dlsms.seat.UserId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,10 @@ public final class Projections {
     /** Entries of the audit log. */
     CompletableFuture<Result<List<AuditEntry>>> audit(AuditQuery query) {
         return with(known -> known.audit(query));
+    }
+
+    CompletableFuture<Result<PersonalAudit.Rows>> auditOf(UserId user, int rowsMax) {
+        return with(known -> known.auditOf(user, rowsMax));
     }
 
     /**

@@ -53,7 +53,7 @@ final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceI
                         .build());
     }
 
-    private static WaitingMessage message(dlsms.seat.QueuedMessage message) {
+    static WaitingMessage message(dlsms.seat.QueuedMessage message) {
         return WaitingMessage.newBuilder()
                 .setId(message.id())
                 .setChannel(

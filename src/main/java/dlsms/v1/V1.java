@@ -7,6 +7,7 @@ import dlsms.imports.ReservationImports;
 import dlsms.service.SeatFeed;
 import dlsms.service.UseCases;
 import dlsms.upkeep.Backups;
+import dlsms.upkeep.Installation;
 import dlsms.upkeep.Upkeep;
 import io.grpc.BindableService;
 import java.util.List;
@@ -39,5 +40,10 @@ public final class V1 {
                 new ReportApi(useCases.reports()),
                 new AuditApi(upkeep.audit(), upkeep.stays(), access.accounts(), useCases.gateway()::now),
                 new OperatorApi(upkeep, backups, access.tokens().prints()));
+    }
+
+    /** The service about personal data, which needs the node's options. */
+    public static BindableService privacy(UseCases useCases, Upkeep upkeep, Access access, Installation installation) {
+        return new PrivacyApi(useCases, upkeep.audit(), access.accounts(), installation);
     }
 }

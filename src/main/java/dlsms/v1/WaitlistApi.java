@@ -116,7 +116,7 @@ final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBase {
                 .build();
     }
 
-    private static WaitlistEntry entry(Waitlist.Waiting waiting) {
+    static WaitlistEntry entry(Waitlist.Waiting waiting) {
         dlsms.seat.WaitlistEntry entry = waiting.entry();
         var message = WaitlistEntry.newBuilder()
                 .setId(entry.id().value())

@@ -7,6 +7,10 @@ import dlsms.service.OneNode;
 import dlsms.service.SeatFeed;
 import dlsms.upkeep.Backups;
 import dlsms.v1.V1;
+import dlsms.server.Installations;
+import dlsms.server.NodeOption;
+import dlsms.server.ServerConfig;
+import java.util.Map;
 import java.util.ArrayList;
 
 /** All services of the product over one node, put together as {@code Server} does it. */
@@ -17,6 +21,8 @@ public final class WholeApi {
     public static GrpcApi of(OneNode one, Backups backups, Access access, Gate gate, SeatFeed feed) {
         var services = new ArrayList<>(OriginalApi.services(one.useCases, one.upkeep, backups, access));
         services.addAll(V1.services(one.useCases, one.upkeep, backups, access, feed));
+        var config = ServerConfig.read(Map.of(NodeOption.ID, "n1"), Map.of());
+        services.add(V1.privacy(one.useCases, one.upkeep, access, Installations.of(config)));
         return new GrpcApi(access.guard(), one.gateway, gate, services, OriginalApi.probe(one.upkeep.operations()));
     }
 }

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
+import { personalData, saveData } from '../personal-file.js';
 import { day, time } from '../times.js';
 import { count, languages, say } from '../words.js';
 import { bookFor } from './booking.js';
@@ -44,7 +45,8 @@ export function openPerson(user) {
     <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>
     ${isAdministrator ? html`
       <button type="button" @click=${() => edit(user)}>${say('staff.edit')}</button>
-      <button type="button" @click=${() => code(user)}>${say('staff.code')}</button>` : nothing}`));
+      <button type="button" @click=${() => code(user)}>${say('staff.code')}</button>
+      <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>` : nothing}`));
   look(async () => {
     ({ reservations } = await ask(`/v1/users/${user.id}/reservations?page_size=${shownMax}`));
   }).then(() => {
@@ -127,6 +129,15 @@ function edit(user) {
       say('staff.said-signed-out', { name: user.name ?? '' }))}>${say('staff.sign-out-user')}</button>
     <button type="button" class="danger" @click=${() => erase(user)}>${say('staff.erase')}</button>`));
 }
+
+/** Answers a person who asks what is stored about them. @param {User} user */
+const saveStored = (user) => attempt(async () => {
+  const data = await personalData(user.id ?? 0);
+  saveData(data);
+  if (data.incomplete?.length) {
+    desk.problem = say('staff.data-incomplete');
+  }
+});
 
 /** @param {User} user */
 const code = (user) => attempt(async () => {

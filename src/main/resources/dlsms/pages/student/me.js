@@ -7,7 +7,7 @@ import { leaveUniversity } from '../session.js';
 import { clock, day, libraryNow, time } from '../times.js';
 import { count, language, languages, say, speak } from '../words.js';
 import { messages, writeIn } from './messages.js';
-import { attempt, page, signedOut } from './page.js';
+import { attempt, page, show, signedOut } from './page.js';
 import { leavePhone, phoneCard } from './phone.js';
 import { ruleLists } from './rules.js';
 
@@ -64,6 +64,19 @@ async function showCalendar(event) {
   }
 }
 
+/** @type {typeof import('./my-data.js') | undefined} */
+let stored;
+
+/** @param {Event} event */
+async function showData(event) {
+  if (/** @type {HTMLDetailsElement} */ (event.target).open) {
+    stored = await import('./my-data.js').catch(() => undefined);
+    page.notice = stored ? '' : new Problem(0, {}).message;
+    stored?.look();
+    show();
+  }
+}
+
 export function meTab() {
   const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (page.user ?? {});
   const misses = user.no_show_times?.length ?? 0;
@@ -113,6 +126,10 @@ export function meTab() {
       <details class="card" @toggle=${showCalendar}>
         <summary>${say('me.calendar')}</summary>
         <label>${say('me.calendar-how')} <input name="calendar" type="url" readonly></label>
+      </details>
+      <details class="card my-data" @toggle=${showData}>
+        <summary>${say('me.data')}</summary>
+        ${stored?.myData()}
       </details>
       ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
       <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>

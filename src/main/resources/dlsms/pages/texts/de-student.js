@@ -216,6 +216,7 @@ export const texts = {
   'me.set-password': 'Passwort ändern',
   'me.password-set': 'Ihr Passwort ist geändert.',
   'me.everywhere': 'Auf allen Geräten abmelden',
+  'me.data': 'Meine Daten',
   'me.calendar': 'Meine Plätze im Kalender des Telefons',
   'me.calendar-how':
     'Abonnieren Sie diese Adresse im Kalender. Behalten Sie sie für sich: Wer sie hat, liest Ihre Reservierungen.',

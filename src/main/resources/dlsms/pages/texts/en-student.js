@@ -212,6 +212,7 @@ export const texts = {
   'me.set-password': 'Change password',
   'me.password-set': 'Your password is changed.',
   'me.everywhere': 'Sign out on all devices',
+  'me.data': 'My data',
   'me.calendar': 'My seats in my phone’s calendar',
   'me.calendar-how':
     'Subscribe to this address in your calendar. Keep it to yourself: whoever has it can read your reservations.',

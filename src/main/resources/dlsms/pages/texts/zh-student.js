@@ -212,6 +212,7 @@ export const texts = {
   'me.set-password': '修改密码',
   'me.password-set': '您的密码已修改。',
   'me.everywhere': '在所有设备上退出登录',
+  'me.data': '我的数据',
   'me.calendar': '在手机日历中查看我的座位',
   'me.calendar-how': '请在您的日历中订阅此地址。请勿告诉他人：知道此地址的人可以看到您的预约。',
 

@@ -1,0 +1,49 @@
+package dlsms.cli;
+
+import com.google.gson.GsonBuilder;
+import dlsms.client.LibraryClient;
+import dlsms.server.ExitCode;
+import dlsms.server.FatalCondition;
+import dlsms.wire.v1.GetPersonalDataRequest;
+import dlsms.wire.v1.PersonalData;
+import dlsms.wire.v1.PrivacyServiceGrpc;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import picocli.CommandLine.Mixin;
+
+/** {@code user data}: saves what is stored about a person who has asked for it. */
+final class PersonalDataFile {
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private Output output;
+
+    int save(String user, Path file) {
+        var request = GetPersonalDataRequest.newBuilder().setUser(ReservationCommand.name(user));
+        try (LibraryClient client = cluster.openForLong()) {
+            PersonalData data = client.callLong(PrivacyServiceGrpc.getGetPersonalDataMethod(), request.build());
+            var gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+            write(file, gson.toJson(Json.of(data)) + "\n");
+            output.line(file + " is written");
+            data.getIncompleteList().forEach(list -> output.line("the list " + list + " may lack entries"));
+            output.end();
+            return data.getIncompleteCount() == 0 ? ExitCode.OK.number() : ExitCode.PROBLEMS_FOUND.number();
+        }
+    }
+
+    private static void write(Path file, String json) {
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.writeString(file, json);
+        } catch (FileAlreadyExistsException e) {
+            throw new FatalCondition(ExitCode.ALREADY_THERE, file + " is there already");
+        } catch (IOException e) {
+            throw new FatalCondition(ExitCode.USAGE, "can't write " + file + ": " + e);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package dlsms.cli;
+
+import dlsms.client.ClusterError;
+import dlsms.client.LibraryClient;
+import dlsms.client.NodeAddress;
+import dlsms.server.ExitCode;
+import dlsms.wire.v1.DataPlace;
+import dlsms.wire.v1.GetPrivacyRecordRequest;
+import dlsms.wire.v1.PrivacyRecord;
+import dlsms.wire.v1.PrivacyServiceGrpc;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+
+/** {@code privacy}: prints the record of processing activities. It asks each node, because each has its own options. */
+@Command(
+        description = {
+            "Prints the record for a data protection officer (Article 30 GDPR) in Markdown.",
+            "It says which personal data are stored, why, where, for how long, and who sees them. It is made from the"
+                    + " cluster's present settings."
+        })
+final class PrivacyCommand implements Callable<Integer> {
+
+    private static final GetPrivacyRecordRequest REQUEST = GetPrivacyRecordRequest.getDefaultInstance();
+
+    @Mixin
+    private ClusterOptions cluster;
+
+    @Mixin
+    private Output output;
+
+    @Override
+    public Integer call() {
+        try (LibraryClient client = cluster.open()) {
+            PrivacyRecord first = client.call(PrivacyServiceGrpc.getGetPrivacyRecordMethod(), REQUEST);
+            Stream<PrivacyRecord> others = client.nodes().stream().flatMap(node -> recordAt(client, node).stream());
+            PrivacyRecord whole = joined(Stream.concat(Stream.of(first), others).toList());
+            output.print(() -> PrivacyText.of(whole), () -> Json.of(whole));
+            return ExitCode.OK.number();
+        }
+    }
+
+    private static Optional<PrivacyRecord> recordAt(LibraryClient client, NodeAddress node) {
+        try {
+            return Optional.of(client.callAt(node, PrivacyServiceGrpc.getGetPrivacyRecordMethod(), REQUEST));
+        } catch (ClusterError e) {
+            return Optional.empty(); // The record names the nodes that are missing.
+        }
+    }
+
+    /** A place or a warning counts if one node has it, and a safeguard only if all have it. */
+    static PrivacyRecord joined(List<PrivacyRecord> records) {
+        PrivacyRecord first = records.getFirst();
+        List<String> asked = records.stream().map(PrivacyRecord::getNode).distinct().sorted().toList();
+        var whole = first.toBuilder()
+                .setNode(String.join(", ", asked))
+                .clearData()
+                .addAllData(union(records, PrivacyRecord::getDataList))
+                .clearReaders()
+                .addAllReaders(union(records, PrivacyRecord::getReadersList))
+                .clearPlaces()
+                .addAllPlaces(places(records))
+                .clearSafeguards()
+                .addAllSafeguards(first.getSafeguardsList().stream()
+                        .filter(text -> records.stream().allMatch(each -> each.getSafeguardsList().contains(text)))
+                        .toList())
+                .clearWarnings()
+                .addAllWarnings(union(records, PrivacyRecord::getWarningsList));
+        List<String> missing = first.getNodesList().stream().filter(node -> !asked.contains(node)).toList();
+        if (!missing.isEmpty()) {
+            whole.addWarnings("This record lacks the options of " + String.join(", ", missing)
+                    + ". Name all nodes with --nodes while they run.");
+        }
+        return whole.build();
+    }
+
+    private static <T> List<T> union(List<PrivacyRecord> records, Function<PrivacyRecord, List<T>> part) {
+        return records.stream().map(part).flatMap(List::stream).distinct().toList();
+    }
+
+    private static List<DataPlace> places(List<PrivacyRecord> records) {
+        Map<String, DataPlace> byId = new LinkedHashMap<>();
+        union(records, PrivacyRecord::getPlacesList)
+                .forEach(place -> byId.merge(place.getId(), place, PrivacyCommand::joined));
+        return List.copyOf(byId.values());
+    }
+
+    private static DataPlace joined(DataPlace one, DataPlace other) {
+        return (one.getOn() ? one : other)
+                .toBuilder()
+                .clearAddresses()
+                .addAllAddresses(Stream.concat(one.getAddressesList().stream(), other.getAddressesList().stream())
+                        .distinct()
+                        .toList())
+                .build();
+    }
+}

@@ -1,0 +1,76 @@
+package dlsms.upkeep;
+
+import dlsms.seat.BookingRule;
+import dlsms.seat.BookingRules;
+import dlsms.seat.OwnIds;
+import dlsms.seat.PlaceDetails;
+import dlsms.seat.Scope;
+import dlsms.seat.SeatState;
+import dlsms.seat.User;
+import dlsms.seat.Webhook;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Keeping;
+import dlsms.service.Result;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+
+/**
+ * The part of the state that says which personal data a cluster holds at one moment. Its methods walk all accounts, so
+ * they are not for the loop's thread.
+ *
+ * @param library the details of the whole library
+ * @param nodes the names of all members
+ */
+public record Holdings(
+        PlaceDetails library,
+        List<String> nodes,
+        Keeping keeping,
+        List<User> users,
+        List<BookingRules> rules,
+        List<Webhook> webhooks) {
+
+    public static CompletableFuture<Result<Holdings>> read(Gateway gateway, Call call) {
+        List<String> nodes = gateway.node().status().membership().membership().members().stream()
+                .map(member -> member.id().value())
+                .toList();
+        return gateway.read(call, state -> of(state, nodes));
+    }
+
+    private static Holdings of(SeatState state, List<String> nodes) {
+        return new Holdings(
+                state.places().details().get(Scope.ALL).orElse(PlaceDetails.none(0, Scope.ALL)),
+                nodes,
+                Keeping.of(state),
+                List.copyOf(state.users()),
+                List.copyOf(state.rules().all()),
+                state.messages().webhooks());
+    }
+
+    /** Counts the accounts of people, without those of programs and screens and without erased ones. */
+    public int people(Predicate<User> wanted) {
+        return (int) users.stream()
+                .filter(wanted)
+                .filter(user -> !user.isErased())
+                .filter(user -> !OwnIds.isProgram(user.studentId()) && !OwnIds.isScreen(user.studentId()))
+                .count();
+    }
+
+    public boolean anybody(Predicate<User> wanted) {
+        return users.stream().anyMatch(wanted);
+    }
+
+    /** Counts the accounts of programs. */
+    public int programs(Predicate<User> wanted) {
+        return (int) users.stream()
+                .filter(wanted)
+                .filter(user -> OwnIds.isProgram(user.studentId()))
+                .count();
+    }
+
+    /** Whether a rule is set for any place. */
+    public boolean has(BookingRule rule) {
+        return rules.stream().anyMatch(set -> set.has(rule));
+    }
+}

@@ -1,0 +1,61 @@
+package dlsms.v1;
+
+import dlsms.account.Accounts;
+import dlsms.grpc.Replies;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.service.StoredData;
+import dlsms.service.UseCases;
+import dlsms.upkeep.Holdings;
+import dlsms.upkeep.Installation;
+import dlsms.upkeep.PersonalFiles;
+import dlsms.upkeep.AuditLog;
+import dlsms.wire.v1.GetPersonalDataRequest;
+import dlsms.wire.v1.GetPrivacyRecordRequest;
+import dlsms.wire.v1.PersonalData;
+import dlsms.wire.v1.PrivacyRecord;
+import dlsms.wire.v1.PrivacyServiceGrpc;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** dlsms.v1.PrivacyService. */
+final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase {
+
+    private final Gateway gateway;
+    private final PersonalFiles files;
+    private final Accounts accounts;
+    private final Installation installation;
+
+    PrivacyApi(UseCases useCases, AuditLog auditLog, Accounts accounts, Installation installation) {
+        this.gateway = useCases.gateway();
+        this.files = new PersonalFiles(new StoredData(gateway, useCases.noticeList()), auditLog);
+        this.accounts = accounts;
+        this.installation = installation;
+    }
+
+    @Override
+    public void getPersonalData(GetPersonalDataRequest request, StreamObserver<PersonalData> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> files.of(incoming.read(), user)))
+                        .thenCompose(result -> aside(result, file -> PersonalDataMessages.of(file, gateway.now()))),
+                data -> data);
+    }
+
+    @Override
+    public void getPrivacyRecord(GetPrivacyRecordRequest request, StreamObserver<PrivacyRecord> to) {
+        Replies.send(
+                to,
+                incoming -> Holdings.read(gateway, incoming.read())
+                        .thenCompose(result ->
+                                aside(result, held -> new PrivacyRecords(installation, held).at(gateway.now()))),
+                record -> record);
+    }
+
+    /** Both answers take too long to make for the I/O thread. */
+    private <T, R> CompletableFuture<Result<R>> aside(Result<T> result, Function<T, R> message) {
+        return gateway.aside(() -> result.map(message));
+    }
+}

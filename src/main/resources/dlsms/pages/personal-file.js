@@ -1,0 +1,21 @@
+/** Gets what the library stores about a person, and saves it as a file. */
+
+import { ask } from './api.js';
+import { date, time } from './times.js';
+
+/** @typedef {import('dlsms/api').components['schemas']['PersonalData']} PersonalData */
+
+/** The library searches its whole history for it. */
+const millisMax = 60_000;
+
+/** @param {number | 'me'} user @returns {Promise<PersonalData>} */
+export const personalData = (user) => ask(`/v1/users/${user}/personalData`, { millisMax });
+
+/** @param {PersonalData} data */
+export function saveData(data) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }));
+  link.download = `library-data-${data.account.student_id}-${date(time(data.create_time))}.json`;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}

@@ -1,0 +1,135 @@
+package dlsms.bench;
+
+import dlsms.codec.CommandCodec;
+import dlsms.codec.Request;
+import dlsms.raft.HardState;
+import dlsms.raft.LogEntry;
+import dlsms.raft.LogPosition;
+import dlsms.raft.Member;
+import dlsms.raft.Membership;
+import dlsms.raft.NodeId;
+import dlsms.seat.Actor;
+import dlsms.seat.Micros;
+import dlsms.seat.Outcome;
+import dlsms.seat.Policy;
+import dlsms.seat.SeatCommand;
+import dlsms.server.NodeOption;
+import dlsms.statemachine.SeatAnswer;
+import dlsms.statemachine.SeatMachine;
+import dlsms.storage.RocksDatabase;
+import dlsms.storage.RocksLogStore;
+import dlsms.storage.SeatStore;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+
+/** The real state machine and log in a data folder. Its caller stamps the entries, in place of a leader. */
+final class FedMachine implements AutoCloseable {
+
+    static final NodeId SELF = new NodeId("n1");
+
+    private static final int BATCH_ENTRIES = 500;
+    private static final int UNLOGGED_ENTRIES_MAX = 5_000;
+    private static final int LOG_ENTRIES_MAX = Integer.parseInt(NodeOption.LOG_ENTRIES_MAX.defaultValue());
+
+    private final Path folder;
+    private final List<LogEntry> unlogged = new ArrayList<>();
+
+    /** It maps a stamp to the last entry that was logged by then. */
+    private final TreeMap<Long, Long> loggedByStamp = new TreeMap<>();
+
+    private Optional<Opened> opened = Optional.empty();
+    private long index;
+    private long chain;
+    private long baseIndex;
+
+    private record Opened(RocksDatabase database, RocksLogStore log, SeatMachine machine) {}
+
+    FedMachine(Path folder) {
+        this.folder = folder;
+        open();
+        RocksLogStore log = opened.orElseThrow().log();
+        log.found(new Membership(List.of(new Member(SELF, "", Member.Role.VOTER, database().disk()))));
+        log.append(Optional.of(new HardState(1, Optional.of(SELF))), List.of());
+    }
+
+    void open() {
+        var database = new RocksDatabase(folder, SELF);
+        var machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
+        opened = Optional.of(new Opened(database, new RocksLogStore(database), machine));
+    }
+
+    SeatMachine machine() {
+        return opened.orElseThrow().machine();
+    }
+
+    RocksDatabase database() {
+        return opened.orElseThrow().database();
+    }
+
+    long entries() {
+        return index;
+    }
+
+    /** Applies a command of staff or of the system, which must not be refused. */
+    Outcome must(Instant stamp, SeatCommand command) {
+        Outcome outcome = apply(stamp, List.of(new Request("", Actor.SYSTEM, command))).getFirst();
+        if (outcome instanceof Outcome.Rejected why) {
+            throw new IllegalStateException(command.getClass().getSimpleName() + " on " + stamp + ": " + why.text());
+        }
+        return outcome;
+    }
+
+    List<Outcome> apply(Instant stamp, List<Request> requests) {
+        List<Outcome> outcomes = new ArrayList<>();
+        requests.stream()
+                .map(request -> entry(stamp, request))
+                .gather(Gatherers.windowFixed(BATCH_ENTRIES))
+                .forEach(batch -> machine()
+                        .apply(batch)
+                        .forEach(applied -> outcomes.add(SeatAnswer.of(applied.answer()).outcome())));
+        if (unlogged.size() >= UNLOGGED_ENTRIES_MAX) {
+            writeLog();
+        }
+        return outcomes;
+    }
+
+    private LogEntry entry(Instant stamp, Request request) {
+        index += 1;
+        var entry = LogEntry.chained(
+                chain, new LogPosition(1, index), LogEntry.Kind.COMMAND, Micros.of(stamp), CommandCodec.encode(request));
+        chain = entry.chain();
+        unlogged.add(entry);
+        return entry;
+    }
+
+    /** Appends many entries with one sync, and deletes by count and by age as a node's main loop does. */
+    void writeLog() {
+        if (unlogged.isEmpty()) {
+            return;
+        }
+        RocksLogStore log = opened.orElseThrow().log();
+        log.append(Optional.empty(), List.copyOf(unlogged));
+        loggedByStamp.put(unlogged.getLast().stampMicros(), index);
+        unlogged.clear();
+        var old = loggedByStamp.headMap(machine().oldBeforeMicros(), false);
+        long byAge = old.isEmpty() ? 0 : old.lastEntry().getValue();
+        old.clear();
+        long byCount = index - baseIndex > LOG_ENTRIES_MAX ? index - LOG_ENTRIES_MAX / 4 : 0;
+        baseIndex = log.compact(Math.max(byAge, byCount)).index();
+    }
+
+    /** Closes the folder and lets go of the state. {@link #open} continues with it. */
+    @Override
+    public void close() {
+        opened.ifPresent(parts -> {
+            writeLog();
+            parts.database().close();
+        });
+        opened = Optional.empty();
+    }
+}

@@ -1,0 +1,242 @@
+package dlsms.bench;
+
+import dlsms.codec.Request;
+import dlsms.seat.AccountReview;
+import dlsms.seat.AccountCommand;
+import dlsms.seat.Actor;
+import dlsms.seat.BookingRule;
+import dlsms.seat.Cluster;
+import dlsms.seat.Level;
+import dlsms.seat.NamesCommand;
+import dlsms.seat.Outcome;
+import dlsms.seat.ProfileField;
+import dlsms.seat.Reservation;
+import dlsms.seat.Role;
+import dlsms.seat.Scope;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatId;
+import dlsms.seat.SeatState;
+import dlsms.seat.Slot;
+import dlsms.seat.User;
+import dlsms.seat.UserChange;
+import dlsms.seat.UserId;
+import dlsms.statemachine.OldNamesSearch;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The life of a university's library, as commands with time stamps. docs/benchmarks.md describes it. */
+final class University {
+
+    static final int STUDENTS_A_YEAR = 20_000;
+    static final int SEATS = 4_000;
+    static final int KEEP_NAMES_DAYS = 90;
+    static final int UNUSED_MONTHS = 12;
+
+    private static final int TERM_WEEKS = 26;
+    private static final int LECTURE_WEEKS = 17;
+    private static final int AREA_SEATS = 100;
+    private static final int BRANCH_SEATS = 800;
+    private static final int IMPORT_ROWS = 500;
+    private static final int SIGN_IN_DAYS = 31;
+    private static final int NOTICE_DAYS = 30;
+    private static final List<Integer> START_HOURS = List.of(8, 12, 16);
+    private static final Duration STAY = Duration.ofHours(4);
+
+    private final FedMachine fed;
+    private final double scale;
+    private final int seats;
+    private final Random dice = new Random(1);
+    private final List<Student> students = new ArrayList<>();
+    private OldNamesSearch search;
+    private Instant midnight;
+    private int term;
+    private int days;
+    private int enrolled;
+    private long reservations;
+
+    /** @param leavesAt the number of the first term without the student */
+    private record Student(UserId id, int leavesAt) {}
+
+    University(FedMachine fed, double scale, Instant firstMidnight) {
+        this.fed = fed;
+        this.scale = scale;
+        this.seats = scaled(SEATS);
+        this.midnight = firstMidnight;
+        byte[] secret = new byte[32];
+        dice.nextBytes(secret);
+        fed.must(midnight, new SeatCommand.InitializeCluster(new Cluster("00000000000000aa", secret)));
+        fed.must(midnight, new SeatCommand.RaiseLevel(Level.NEWEST, fed.entries()));
+        fed.must(midnight, new NamesCommand.KeepNames(KEEP_NAMES_DAYS));
+        fed.must(midnight, new AccountCommand.SetUnusedMonths(UNUSED_MONTHS));
+        var rules = Map.of(BookingRule.NO_SHOWS_MAX, 3, BookingRule.WEEK_MINUTES_MAX, 2_400);
+        fed.must(midnight, new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
+        for (int seat = 0; seat < seats; seat++) {
+            String branch = "Library " + seat / BRANCH_SEATS;
+            fed.must(midnight, new SeatCommand.AddSeat(branch, "Hall " + seat / AREA_SEATS, true, false, false));
+        }
+    }
+
+    private int scaled(int whole) {
+        return Math.max(1, (int) Math.round(whole * scale));
+    }
+
+    /** Returns the number of students who have ever had an account. */
+    int enrolled() {
+        return enrolled;
+    }
+
+    int studying() {
+        return students.size();
+    }
+
+    long reservations() {
+        return reservations;
+    }
+
+    /** Lives through a winter term and a summer term. */
+    void year() {
+        search = new OldNamesSearch(fed.machine());
+        int winter = scaled(STUDENTS_A_YEAR * 3 / 4);
+        term(winter);
+        term(scaled(STUDENTS_A_YEAR) - winter);
+        search = null; // It holds the machine, whose memory is measured next.
+    }
+
+    private void term(int beginners) {
+        leave();
+        enrol(beginners);
+        for (int week = 0; week < TERM_WEEKS; week++) {
+            for (int weekday = 0; weekday < 7; weekday++) {
+                day((week < LECTURE_WEEKS ? 0.6 : 0.2) * (weekday < 5 ? 1 : 0.5));
+            }
+            upkeep();
+        }
+        term += 1;
+    }
+
+    /** Staff end the accounts that the new list lacks. They miss a tenth, which end because nobody uses them. */
+    private void leave() {
+        Stream<UserId> listed = students.stream()
+                .filter(student -> student.leavesAt() == term && dice.nextInt(10) > 0)
+                .map(Student::id);
+        inPieces(listed, users -> new AccountCommand.EndAccounts(users, NOTICE_DAYS));
+        students.removeIf(student -> student.leavesAt() == term);
+    }
+
+    private void inPieces(Stream<UserId> users, Function<List<UserId>, SeatCommand> command) {
+        users.gather(Gatherers.windowFixed(AccountCommand.ACCOUNTS_MAX))
+                .toList()
+                .forEach(piece -> fed.must(midnight, command.apply(piece)));
+    }
+
+    private void enrol(int beginners) {
+        int before = state().lastIds().user();
+        IntStream.range(enrolled, enrolled + beginners)
+                .mapToObj(this::row)
+                .gather(Gatherers.windowFixed(IMPORT_ROWS))
+                .forEach(rows -> fed.must(midnight, new SeatCommand.ImportUsers(rows, NOTICE_DAYS)));
+        enrolled += beginners;
+        IntStream.rangeClosed(before + 1, before + beginners)
+                .forEach(number -> students.add(new Student(new UserId(number), term + 6 + dice.nextInt(5))));
+    }
+
+    private SeatCommand.UserRow row(int number) {
+        String name = Long.toString(dice.nextLong(1L << 32), 36) + " " + Long.toString(dice.nextLong(1L << 42), 36);
+        UserChange person = UserChange.described(Optional.of(name), Optional.empty(), Optional.empty())
+                .with(ProfileField.CARD, Optional.of(Long.toString(4_000_000_000L + number * 7L)))
+                .with(ProfileField.EMAIL, Optional.of(name.replace(' ', '.') + "@uni.example"));
+        return new SeatCommand.UserRow("S" + (1_000_000 + number), person, "");
+    }
+
+    /** @param share of the seats that are reserved in each part of the day */
+    private void day(double share) {
+        var review = new AccountReview(state(), midnight);
+        Stream<UserId> signedIn = IntStream.iterate(days % SIGN_IN_DAYS, at -> at < students.size(), at -> at + SIGN_IN_DAYS)
+                .mapToObj(at -> students.get(at).id())
+                .filter(id -> review.isUseNew(state().user(id).orElseThrow()));
+        inPieces(signedIn, AccountCommand.NoteUse::new);
+        List<List<Reservation>> parts = START_HOURS.stream()
+                .map(hour -> reserve(midnight.plus(Duration.ofHours(hour)), share))
+                .toList();
+        parts.stream().filter(part -> !part.isEmpty()).forEach(this::attend);
+        midnight = midnight.plus(Duration.ofDays(1));
+        days += 1;
+        tick(midnight);
+    }
+
+    /** A few students are paused, and are refused. One in a hundred waits for a seat that is taken. */
+    private List<Reservation> reserve(Instant start, double share) {
+        var slot = new Slot(start, start.plus(STAY));
+        List<Request> requests = new ArrayList<>();
+        for (int number = 1; number <= seats; number++) {
+            var seat = new SeatId(number);
+            if (dice.nextDouble() < share) {
+                UserId user = anybody();
+                requests.add(by(user, new SeatCommand.Reserve(user, seat, slot)));
+                if (dice.nextInt(100) == 0) {
+                    UserId late = anybody();
+                    requests.add(by(late, new SeatCommand.JoinWaitlist(late, Optional.of(seat), "", Optional.of(start))));
+                }
+            }
+        }
+        List<Reservation> made = fed.apply(midnight, requests).stream()
+                .flatMap(outcome -> outcome instanceof Outcome.Reserved(Reservation one) ? Stream.of(one) : Stream.empty())
+                .toList();
+        reservations += made.size();
+        return made;
+    }
+
+    private UserId anybody() {
+        return students.get(dice.nextInt(students.size())).id();
+    }
+
+    /** The pages send a request id with each write. */
+    private Request by(UserId user, SeatCommand command) {
+        String id = new UUID(dice.nextLong(), dice.nextLong()).toString();
+        return new Request(id, new Actor(user, Role.STUDENT, state().user(user).orElseThrow().name()), command);
+    }
+
+    /** Of ten students, eight come, one cancels, and one stays away. */
+    private void attend(List<Reservation> part) {
+        Instant start = part.getFirst().slot().start();
+        tick(start);
+        List<Request> requests = new ArrayList<>();
+        for (Reservation each : part) {
+            int chance = dice.nextInt(10);
+            if (chance > 0) {
+                requests.add(by(each.user(), chance == 1 ? new SeatCommand.Cancel(each.id()) : new SeatCommand.CheckIn(each.id())));
+            }
+        }
+        fed.apply(start, requests);
+        tick(start.plus(Duration.ofMinutes(15)));
+    }
+
+    private void tick(Instant now) {
+        while (fed.machine().nextDue().filter(due -> !due.isAfter(now)).isPresent()) {
+            fed.must(now, new SeatCommand.Tick());
+        }
+    }
+
+    /** Proposes what a leader's upkeep does, with the same searches, but only once a week. */
+    private void upkeep() {
+        var review = new AccountReview(state(), midnight);
+        inPieces(state().users().stream().filter(review::isDue).map(User::id), AccountCommand.ReviewAccounts::new);
+        search.run(OldNamesSearch.Moment.of(state(), midnight).orElseThrow(), List.of(), drop -> fed.must(midnight, drop));
+        fed.writeLog();
+    }
+
+    private SeatState state() {
+        return fed.machine().state();
+    }
+}
