@@ -27,7 +27,8 @@ final class PersonalDataFile {
         var request = GetPersonalDataRequest.newBuilder().setUser(ReservationCommand.name(user));
         try (LibraryClient client = cluster.openForLong()) {
             PersonalData data = client.callLong(PrivacyServiceGrpc.getGetPersonalDataMethod(), request.build());
-            var gson = new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
+            var gson =
+                    new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
             write(file, gson.toJson(Json.of(data)) + "\n");
             output.line(file + " is written");
             data.getIncompleteList().forEach(list -> output.line("the list " + list + " may lack entries"));

@@ -57,7 +57,8 @@ final class PrivacyCommand implements Callable<Integer> {
     /** A place or a warning counts if one node has it, and a safeguard only if all have it. */
     static PrivacyRecord joined(List<PrivacyRecord> records) {
         PrivacyRecord first = records.getFirst();
-        List<String> asked = records.stream().map(PrivacyRecord::getNode).distinct().sorted().toList();
+        List<String> asked =
+                records.stream().map(PrivacyRecord::getNode).distinct().sorted().toList();
         var whole = first.toBuilder()
                 .setNode(String.join(", ", asked))
                 .clearData()
@@ -68,11 +69,14 @@ final class PrivacyCommand implements Callable<Integer> {
                 .addAllPlaces(places(records))
                 .clearSafeguards()
                 .addAllSafeguards(first.getSafeguardsList().stream()
-                        .filter(text -> records.stream().allMatch(each -> each.getSafeguardsList().contains(text)))
+                        .filter(text -> records.stream()
+                                .allMatch(each -> each.getSafeguardsList().contains(text)))
                         .toList())
                 .clearWarnings()
                 .addAllWarnings(union(records, PrivacyRecord::getWarningsList));
-        List<String> missing = first.getNodesList().stream().filter(node -> !asked.contains(node)).toList();
+        List<String> missing = first.getNodesList().stream()
+                .filter(node -> !asked.contains(node))
+                .toList();
         if (!missing.isEmpty()) {
             whole.addWarnings("This record lacks the options of " + String.join(", ", missing)
                     + ". Name all nodes with --nodes while they run.");
@@ -94,10 +98,11 @@ final class PrivacyCommand implements Callable<Integer> {
     private static DataPlace joined(DataPlace one, DataPlace other) {
         return (one.getOn() ? one : other)
                 .toBuilder()
-                .clearAddresses()
-                .addAllAddresses(Stream.concat(one.getAddressesList().stream(), other.getAddressesList().stream())
-                        .distinct()
-                        .toList())
-                .build();
+                        .clearAddresses()
+                        .addAllAddresses(
+                                Stream.concat(one.getAddressesList().stream(), other.getAddressesList().stream())
+                                        .distinct()
+                                        .toList())
+                        .build();
     }
 }

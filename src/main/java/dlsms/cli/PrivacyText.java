@@ -17,7 +17,8 @@ final class PrivacyText {
     private PrivacyText() {}
 
     static String of(PrivacyRecord record) {
-        List<DataPlace> used = record.getPlacesList().stream().filter(DataPlace::getOn).toList();
+        List<DataPlace> used =
+                record.getPlacesList().stream().filter(DataPlace::getOn).toList();
         return head(record)
                 + section("To look at", record.getWarningsList(), PrivacyText::item)
                 + section("Which data, why, and for how long", record.getDataList(), PrivacyText::category)
@@ -46,7 +47,10 @@ final class PrivacyText {
                 + item("Special categories of data (Article 9): none are asked for")
                 + item("Nodes: " + String.join(", ", record.getNodesList()))
                 + (record.getPrivacyUrl().isEmpty() ? "" : item("Privacy notice: " + plain(record.getPrivacyUrl())))
-                + item("Made on " + LocalDate.ofInstant(Instant.ofEpochSecond(record.getCreateTime().getSeconds()), ZoneId.systemDefault()) + " from the settings of " + record.getNode());
+                + item("Made on "
+                        + LocalDate.ofInstant(
+                                Instant.ofEpochSecond(record.getCreateTime().getSeconds()), ZoneId.systemDefault())
+                        + " from the settings of " + record.getNode());
     }
 
     private static <T> String section(String title, List<T> parts, Function<T, String> text) {

@@ -8,8 +8,11 @@ import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Retention;
+import dlsms.seat.Scope;
+import dlsms.seat.Seat;
 import dlsms.seat.SeatSchedule;
 import dlsms.seat.SeatState;
+import dlsms.seat.Slot;
 import dlsms.seat.Timetable;
 import dlsms.seat.User;
 import dlsms.service.Call;
@@ -19,8 +22,12 @@ import dlsms.service.PastReservations;
 import dlsms.service.Result;
 import dlsms.sheet.SheetFile;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -97,7 +104,8 @@ public final class ReservationImports {
                 .toList();
         List<Entry> kept =
                 read.stream().filter(entry -> !known.isTooOld(entry, now)).toList();
-        var rows = new NewReservations(kept);
+        List<Entry> uncounted = withoutCounted(kept, known);
+        var rows = new NewReservations(uncounted);
         rows.earliest().ifPresent(start -> {
             seats.forEach(seat -> seat.after(start, Integer.MAX_VALUE).forEach(rows::compare));
             PastReservations.since(gateway.machine(), start, known.last(), Integer.MAX_VALUE, rows::compare);
@@ -106,7 +114,38 @@ public final class ReservationImports {
                 ? ""
                 : ", without " + (read.size() - kept.size()) + " rows that are older than the "
                         + known.retention().days() + " days for which history is kept";
-        return new Looked(rows, report(table, tooOld, rows, cells));
+        String counted = uncounted.size() == kept.size()
+                ? ""
+                : ", without " + (kept.size() - uncounted.size()) + " rows of days that are in the totals already";
+        return new Looked(rows, report(table, tooOld + counted, rows, cells));
+    }
+
+    private record AreaDay(Scope area, LocalDate day) {}
+
+    /** Totals name nobody, so a row can't be compared with them. A file that comes twice must not count twice. */
+    private List<Entry> withoutCounted(List<Entry> entries, Known known) {
+        Instant dropped = known.retention().names().droppedBefore();
+        Map<AreaDay, Boolean> hasTotals = new HashMap<>();
+        return entries.stream()
+                .filter(entry -> {
+                    Slot slot = entry.wanted().slot();
+                    Seat seat = known.seats()
+                            .seat(entry.wanted().seat())
+                            .orElseThrow()
+                            .seat();
+                    var when = new AreaDay(
+                            Scope.of(seat), known.calendars().at(seat).day(slot.start()));
+                    return !slot.end().isBefore(dropped) || !hasTotals.computeIfAbsent(when, this::hasTotals);
+                })
+                .toList();
+    }
+
+    private boolean hasTotals(AreaDay when) {
+        List<Scope> areas = new ArrayList<>();
+        gateway.machine()
+                .history()
+                .totals(when.area().branch(), when.day(), when.day(), each -> areas.add(each.area()));
+        return areas.contains(when.area());
     }
 
     private static ImportReport report(SheetFile.Table table, String remark, NewReservations rows, TableRows cells) {

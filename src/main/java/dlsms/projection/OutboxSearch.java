@@ -70,7 +70,9 @@ public final class OutboxSearch {
         long oldest = Math.max(dropped, applied - entriesMax);
         var found = new ArrayList<PersonalAudit>();
         for (long last = applied; last > oldest && found.size() <= rowsMax; last -= PIECE_ENTRIES) {
-            piece(last).reversed().forEach(entry -> found.addAll(PersonalAudit.of(entry, user).reversed()));
+            piece(last)
+                    .reversed()
+                    .forEach(entry -> found.addAll(PersonalAudit.of(entry, user).reversed()));
         }
         return PersonalAudit.Rows.of(found, rowsMax, oldest == dropped);
     }

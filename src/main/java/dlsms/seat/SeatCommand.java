@@ -38,7 +38,13 @@ public sealed interface SeatCommand {
 
     /** What came with {@link Level#TWO}. */
     sealed interface SinceTwo extends SinceOne
-            permits OwnMessages, MessagingCommand, PresenceCommand, PartyCommand, ImportReservations, NamesCommand, AccountCommand {
+            permits OwnMessages,
+                    MessagingCommand,
+                    PresenceCommand,
+                    PartyCommand,
+                    ImportReservations,
+                    NamesCommand,
+                    AccountCommand {
 
         @Override
         default Level since() {

@@ -124,8 +124,7 @@ public final class Server implements AutoCloseable {
         publicPort = Optional.of(parts.own(new PublicPort(config.grpcAddress(), api, metrics.calls(), io)));
         pages = Optional.of(serve(http, api.directCalls(metrics.calls()), new WallClocks(gateway), access));
         takePart(links, loop);
-        parts.own(new NameSweeper(gateway, useCases.noticeList())).start();
-        serveThemselves(gateway, bootstrap, links, metrics);
+        serveThemselves(useCases, bootstrap, links, metrics);
         ready();
         afterwards(metrics, tokens);
     }
@@ -241,7 +240,8 @@ public final class Server implements AutoCloseable {
     }
 
     /** Starts what the cluster does without requests. */
-    private void serveThemselves(Gateway gateway, Bootstrap bootstrap, PeerLinks links, NodeMetrics metrics) {
+    private void serveThemselves(UseCases useCases, Bootstrap bootstrap, PeerLinks links, NodeMetrics metrics) {
+        Gateway gateway = useCases.gateway();
         var level = parts.own(new LevelRaiser(gateway, links::reports));
         if (bootstrap.isFirstStart()) {
             level.raiseNew();
@@ -256,6 +256,7 @@ public final class Server implements AutoCloseable {
         }
         parts.own(new PeriodicChecks(looks)).start();
         parts.own(new ExpiryScheduler(gateway)).start();
+        parts.own(new NameSweeper(gateway, useCases.noticeList())).start();
         bootstrap.start();
     }
 

@@ -111,8 +111,7 @@ public final class NoticeList {
     private synchronized List<PersonalNotice> newest(UserId user, long applied, int max) {
         readUpTo(applied);
         List<PersonalNotice> found = new ArrayList<>();
-        for (Iterator<PersonalNotice> each = remembered.descendingIterator();
-                each.hasNext() && found.size() < max; ) {
+        for (Iterator<PersonalNotice> each = remembered.descendingIterator(); each.hasNext() && found.size() < max; ) {
             PersonalNotice notice = each.next();
             if (notice.user().equals(user)) {
                 found.add(notice);

@@ -6,17 +6,17 @@ import dlsms.seat.QueuedMessage;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.SeatState;
+import dlsms.seat.Timetable;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
-import dlsms.seat.Timetable;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** Collects what the nodes store about one person. Any thread. */
 public final class StoredData {
@@ -82,18 +82,18 @@ public final class StoredData {
     }
 
     private static Optional<Live> live(SeatState state, UserId user) {
-        return state.user(user)
-                .map(any -> new Live(Reservations.Held.of(state, user), state.timetable()));
+        return state.user(user).map(any -> new Live(Reservations.Held.of(state, user), state.timetable()));
     }
 
     private Searched search(UserId user, Live live, int searchedMax) {
         List<Reservation> own = live.own().with(gateway.machine().pastOf(user, LISTED_MAX + 1));
         var invitations = new TreeMap<Integer, Reservation>();
-        Consumer<Reservation> add = each -> each.party()
-                .guest(user)
-                .ifPresent(guest -> invitations.putIfAbsent(each.number(), each));
+        Consumer<Reservation> add =
+                each -> each.party().guest(user).ifPresent(guest -> invitations.putIfAbsent(each.number(), each));
         // The state's index of guests lacks the completed reservations that are still in memory.
-        live.seats().seats().forEach(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(add));
+        live.seats()
+                .seats()
+                .forEach(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(add));
         var seen = new AtomicInteger();
         PastReservations.show(gateway.machine(), live.own().newest(), searchedMax, past -> {
             seen.addAndGet(past.size());

@@ -67,13 +67,16 @@ public final class AuditLog {
     /** Returns the rows about a person. People get the rest of their data also while PostgreSQL is away. */
     CompletableFuture<PersonalFiles.Audit> of(UserId user, int entriesMax, int rowsMax) {
         if (!projections.hasDatabase()) {
-            return gateway.aside(() ->
-                    new PersonalFiles.Audit(false, outbox.of(user, gateway.appliedIndex(), entriesMax, rowsMax)));
+            return gateway.aside(
+                    () -> new PersonalFiles.Audit(false, outbox.of(user, gateway.appliedIndex(), entriesMax, rowsMax)));
         }
-        return projections.auditOf(user, rowsMax).thenApply(result -> new PersonalFiles.Audit(
-                true,
-                result instanceof Result.Ok<PersonalAudit.Rows> ok ? ok.value() : new PersonalAudit.Rows(List.of(), false)));
-    
+        return projections
+                .auditOf(user, rowsMax)
+                .thenApply(result -> new PersonalFiles.Audit(
+                        true,
+                        result instanceof Result.Ok<PersonalAudit.Rows> ok
+                                ? ok.value()
+                                : new PersonalAudit.Rows(List.of(), false)));
     }
 
     private CompletableFuture<Result<List<AuditEntry>>> entries(AuditQuery query, Predicate<Integer> erased) {

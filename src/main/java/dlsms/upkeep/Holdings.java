@@ -32,10 +32,13 @@ public record Holdings(
         List<Webhook> webhooks) {
 
     public static CompletableFuture<Result<Holdings>> read(Gateway gateway, Call call) {
-        List<String> nodes = gateway.node().status().membership().membership().members().stream()
-                .map(member -> member.id().value())
-                .toList();
-        return gateway.read(call, state -> of(state, nodes));
+        return new Members(gateway)
+                .list()
+                .thenCompose(result -> result.then(view -> {
+                    List<String> nodes =
+                            view.members().stream().map(Members.Member::id).toList();
+                    return gateway.read(call, state -> of(state, nodes));
+                }));
     }
 
     private static Holdings of(SeatState state, List<String> nodes) {

@@ -54,8 +54,8 @@ public final class PersonalFiles {
 
     private CompletableFuture<Result<File>> collect(Call call, UserId user) {
         return stored.of(call, user)
-                .thenCompose(result -> result.then(found ->
-                        audit(call, found.user()).thenApply(audit -> new Result.Ok<>(new File(found, audit), result.basis()))));
+                .thenCompose(result -> result.then(found -> audit(call, found.user())
+                        .thenApply(audit -> new Result.Ok<>(new File(found, audit), result.basis()))));
     }
 
     /** The outbox still has the name of somebody who was erased, so it isn't searched for them. */

@@ -2,15 +2,15 @@ package dlsms.upkeep;
 
 import dlsms.projection.AuditEntry;
 import dlsms.projection.AuditQuery;
+import dlsms.projection.PersonalAudit;
 import dlsms.projection.Projection;
 import dlsms.projection.ProjectionStatus;
 import dlsms.projection.VerificationReport;
+import dlsms.seat.UserId;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
 import dlsms.service.Inputs;
 import dlsms.service.Result;
-import dlsms.projection.PersonalAudit;
-import dlsms.seat.UserId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -51,15 +51,16 @@ final class DataCategories {
                         user -> !user.standing().profile().get(field).isEmpty()))
                 .map(field -> ", " + title(field))
                 .collect(Collectors.joining());
-        boolean notesUse = held.keeping().unusedMonths() > 0 || held.anybody(user -> user.life().used().isPresent());
+        boolean notesUse = held.keeping().unusedMonths() > 0
+                || held.anybody(user -> user.life().used().isPresent());
         add(
                 "accounts",
                 "accounts: student ID, name, role, blocks, time of creation" + fields + (notesUse ? ", last use" : ""),
                 "to know who has a seat, and which rules apply",
                 servers.signIn().isEmpty() ? "the person, staff or an import" : "the sign-in, staff or an import",
                 accountsKept(held.keeping()));
-        if (held.anybody(user ->
-                !user.passwordHash().isEmpty() || user.standing().code().isPresent())) {
+        if (held.anybody(
+                user -> !user.passwordHash().isEmpty() || user.standing().code().isPresent())) {
             add("passwords", "a hash of the password or of a one-time code", "to sign in", "the person", WITH_ACCOUNT);
         }
         if (!servers.signIn().isEmpty()
@@ -187,7 +188,9 @@ final class DataCategories {
                 "who changed what and when, the reasons that staff gave, and the notices that follow from it",
                 "to keep the nodes equal, to tell people, and to settle disputes",
                 "the system, staff",
-                servers.postgres().isEmpty() ? "as long as the nodes keep their history of changes" : "as long as the history of changes on the nodes and the audit log in PostgreSQL");
+                servers.postgres().isEmpty()
+                        ? "as long as the nodes keep their history of changes"
+                        : "as long as the history of changes on the nodes and the audit log in PostgreSQL");
         add(
                 "network_addresses",
                 "network addresses, with failed sign-ins and refused calls",

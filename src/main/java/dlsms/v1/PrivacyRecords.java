@@ -45,8 +45,8 @@ final class PrivacyRecords {
     private List<DataReader> readers() {
         List<DataReader> all = new ArrayList<>();
         all.add(reader("students", "Students and other users")
-                .setAccounts(held.people(user ->
-                        user.role() == Role.STUDENT && user.standing().branches().isEmpty()))
+                .setAccounts(held.people(user -> user.role() == Role.STUDENT
+                        && user.standing().branches().isEmpty()))
                 .setSees("They see their own data, and which seats are taken, but never by whom. A guest sees the"
                         + " host's name, and the host sees the name of a guest who has confirmed.")
                 .build());
@@ -64,8 +64,8 @@ final class PrivacyRecords {
                 .setSees("They can read the log of changes and make backups, which contain all data.")
                 .build());
         all.add(reader("programs", "Programs with the rights of staff or operators")
-                .setAccounts(held.programs(user ->
-                        user.role() != Role.STUDENT || !user.standing().branches().isEmpty()))
+                .setAccounts(held.programs(user -> user.role() != Role.STUDENT
+                        || !user.standing().branches().isEmpty()))
                 .setSees("They see what people with the same role see.")
                 .build());
         all.removeIf(group -> group.getAccounts() == 0);

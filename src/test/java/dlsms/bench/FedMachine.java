@@ -53,7 +53,8 @@ final class FedMachine implements AutoCloseable {
         this.folder = folder;
         open();
         RocksLogStore log = opened.orElseThrow().log();
-        log.found(new Membership(List.of(new Member(SELF, "", Member.Role.VOTER, database().disk()))));
+        log.found(new Membership(
+                List.of(new Member(SELF, "", Member.Role.VOTER, database().disk()))));
         log.append(Optional.of(new HardState(1, Optional.of(SELF))), List.of());
     }
 
@@ -77,7 +78,8 @@ final class FedMachine implements AutoCloseable {
 
     /** Applies a command of staff or of the system, which must not be refused. */
     Outcome must(Instant stamp, SeatCommand command) {
-        Outcome outcome = apply(stamp, List.of(new Request("", Actor.SYSTEM, command))).getFirst();
+        Outcome outcome =
+                apply(stamp, List.of(new Request("", Actor.SYSTEM, command))).getFirst();
         if (outcome instanceof Outcome.Rejected why) {
             throw new IllegalStateException(command.getClass().getSimpleName() + " on " + stamp + ": " + why.text());
         }
@@ -91,7 +93,8 @@ final class FedMachine implements AutoCloseable {
                 .gather(Gatherers.windowFixed(BATCH_ENTRIES))
                 .forEach(batch -> machine()
                         .apply(batch)
-                        .forEach(applied -> outcomes.add(SeatAnswer.of(applied.answer()).outcome())));
+                        .forEach(applied ->
+                                outcomes.add(SeatAnswer.of(applied.answer()).outcome())));
         if (unlogged.size() >= UNLOGGED_ENTRIES_MAX) {
             writeLog();
         }
@@ -101,7 +104,11 @@ final class FedMachine implements AutoCloseable {
     private LogEntry entry(Instant stamp, Request request) {
         index += 1;
         var entry = LogEntry.chained(
-                chain, new LogPosition(1, index), LogEntry.Kind.COMMAND, Micros.of(stamp), CommandCodec.encode(request));
+                chain,
+                new LogPosition(1, index),
+                LogEntry.Kind.COMMAND,
+                Micros.of(stamp),
+                CommandCodec.encode(request));
         chain = entry.chain();
         unlogged.add(entry);
         return entry;

@@ -54,13 +54,17 @@ public final class TenYears implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (!(scale >= SCALE_MIN && scale <= 1) || years < 1 || keep.filter(Files::exists).isPresent()) {
+        if (!(scale >= SCALE_MIN && scale <= 1)
+                || years < 1
+                || keep.filter(Files::exists).isPresent()) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--scale is 0.001 to 1, --years at least 1, and --keep a new folder");
         }
         Path folder = keep.isPresent() ? keep.get() : Files.createTempDirectory(Path.of("target"), "years-");
         try {
-            run(Files.createDirectories(folder.toAbsolutePath().resolve("data")), spec.commandLine().getOut());
+            run(
+                    Files.createDirectories(folder.toAbsolutePath().resolve("data")),
+                    spec.commandLine().getOut());
         } finally {
             if (keep.isEmpty()) {
                 YearFigures.delete(folder);

@@ -20,13 +20,16 @@ class TenYearsIT {
 
     @Test
     void accountsEndAndNamesGo() {
-        assertThat(run("--scale", "0.001", "--years", "7", "--at", "1")).as("%s", out).isZero();
+        assertThat(run("--scale", "0.001", "--years", "7", "--at", "1"))
+                .as("%s", out)
+                .isZero();
         YearFigures first = bench.figures().getFirst();
         YearFigures last = bench.figures().getLast();
         assertThat(out.toString()).contains(YearFigures.HEADING, first.row(), last.row());
         assertThat(last.counts().enrolled()).isEqualTo(140);
         assertThat(last.counts().accounts()).isBetween(last.counts().studying(), 100);
-        assertThat(last.counts().reservations()).isGreaterThan(6 * first.counts().reservations());
+        assertThat(last.counts().reservations())
+                .isGreaterThan(6 * first.counts().reservations());
         assertThat(last.snapshot().bytes()).isBetween(1L, 3 * first.snapshot().bytes());
     }
 

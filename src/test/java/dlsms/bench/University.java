@@ -1,8 +1,8 @@
 package dlsms.bench;
 
 import dlsms.codec.Request;
-import dlsms.seat.AccountReview;
 import dlsms.seat.AccountCommand;
+import dlsms.seat.AccountReview;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.Cluster;
@@ -162,7 +162,8 @@ final class University {
     /** @param share of the seats that are reserved in each part of the day */
     private void day(double share) {
         var review = new AccountReview(state(), midnight);
-        Stream<UserId> signedIn = IntStream.iterate(days % SIGN_IN_DAYS, at -> at < students.size(), at -> at + SIGN_IN_DAYS)
+        Stream<UserId> signedIn = IntStream.iterate(
+                        days % SIGN_IN_DAYS, at -> at < students.size(), at -> at + SIGN_IN_DAYS)
                 .mapToObj(at -> students.get(at).id())
                 .filter(id -> review.isUseNew(state().user(id).orElseThrow()));
         inPieces(signedIn, AccountCommand.NoteUse::new);
@@ -186,12 +187,14 @@ final class University {
                 requests.add(by(user, new SeatCommand.Reserve(user, seat, slot)));
                 if (dice.nextInt(100) == 0) {
                     UserId late = anybody();
-                    requests.add(by(late, new SeatCommand.JoinWaitlist(late, Optional.of(seat), "", Optional.of(start))));
+                    requests.add(
+                            by(late, new SeatCommand.JoinWaitlist(late, Optional.of(seat), "", Optional.of(start))));
                 }
             }
         }
         List<Reservation> made = fed.apply(midnight, requests).stream()
-                .flatMap(outcome -> outcome instanceof Outcome.Reserved(Reservation one) ? Stream.of(one) : Stream.empty())
+                .flatMap(outcome ->
+                        outcome instanceof Outcome.Reserved(Reservation one) ? Stream.of(one) : Stream.empty())
                 .toList();
         reservations += made.size();
         return made;
@@ -204,7 +207,10 @@ final class University {
     /** The pages send a request id with each write. */
     private Request by(UserId user, SeatCommand command) {
         String id = new UUID(dice.nextLong(), dice.nextLong()).toString();
-        return new Request(id, new Actor(user, Role.STUDENT, state().user(user).orElseThrow().name()), command);
+        return new Request(
+                id,
+                new Actor(user, Role.STUDENT, state().user(user).orElseThrow().name()),
+                command);
     }
 
     /** Of ten students, eight come, one cancels, and one stays away. */
@@ -215,7 +221,9 @@ final class University {
         for (Reservation each : part) {
             int chance = dice.nextInt(10);
             if (chance > 0) {
-                requests.add(by(each.user(), chance == 1 ? new SeatCommand.Cancel(each.id()) : new SeatCommand.CheckIn(each.id())));
+                requests.add(by(
+                        each.user(),
+                        chance == 1 ? new SeatCommand.Cancel(each.id()) : new SeatCommand.CheckIn(each.id())));
             }
         }
         fed.apply(start, requests);
@@ -232,7 +240,8 @@ final class University {
     private void upkeep() {
         var review = new AccountReview(state(), midnight);
         inPieces(state().users().stream().filter(review::isDue).map(User::id), AccountCommand.ReviewAccounts::new);
-        search.run(OldNamesSearch.Moment.of(state(), midnight).orElseThrow(), List.of(), drop -> fed.must(midnight, drop));
+        search.run(
+                OldNamesSearch.Moment.of(state(), midnight).orElseThrow(), List.of(), drop -> fed.must(midnight, drop));
         fed.writeLog();
     }
 

@@ -105,7 +105,14 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
         String id = FedMachine.SELF.value();
         List<String> command = List.of(
                 Path.of("bin/dlsms-node").toAbsolutePath().toString(),
-                "--id", id, "--data", data.toString(), "--grpc-port", "0", "--http-port", "0");
+                "--id",
+                id,
+                "--data",
+                data.toString(),
+                "--grpc-port",
+                "0",
+                "--http-port",
+                "0");
         var node = new RealNode(
                 new RealNode.NodePlan(id, NodePlace.onLoopback(logs), new RealNode.Ports(0, 0, 0), command));
         long begin = System.nanoTime();
@@ -125,7 +132,10 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
     }
 
     private static long size(Path folder) throws IOException {
-        return tree(folder).stream().filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+        return tree(folder).stream()
+                .filter(Files::isRegularFile)
+                .mapToLong(file -> file.toFile().length())
+                .sum();
     }
 
     private static Path copy(Path folder, Path to) throws IOException {

@@ -25,7 +25,8 @@ class PrivacyCommandTest {
 
     private static NodeAtHand start(Path folder, Map<NodeOption, String> options) {
         var node = new NodeAtHand(folder, options);
-        await().atMost(Duration.ofMinutes(1)).until(() -> node.type("user", "find", "Jack").out().contains("S2021010"));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> node.type("user", "find", "Jack").out().contains("S2021010"));
         return node;
     }
 
@@ -55,11 +56,15 @@ class PrivacyCommandTest {
     private static void savesAFile(NodeAtHand node, Path file) throws Exception {
         assertThat(node.type("user", "data", "nobody", file.toString()).code()).isNotZero();
         assertThat(file).doesNotExist();
-        assertThat(node.type("user", "data", "S2021002", file.toString()).code()).isZero();
+        assertThat(node.type("user", "data", "S2021002", file.toString()).code())
+                .isZero();
         JsonObject data = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
         assertThat(data.getAsJsonObject("account").get("card").getAsString()).isEqualTo("B7");
-        assertThat(data.get("audit_entries").toString()).contains("UserRegistered", "→ B7").doesNotContain("Alice");
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
+        assertThat(data.get("audit_entries").toString())
+                .contains("UserRegistered", "→ B7")
+                .doesNotContain("Alice");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
         assertThat(node.type("user", "data", "S2021002", file.toString()).code())
                 .isEqualTo(ExitCode.ALREADY_THERE.number());
     }
@@ -71,17 +76,23 @@ class PrivacyCommandTest {
             Thread.startVirtualThread(() -> hangUp(socket));
             String at = "127.0.0.1:" + socket.getLocalPort();
             try (var node = start(folder, everything(at, folder))) {
-                await().until(() -> node.type("webhook", "add", "sms", "http://" + at + "/hush").code() == 0);
+                await().until(() -> node.type("webhook", "add", "sms", "http://" + at + "/hush")
+                                .code()
+                        == 0);
                 String text = node.type("privacy").out();
                 Files.writeString(Path.of("target/privacy.md"), text);
                 assertThat(text)
                         .contains("postgresql://" + at + "/seats", "redis://" + at, "sms at 127.0.0.1")
                         .contains("CAS at http://" + at, "n1: " + folder, "Mails go to the mail server unencrypted")
                         .doesNotContain("hush", "whsec_", "Not set up");
-                JsonObject json = JsonParser.parseString(node.type("privacy", "--json").out()).getAsJsonObject();
-                assertThat(json.getAsJsonArray("places")).hasSize(10).allMatch(
-                        place -> place.getAsJsonObject().get("on").getAsBoolean());
-                NodeAtHand.Said saved = node.type("user", "data", "S2021001", folder.resolve("a.json").toString());
+                JsonObject json = JsonParser.parseString(
+                                node.type("privacy", "--json").out())
+                        .getAsJsonObject();
+                assertThat(json.getAsJsonArray("places"))
+                        .hasSize(10)
+                        .allMatch(place -> place.getAsJsonObject().get("on").getAsBoolean());
+                NodeAtHand.Said saved = node.type(
+                        "user", "data", "S2021001", folder.resolve("a.json").toString());
                 assertThat(saved.out()).contains("is written", "audit_entries may lack entries");
                 assertThat(saved.code()).isEqualTo(ExitCode.PROBLEMS_FOUND.number());
             }

@@ -3,15 +3,15 @@ package dlsms.grpc;
 import dlsms.account.Access;
 import dlsms.gate.Gate;
 import dlsms.original.OriginalApi;
+import dlsms.server.Installations;
+import dlsms.server.NodeOption;
+import dlsms.server.ServerConfig;
 import dlsms.service.OneNode;
 import dlsms.service.SeatFeed;
 import dlsms.upkeep.Backups;
 import dlsms.v1.V1;
-import dlsms.server.Installations;
-import dlsms.server.NodeOption;
-import dlsms.server.ServerConfig;
-import java.util.Map;
 import java.util.ArrayList;
+import java.util.Map;
 
 /** All services of the product over one node, put together as {@code Server} does it. */
 public final class WholeApi {

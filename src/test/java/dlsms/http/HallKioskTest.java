@@ -81,7 +81,8 @@ class HallKioskTest {
         browser.press(".free-seats button");
         browser.await("[role=status]", "is yours until");
         looksFine("kiosk-sits");
-        assertThat(node.send(node.by(WebNode.ALICE, "/v1/users/me/reservations")).body())
+        assertThat(node.send(node.by(WebNode.ALICE, "/v1/users/me/reservations"))
+                        .body())
                 .containsPattern("\"end_time\":\\s*\"[^\"]*:(00|15|30|45):00Z");
         assertThat(browser.text()).doesNotContain("Alice", "S2021001");
         browser.press("[data-action=END]");

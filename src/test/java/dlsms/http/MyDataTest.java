@@ -60,7 +60,8 @@ class MyDataTest {
         meetOthers(seat, room);
         getMessages();
         change(ALICE, "{'group':'doctoral','email':'alice@uni.example','messages':'offers:mail','reason':'Asked us'}");
-        await().atMost(PATIENCE).untilAsserted(() -> assertThat(lane.get(ALICE, OWN).toString()).contains("Asked us"));
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(lane.get(ALICE, OWN).toString()).contains("Asked us"));
     }
 
     private static void useSeats(int seat) {
@@ -91,14 +92,23 @@ class MyDataTest {
     private static void getMessages() {
         String browser = "{'endpoint':'%sprivate-path','p256dh':'private-key','auth':'private-auth'}";
         lane.by(ALICE, "/v1/users/me/pushSubscriptions", browser.formatted(SentNotifications.PUSH_SERVICE));
-        String hash = ok(node.one.gateway.read(system(), state -> state.user(new UserId(ALICE))).join())
+        String hash = ok(node.one
+                        .gateway
+                        .read(system(), state -> state.user(new UserId(ALICE)))
+                        .join())
                 .orElseThrow()
                 .passwordHash();
         var identity = new ExternalIdentity("https://login.uni.example", "a-4711");
         propose(new SeatCommand.LinkPerson(identity, "S2021001", "Alice", UserChange.NONE, hash));
         for (int user : List.of(ALICE, CHARLIE)) {
-            PersonalNotice notice = ok(node.one.useCases.noticeList().of(system(), new UserId(user)).join()).getFirst();
-            var mail = new QueuedMessage("m" + user, MessageChannel.MAIL, "", notice, notice.time().plusSeconds(9_000));
+            PersonalNotice notice = ok(node.one
+                            .useCases
+                            .noticeList()
+                            .of(system(), new UserId(user))
+                            .join())
+                    .getFirst();
+            var mail = new QueuedMessage(
+                    "m" + user, MessageChannel.MAIL, "", notice, notice.time().plusSeconds(9_000));
             propose(new MessagingCommand.QueueMessages(List.of(mail)));
         }
     }
@@ -130,7 +140,11 @@ class MyDataTest {
     private static List<String> column(JsonObject data, String list, String... fields) {
         return data.getAsJsonArray(list).asList().stream()
                 .map(JsonElement::getAsJsonObject)
-                .map(row -> String.join(" ", Stream.of(fields).map(field -> row.get(field).getAsString()).toList()))
+                .map(row -> String.join(
+                        " ",
+                        Stream.of(fields)
+                                .map(field -> row.get(field).getAsString())
+                                .toList()))
                 .map(String::strip)
                 .toList();
     }
@@ -139,7 +153,8 @@ class MyDataTest {
     void sheGetsAllOfHers() {
         JsonObject data = lane.get(ALICE, OWN);
         assertThat(data.get("account").toString()).contains("alice@uni.example", "04A1", "offers:mail", "doctoral");
-        assertThat(data.getAsJsonObject("account").getAsJsonArray("no_show_times")).hasSize(1);
+        assertThat(data.getAsJsonObject("account").getAsJsonArray("no_show_times"))
+                .hasSize(1);
         assertThat(data.getAsJsonObject("passage").get("branch").getAsString()).isEqualTo("Lane");
         assertThat(column(data, "identities", "subject")).containsExactly("a-4711");
         assertThat(column(data, "push_subscriptions", "push_service")).containsExactly("push.example");
@@ -172,9 +187,11 @@ class MyDataTest {
             assertThat(node.send(node.by(other, hers)).statusCode()).isEqualTo(403);
         }
         assertThat(node.send(node.request(hers)).statusCode()).isEqualTo(401);
-        assertThat(node.send(node.byStaff("/v1/users/999/personalData")).statusCode()).isEqualTo(404);
+        assertThat(node.send(node.byStaff("/v1/users/999/personalData")).statusCode())
+                .isEqualTo(404);
         assertThat(node.send(node.by(ALICE, "/v1/privacyRecord")).statusCode()).isEqualTo(403);
-        assertThat(json(node.send(node.byStaff("/v1/users/student:S2021001/personalData"))).get("audit_entries"))
+        assertThat(json(node.send(node.byStaff("/v1/users/student:S2021001/personalData")))
+                        .get("audit_entries"))
                 .isEqualTo(lane.get(ALICE, OWN).get("audit_entries"));
     }
 
@@ -192,7 +209,8 @@ class MyDataTest {
             show(browser, "en", "Last passage through a gate");
             Path own = downloadsTo(browser, folder.resolve("own"));
             browser.keys(Keys.TAB, Keys.ENTER);
-            assertThat(saved(own).get("reservations")).isEqualTo(lane.get(ALICE, OWN).get("reservations"));
+            assertThat(saved(own).get("reservations"))
+                    .isEqualTo(lane.get(ALICE, OWN).get("reservations"));
             show(browser, "de", "Versäumte Reservierungen");
             show(browser, "zh", "更改日志");
             browser.run("localStorage.setItem('dlsms.language', 'en')");
@@ -211,7 +229,9 @@ class MyDataTest {
         browser.run("document.querySelectorAll('.stored details').forEach(each => { each.open = true; })");
         browser.await(".stored .reservations", "H7");
         assertThat(browser.barriers()).isEmpty();
-        assertThat(browser.find(".stored").getText()).contains("alice@uni.example", "Asked us").doesNotContain("{");
+        assertThat(browser.find(".stored").getText())
+                .contains("alice@uni.example", "Asked us")
+                .doesNotContain("{");
         assertThat(browser.isWiderThanWindow()).isFalse();
         browser.run("document.querySelectorAll('.stored details:not(.reservations, .invitations)')"
                 + ".forEach(each => { each.open = false; }); document.querySelector('.my-data').scrollIntoView()");
@@ -243,7 +263,8 @@ class MyDataTest {
 
     private static JsonObject read(Path folder) throws Exception {
         try (var files = Files.newDirectoryStream(folder, "library-data-S2021001-*.json")) {
-            return JsonParser.parseString(Files.readString(files.iterator().next())).getAsJsonObject();
+            return JsonParser.parseString(Files.readString(files.iterator().next()))
+                    .getAsJsonObject();
         }
     }
 }

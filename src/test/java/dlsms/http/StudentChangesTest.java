@@ -131,6 +131,10 @@ class StudentChangesTest {
         browser.await(".undo", "Changed to A21");
         assertThat(held()).containsExactly(held(A1 + 20, at(day, 11), at(day, 14)));
 
+        anotherSeatAndACancellationAreTakenBack(day);
+    }
+
+    private void anotherSeatAndACancellationAreTakenBack(LocalDate day) {
         browser.pressText("Change");
         browser.find(".asks");
         browser.press(".when");

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.ImportReservations;
+import dlsms.seat.NamesCommand;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
@@ -210,6 +211,18 @@ class ReservationImportsTest {
         ImportReport again = take(table, false);
         assertThat(again.counts().added()).isZero();
         assertThat(again.format()).endsWith("without 2 rows that are older than the 2 days for which history is kept");
+    }
+
+    @Test
+    void whatIsInTheTotalsDoesNotCountTwice() {
+        String table = TITLES + row(5, 14_400, 14_460, "completed") + row(6, 14_400, 14_460, "no-show");
+        assertThat(take(table, false).counts().added()).isEqualTo(2);
+        ok(does(STAFF, new NamesCommand.KeepNames(2)));
+        await().until(() ->
+                one.gateway.machine().history().names().droppedBefore().isAfter(Instant.EPOCH));
+        ImportReport again = take(table + row(5, 28_800, 28_860, "completed"), false);
+        assertThat(again.counts().added()).isEqualTo(1);
+        assertThat(again.format()).endsWith("without 2 rows of days that are in the totals already");
     }
 
     @Test

@@ -48,12 +48,7 @@ final class NewerCommands {
             case SIT_DOWN_WITH_PROOF ->
                 new SeatCommand.SitDown(user, seat, now.plus(Step.minutes(step.length())), proof(step));
             case MOVE_WITH_PROOF -> new SeatCommand.Move(newest, seat, proof(step), Optional.empty());
-            case MOVE_IN_TIME ->
-                new SeatCommand.Move(
-                        newest,
-                        seat,
-                        Optional.empty(),
-                        Optional.of(step.length() % 2 == 0 ? step.slot(now) : hours(step, now)));
+            case MOVE_IN_TIME -> new SeatCommand.Move(newest, seat, Optional.empty(), Optional.of(anyTime(step, now)));
             case KEEP_NAMES ->
                 new NamesCommand.KeepNames(step.length() % 6 == 0 ? step.length() - 7 : step.from() % 2 + 1);
             case DROP_NAMES -> NaiveNames.command(step, now, newest);
@@ -76,6 +71,10 @@ final class NewerCommands {
                         .toList());
             default -> throw new IllegalStateException("no command for " + step.kind());
         };
+    }
+
+    private static Slot anyTime(Step step, Instant now) {
+        return step.length() % 2 == 0 ? step.slot(now) : hours(step, now);
     }
 
     /** Most are over, some for more than a day. They end at full hours, so that the same one comes again. */

@@ -82,10 +82,14 @@ class PersonalDataTest {
 
     /** The values of fields for which any value of their type would not show in the file. */
     private static final Map<String, Object> CHOSEN = Map.of(
-            "Profile.texts", Stream.of(ProfileField.values()).map(ProfileField::name).toList(),
-            "AccountStanding.flags", List.of(AccountFlag.values()),
-            "PersonalNotice.kind", PersonalNotice.Kind.CANCELLED,
-            "EmptyReport.isOpen", false);
+            "Profile.texts",
+            Stream.of(ProfileField.values()).map(ProfileField::name).toList(),
+            "AccountStanding.flags",
+            List.of(AccountFlag.values()),
+            "PersonalNotice.kind",
+            PersonalNotice.Kind.CANCELLED,
+            "EmptyReport.isOpen",
+            false);
 
     private final Set<String> fields = new TreeSet<>();
     private final SortedMap<String, String> listed = new TreeMap<>();
@@ -119,14 +123,17 @@ class PersonalDataTest {
     void theListNamesEverythingThatIsStored() throws Exception {
         Set<String> stored = new TreeSet<>(fields);
         stored.addAll(kinds(StateRecord.class).toList());
-        for (String name : List.of("seat.ProfileField", "seat.AccountFlag", "storage.ColumnFamily", "storage.MetaKey")) {
+        for (String name :
+                List.of("seat.ProfileField", "seat.AccountFlag", "storage.ColumnFamily", "storage.MetaKey")) {
             Class<?> type = Class.forName("dlsms." + name);
             Stream.of(type.getDeclaredFields())
                     .filter(field -> field.isEnumConstant() || field.getType() == byte[].class)
                     .forEach(field -> stored.add(type.getSimpleName() + "." + field.getName()));
         }
         stored.addAll(tables());
-        assertThat(stored).as("add it to the file and to %s", LIST).containsExactlyInAnyOrderElementsOf(listed.keySet());
+        assertThat(stored)
+                .as("add it to the file and to %s", LIST)
+                .containsExactlyInAnyOrderElementsOf(listed.keySet());
     }
 
     @Test
@@ -161,7 +168,9 @@ class PersonalDataTest {
         List<String> tables = new ArrayList<>();
         try (Stream<Path> scripts = Files.list(MIGRATIONS)) {
             for (Path script : scripts.toList()) {
-                create.matcher(Files.readString(script)).results().forEach(each -> tables.add("table." + each.group(1)));
+                create.matcher(Files.readString(script))
+                        .results()
+                        .forEach(each -> tables.add("table." + each.group(1)));
             }
         }
         return tables;
@@ -186,7 +195,9 @@ class PersonalDataTest {
             fields.add(name);
             values.add(CHOSEN.containsKey(name) ? CHOSEN.get(name) : value(component.getGenericType(), name));
         }
-        Class<?>[] types = Stream.of(record.getRecordComponents()).map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Class<?>[] types = Stream.of(record.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
         return record.getDeclaredConstructor(types).newInstance(values.toArray());
     }
 
