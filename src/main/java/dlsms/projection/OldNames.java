@@ -36,7 +36,8 @@ final class OldNames {
     /** An entry is about people if it changed an account or what belongs to one. */
     private static final String ABOUT_PEOPLE =
             RANGE + "AND log_index IN (SELECT log_index FROM projection.audit_log WHERE" + RANGE + """
-            AND (jsonb_exists(coalesce(after, before), 'user_id') OR jsonb_exists(coalesce(after, before), 'staff')))""";
+            AND (jsonb_exists(coalesce(after, before), 'user_id')
+                OR jsonb_exists(coalesce(after, before), 'staff')))""";
 
     private static final String SEALED = "SELECT number, seal, " + AuditSeal.COLUMNS
             + " FROM projection.audit_log WHERE number IS NOT NULL AND" + ABOUT_PEOPLE;
@@ -48,8 +49,8 @@ final class OldNames {
             WHERE""" + ABOUT_PEOPLE;
 
     private static final String NOTIFICATIONS = "DELETE FROM projection.notifications WHERE" + RANGE;
-    private static final String DONE =
-            "UPDATE projection.clusters SET nameless_index = :through WHERE number = :cluster AND nameless_index = :after";
+    private static final String DONE = "UPDATE projection.clusters SET nameless_index = :through "
+            + "WHERE number = :cluster AND nameless_index = :after";
 
     private final Handle handle;
     private final int ownCluster;

@@ -87,20 +87,17 @@ public final class DataTools {
      */
     public static String restore(Restoring wanted, Optional<Path> newer) {
         BackupInfo backup = reading(wanted.file(), input -> new BackupReader(input).info());
-        Optional<LaterErasures> known = newer.isPresent()
-                ? Optional.of(
-                        erasures(newer.get(), backup)
-                                .orElseThrow(
-                                        () -> FatalCondition.usage(
-                                                "--erasures-from: " + newer.get()
-                                                        + " is not the readable folder of a stopped node of this cluster, or is older than the backup")))
-                : erasures(wanted.data(), backup);
+        Optional<LaterErasures> known = erasures(newer.orElse(wanted.data()), backup);
+        if (known.isEmpty() && newer.isPresent()) {
+            throw FatalCondition.usage("--erasures-from: " + newer.get()
+                    + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
+        }
         String restored = restore(wanted);
-        return restored + "\n"
-                + known.map(erasures -> "accounts that were erased after the backup and are erased again at the start: "
-                                + erasures.noteIn(wanted.data()))
-                        .orElse(
-                                "erasures after the backup are not known: repeat them, or restore with --erasures-from");
+        if (known.isEmpty()) {
+            return restored + "\nerasures after the backup are not known: repeat them, or restore with --erasures-from";
+        }
+        return restored + "\naccounts that were erased after the backup and are erased again at the start: "
+                + known.get().noteIn(wanted.data());
     }
 
     // Damage is a usual reason for a restore, so a folder that can't be read must not prevent it.

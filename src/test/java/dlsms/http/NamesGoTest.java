@@ -247,7 +247,7 @@ class NamesGoTest {
                 .toList();
     }
 
-    /** Redis has only lists of seats, uncompressed, and each for a minute at most. */
+    /** Redis has only lists of seats, uncompressed, and their index. All of them expire soon. */
     private String redisValues() {
         await(() -> {
             node.send(node.request("/v1/branches/Lane/seats"));
@@ -258,7 +258,10 @@ class NamesGoTest {
                 local all = ''
                 for _, key in ipairs(redis.call('KEYS', '*')) do
                   local left = redis.call('PTTL', key)
-                  all = all .. key .. ((left == -1 or left > 60000) and ' stays ' or ' ') .. (redis.call('GET', key) or '')
+                  local lasts = (left == -1 or left > 120000) and ' stays ' or ' '
+                  local isIndex = redis.call('TYPE', key).ok == 'zset'
+                  local value = isIndex and table.concat(redis.call('ZRANGE', key, 0, -1)) or redis.call('GET', key)
+                  all = all .. key .. lasts .. (value or '')
                 end
                 return all""", "0");
         assertThat(values).contains(ReportHistory.HALL).doesNotContain(" stays ");

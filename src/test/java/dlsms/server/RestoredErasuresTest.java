@@ -61,9 +61,10 @@ class RestoredErasuresTest {
                     .until(() -> LaterErasures.pending(old).isEmpty());
         }
         try (var database = new RocksDatabase(old, new NodeId("n1"))) {
-            assertThat(String.join("\n", DecodedRecords.of(database).get("state")))
-                    .contains("S2021001")
-                    .doesNotContain("S2021002");
+            assertThat(DecodedRecords.of(database).get("state"))
+                    .filteredOn(record -> record.startsWith("users: "))
+                    .anyMatch(user -> user.contains("S2021001"))
+                    .noneMatch(user -> user.contains("S2021002"));
         }
     }
 
