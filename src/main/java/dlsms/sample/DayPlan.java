@@ -89,6 +89,7 @@ final class DayPlan {
     private void fill(Room room, List<Place> places) {
         List<Use> uses = places.stream()
                 .filter(place -> place.room() == room && !place.desk().isClosed())
+                .filter(place -> !isLeftFree(place))
                 .map(Use::new)
                 .toList();
         Instant end = day.plusDays(1).atTime(6, 0).atZone(ZONE).toInstant();
@@ -109,6 +110,12 @@ final class DayPlan {
                     .limit(Math.max(0, wanted - (today.size() - free.size())))
                     .forEach(use -> add(use, now));
         }
+    }
+
+    /** Each day some other seats of the first room get no visitors, so that a newcomer finds one even at noon. */
+    private boolean isLeftFree(Place place) {
+        int number = Integer.parseInt(place.desk().label().substring(1));
+        return place.room() == Rooms.FIRST && (number + day.toEpochDay()) % 7 == 0;
     }
 
     private double demand(Room room, Instant moment) {

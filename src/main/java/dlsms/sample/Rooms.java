@@ -17,7 +17,7 @@ final class Rooms {
 
     /** Students begin with the area of the branch's first seat, and staff with the first in the alphabet. */
     static final Room FIRST = new Room(
-            CITY, new Name("Great Reading Room", "Großer Lesesaal", "大阅览室"), "1", "R", new Use(.9, .4, false), """
+            CITY, new Name("Great Reading Room", "Großer Lesesaal", "大阅览室"), "1", "R", new Use(.92, .47, false), """
             [ ~~~~~~~   ~~~~~~~
               p p p p   p p p p
             ! =======   ======= !

@@ -42,7 +42,7 @@ class ManualPictures {
             alice.browser.press(".sheet button.main");
             alice.browser.await(".mine", "Check in by");
             keep(alice.browser, "reserved");
-            alice.browser.resize(1_200, 760);
+            alice.browser.resize(1_060, 820);
             keep(alice.browser, "seats");
         }
     }
@@ -71,6 +71,10 @@ class ManualPictures {
                 Date = class extends Date {
                   constructor(...given) { super(...(given.length ? given : [Date.now()])); }
                   static now() { return super.now() + %d; }
+                };
+                const header = Headers.prototype.get; // pages set their clock by the header Date
+                Headers.prototype.get = function (name) {
+                  return name.toLowerCase() === 'date' ? new Date().toUTCString() : header.call(this, name);
                 };""".formatted(ahead.plusSeconds(10).toMillis());
         alice.browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
         return new LivingLibrary(alice.node, 1, ahead);
@@ -79,7 +83,7 @@ class ManualPictures {
     private static void keep(Browser browser, String name) throws IOException {
         browser.rest();
         assertThat(browser.barriers()).as(name).isEmpty();
-        var picture = browser.tell("Page.captureScreenshot", Map.of("format", "webp", "quality", 75));
+        var picture = browser.tell("Page.captureScreenshot", Map.of("format", "webp", "quality", 60));
         byte[] bytes = Base64.getDecoder().decode(picture.get("data").toString());
         assertThat(bytes).hasSizeLessThan(BYTES_MAX);
         Files.createDirectories(PICTURES);

@@ -43,7 +43,7 @@ class DayPlanTest {
 
         assertThat(moments)
                 .allSatisfy(moment ->
-                        assertThat(seated(first, moment)).as("%s", moment).isBetween(10L, 53L));
+                        assertThat(seated(first, moment)).as("%s", moment).isBetween(10L, 50L));
     }
 
     @Test
