@@ -98,6 +98,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
 
     private void put(SeatEvent.Changed changed) {
         switch (changed.record()) {
+            case User gone when changed.after().isEmpty() -> users.remove(gone.id());
             case User user -> users.put(user.id(), user);
             case Seat seat -> seats.put(seat.id(), seat);
             case Reservation reservation when reservation.status().blocks() -> live.put(reservation.id(), reservation);
