@@ -30,7 +30,8 @@ export function capacityNotice() {
   return html`
     ${known?.users_nearly_full ? html`<p class="alert full no-print">
       ${say('ends.users-full', { count: figure(known.user_count), max: figure(known.users_max) })}
-      ${location.hash === '#accounts' ? nothing : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>` : nothing}
+      ${location.hash === '#accounts' ? nothing
+        : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>` : nothing}
     ${known?.seats_nearly_full ? html`<p class="alert full no-print">
       ${say('ends.seats-full', { count: figure(known.seat_count), max: figure(known.seats_max) })}</p>` : nothing}`;
 }
