@@ -110,16 +110,16 @@ export const sitDown = (seat, until) => proven(async (code) => {
 /**
  * Moves a reservation to another seat, or to another time if one is given.
  *
- * @param {Reservation} old @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [period]
+ * @param {Reservation} old @param {{id?: number}} seat @param {{start_time: Date, end_time: Date}} [times]
  * @returns {Promise<void>}
  */
-export const moveTo = (old, seat, period) => proven(async (code) => {
-  const moved = await post(`/v1/reservations/${old.id}:move`, { seat_id: seat.id, code, ...period });
+export const moveTo = (old, seat, times) => proven(async (code) => {
+  const moved = await post(`/v1/reservations/${old.id}:move`, { seat_id: seat.id, code, ...times });
   const [from, until] = [time(moved.start_time), time(moved.end_time)];
-  const before = period && { start_time: time(old.start_time), end_time: time(old.end_time) };
+  const before = times && { start_time: time(old.start_time), end_time: time(old.end_time) };
   const name = seatName(seat.id);
   page.undo = {
-    text: say('undo.changed', { to: period ? `${name}, ${period(from, until)}` : name }),
+    text: say('undo.changed', { to: times ? `${name}, ${period(from, until)}` : name }),
     freed: [old],
     act: () => moveTo(moved, { id: old.seat_id }, before),
   };

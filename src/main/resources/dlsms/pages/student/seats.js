@@ -141,10 +141,10 @@ function cards() {
 }
 
 /** @param {import('./page.js').Reservation} old */
-const changing = (old) => html`
+const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
   <section class="card changing" aria-label=${say('change.act')}>
     <p class="grow">
-      ${say('change.title', { seat: seatName(old.seat_id), when: period(time(old.start_time), time(old.end_time)) })}
+      ${say('change.title', { seat: seatName(seat), when: period(time(start), time(end)) })}
     </p>
     <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
   </section>`;
