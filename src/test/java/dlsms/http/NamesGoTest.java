@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -68,9 +69,12 @@ class NamesGoTest {
             return List.of(name, id, card, mail);
         }
 
-        /** Matches the person's number in a decoded record and in a row as JSON. */
+        /**
+         * Matches the person's number in a decoded record and in a row as JSON. The command that drops names lists the
+         * accounts that it cleans as "user_ids", but it says neither where nor when.
+         */
         String link() {
-            return "user_ids?\\\\?\"?: ?" + number + "\\b";
+            return "user_id\\\\?\"?: ?" + number + "\\b";
         }
     }
 
@@ -147,9 +151,10 @@ class NamesGoTest {
         lane.rules("'week_minutes_max':600");
         int seat = lane.seat("'area':'" + ReportHistory.HALL + "'");
         String hers = LaneLibrary.path(lane.reserve(zora.number(), seat, Duration.ZERO, ""));
-        lane.anybody(
-                "/v1/passages",
-                "{'key':'%s','card':'%s','direction':'IN'}".formatted(lane.key("GATE", ""), zora.card()));
+        String passage = "{'key':'%s','card':'%s','direction':'IN','time':'%s'}"
+                .formatted(lane.key("GATE", ""), zora.card(), node.one.clock.now());
+        JsonObject passed = lane.anybody("/v1/passages", passage);
+        assertThat(passed.keySet()).as("%s", passed).contains("effect");
         lane.by(zora.number(), hers + ":checkIn", "{}");
         lane.by(yuri.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
         lane.after(40, hers, "CHECKED_IN");
@@ -167,7 +172,11 @@ class NamesGoTest {
     }
 
     private static void await(ThrowingRunnable holds) {
-        Awaitility.await().atMost(Duration.ofMinutes(2)).pollInSameThread().untilAsserted(holds);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .untilAsserted(holds);
     }
 
     private String reportPath(String verb) {
@@ -250,11 +259,18 @@ class NamesGoTest {
     /** Redis has only lists of seats, uncompressed, and their index. All of them expire soon. */
     private String redisValues() {
         await(() -> {
-            node.send(node.request("/v1/branches/Lane/seats"));
-            pass(Duration.ofMillis(1));
-            assertThat(redis.keys()).isPositive();
+            // The node doesn't store again what it has in memory, so each question is another one.
+            Instant start = node.one.clock.now().plusSeconds(3_600);
+            String when = "start_time=%s&end_time=%s".formatted(start, start.plusSeconds(3_600));
+            assertThat(node.send(node.by(1, "/v1/branches/Lane/seats?" + when)).body())
+                    .contains(ReportHistory.HALL);
+            assertThat(readRedis()).contains(ReportHistory.HALL).doesNotContain(" stays ");
         });
-        String values = redis.command("EVAL", """
+        return readRedis();
+    }
+
+    private String readRedis() {
+        return redis.command("EVAL", """
                 local all = ''
                 for _, key in ipairs(redis.call('KEYS', '*')) do
                   local left = redis.call('PTTL', key)
@@ -264,8 +280,6 @@ class NamesGoTest {
                   all = all .. key .. lasts .. (value or '')
                 end
                 return all""", "0");
-        assertThat(values).contains(ReportHistory.HALL).doesNotContain(" stays ");
-        return values;
     }
 
     /** The log and the journal are not compressed, so their files show whether a deleted text is still there. */
@@ -311,9 +325,13 @@ class NamesGoTest {
         browser.find(".all-figures");
         browser.set(".menu select.branch", "Lane");
         browser.await(".all-figures", ReportHistory.ATTIC);
-        for (String[] each : new String[][] {{"de", "ohne Namen"}, {"zh", "不含姓名"}, {"en", "without names"}}) {
+        for (String[] each : new String[][] {
+            {"de", "ohne Namen", "Berichte"}, {"zh", "不含姓名", "报表"}, {"en", "without names", "Reports"}
+        }) {
             browser.set(".menu footer select", each[0]);
-            browser.awaitThat("return document.documentElement.lang.startsWith('%s')".formatted(each[0]));
+            browser.await("h1", each[2]);
+            browser.set("input[name=first]", "");
+            browser.set("input[name=last]", history.monday.plusDays(7).toString());
             browser.set("input[name=first]", history.monday.minusDays(40).toString());
             browser.await(".nameless", each[1]);
             browser.await("[data-question=board]", "ISO 11620");
