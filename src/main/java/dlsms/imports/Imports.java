@@ -9,6 +9,7 @@ import dlsms.seat.Outcome;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatState;
 import dlsms.seat.StateRecord;
+import dlsms.seat.User;
 import dlsms.service.Call;
 import dlsms.service.Failure;
 import dlsms.service.Gateway;
@@ -175,13 +176,16 @@ public final class Imports {
 
     private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, Known<R> known, boolean excel) {
         List<List<String>> rows = new ArrayList<>();
-        known.records().forEach(record -> {
-            List<ImportTable.Cell> cells = table.cells(record, known.calendars());
-            if (rows.isEmpty()) {
-                rows.add(cells.stream().map(ImportTable.Cell::column).toList());
-            }
-            rows.add(cells.stream().map(ImportTable.Cell::text).toList());
-        });
+        // An erased account leaves the table soon, and an import of its row would then make a new one.
+        known.records().stream()
+                .filter(record -> !(record instanceof User user && user.isNobody()))
+                .forEach(record -> {
+                    List<ImportTable.Cell> cells = table.cells(record, known.calendars());
+                    if (rows.isEmpty()) {
+                        rows.add(cells.stream().map(ImportTable.Cell::column).toList());
+                    }
+                    rows.add(cells.stream().map(ImportTable.Cell::text).toList());
+                });
         return SheetWriter.file(rows, excel);
     }
 }

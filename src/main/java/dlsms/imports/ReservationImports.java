@@ -2,6 +2,8 @@ package dlsms.imports;
 
 import dlsms.imports.ReservationTable.Entry;
 import dlsms.seat.Calendars;
+import dlsms.seat.DayTotals;
+import dlsms.seat.Figure;
 import dlsms.seat.ImportReservations;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
@@ -124,7 +126,7 @@ public final class ReservationImports {
 
     /** Totals name nobody, so a row can't be compared with them. A file that comes twice must not count twice. */
     private List<Entry> withoutCounted(List<Entry> entries, Known known) {
-        Instant dropped = known.retention().names().droppedBefore();
+
         Map<AreaDay, Boolean> hasTotals = new HashMap<>();
         return entries.stream()
                 .filter(entry -> {
@@ -135,17 +137,18 @@ public final class ReservationImports {
                             .seat();
                     var when = new AreaDay(
                             Scope.of(seat), known.calendars().at(seat).day(slot.start()));
-                    return !slot.end().isBefore(dropped) || !hasTotals.computeIfAbsent(when, this::hasTotals);
+                    return !hasTotals.computeIfAbsent(when, this::hasTotals);
                 })
                 .toList();
     }
 
     private boolean hasTotals(AreaDay when) {
-        List<Scope> areas = new ArrayList<>();
-        gateway.machine()
-                .history()
-                .totals(when.area().branch(), when.day(), when.day(), each -> areas.add(each.area()));
-        return areas.contains(when.area());
+        List<DayTotals> all = new ArrayList<>();
+        gateway.machine().history().totals(when.area().branch(), when.day(), when.day(), all::add);
+        // A stay that began the night before adds minutes to a day, but no reservation.
+        return all.stream()
+                .anyMatch(each ->
+                        each.area().equals(when.area()) && each.figures().containsKey(Figure.RESERVATIONS));
     }
 
     private static ImportReport report(SheetFile.Table table, String remark, NewReservations rows, TableRows cells) {

@@ -167,7 +167,7 @@ final class ChangeRules {
                 .or(() -> Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                         .filter(any -> PartyRules.hasGuestElsewhere(context, from, slot)))
                 .map(Decision::of)
-                .orElseGet(() -> moved(context, from, PartyRules.moved(context, there(context, from, made))));
+                .orElseGet(() -> moved(context, from, PartyRules.moved(context, there(context, from, made), true)));
     }
 
     private Decision move(RuleContext context, Reservation from, SeatCommand.Move command) {
@@ -183,8 +183,8 @@ final class ChangeRules {
         if (refused.isPresent()) {
             return Decision.of(refused.get());
         }
-        Reservation there =
-                PartyRules.moved(context, there(context, from, ReservationRules.reservation(context, to, request)));
+        Reservation there = PartyRules.moved(
+                context, there(context, from, ReservationRules.reservation(context, to, request)), false);
         if (from.status() != Status.CHECKED_IN) {
             return moved(context, from, there);
         }

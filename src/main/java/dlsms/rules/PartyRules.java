@@ -105,14 +105,15 @@ final class PartyRules {
     }
 
     /** An approval is for one seat, so the rules of the new one decide again. A move by staff changes nothing. */
-    static Reservation moved(RuleContext context, Reservation there) {
+    static Reservation moved(RuleContext context, Reservation there, boolean inTime) {
         if (context.actor().staff()) {
             return there;
         }
         Party old = there.party();
-        // Nobody gets more time for their guests by moving.
-        Optional<Instant> confirmBy =
-                old.confirmBy().filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN));
+        // Nobody gets more time for their guests by moving, but a deadline that is the start moves with it.
+        Optional<Instant> confirmBy = old.confirmBy()
+                .filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN))
+                .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
         var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
         return with(context, there.with(there.details().with(guestsOnly)), old.wish());
     }

@@ -86,8 +86,7 @@ public final class DataTools {
      * @param newer the folder of a stopped node that knows of these erasures; if absent, the replaced data may know
      */
     public static String restore(Restoring wanted, Optional<Path> newer) {
-        BackupInfo backup = reading(wanted.file(), input -> new BackupReader(input).info());
-        Optional<LaterErasures> known = erasures(newer.orElse(wanted.data()), backup);
+        Optional<LaterErasures> known = erasures(newer.orElse(wanted.data()), wanted.file());
         if (known.isEmpty() && newer.isPresent()) {
             throw FatalCondition.usage("--erasures-from: " + newer.get()
                     + " is not the readable folder of a stopped node of this cluster, or is older than the backup");
@@ -101,9 +100,9 @@ public final class DataTools {
     }
 
     // Damage is a usual reason for a restore, so a folder that can't be read must not prevent it.
-    private static Optional<LaterErasures> erasures(Path data, BackupInfo backup) {
+    private static Optional<LaterErasures> erasures(Path data, Path backup) {
         try {
-            return LaterErasures.knownTo(data, backup);
+            return LaterErasures.knownTo(data, reading(backup, input -> new BackupReader(input).info()));
         } catch (RuntimeException e) {
             return Optional.empty();
         }

@@ -32,7 +32,8 @@ public final class LaterErasures {
 
     /**
      * Reads the folder of a stopped node. The result is absent if the folder is empty, belongs to another cluster, or
-     * is older than the backup.
+     * is older than the backup. A restored or recovered cluster counts as another one: it may lack accounts that nobody
+     * has erased.
      *
      * @throws DataFolderLockedException if a node is running there
      * @throws CorruptDataException if it can't be read
@@ -44,8 +45,7 @@ public final class LaterErasures {
         return reading(dataDir, folder -> {
             AppliedState applied = AppliedRecords.read(folder);
             return StoppedNode.cluster(folder)
-                    .filter(cluster -> cluster.getClusterId().equals(backup.cluster())
-                            || cluster.getFormerClusterIdsList().contains(backup.cluster()))
+                    .filter(cluster -> cluster.getClusterId().equals(backup.cluster()))
                     .filter(cluster ->
                             applied.position().index() >= backup.base().index())
                     .map(cluster -> new LaterErasures(applied.lastIds().user(), living(folder)));

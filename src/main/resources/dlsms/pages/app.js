@@ -46,7 +46,7 @@ async function load(name) {
   try {
     pages[name] = await others[name]();
   } catch {
-    delete pages[name]; // so that the next drawing loads it again
+    setTimeout(() => { delete pages[name]; show(); }, workLater); // the drawing then loads it again
   }
   show();
 }

@@ -110,6 +110,7 @@ class AuditLogOverHttpTest {
     void thePageFindsItToo(@TempDir Path folder) throws Exception {
         try (var browser = new Browser(folder, 1280, 820)) {
             StaffPagesTest.signIn(node, browser);
+            browser.open(node.uri("/icon.svg")); // the end of the sign-in would begin the search anew
             browser.open(node.uri("/staff#log"));
             // A search that has more pages leaves nothing behind for the next one.
             browser.await("#log-summary", "The newest ");

@@ -34,6 +34,8 @@ class SampleLibraryTest {
             alice.browser.awaitThat(TAKEN);
             assertThat(alice.browser.text()).contains("Great Reading Room");
             alice.check("sample-library");
+            alice.showArea("Group Rooms");
+            alice.browser.await(".seat.closed", "G3");
             peopleComeAndGetOffers(library, began);
 
             Instant earlier = began.minus(Duration.ofHours(6));

@@ -3,8 +3,10 @@ package dlsms.http;
 import static dlsms.http.WebNode.ALICE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** Students change their minds, come with friends, and never end without a next step. */
 @EnabledIf("dlsms.http.Browser#isThere")
@@ -25,7 +28,9 @@ class StudentChangesTest {
 
     private StudentAtPage alice;
     private Browser browser;
-    private LocalDate tomorrow;
+
+    /** It is still ahead if midnight passes during a test. */
+    private LocalDate soon;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
@@ -33,8 +38,7 @@ class StudentChangesTest {
         browser = alice.browser;
         alice.furnish(HALL);
         alice.changeArea(HALL, "{\"floor\":\"2\"}");
-        tomorrow =
-                LocalDate.ofInstant(alice.node.one.clock.now(), ZoneOffset.UTC).plusDays(1);
+        soon = LocalDate.ofInstant(alice.node.one.clock.now(), ZoneOffset.UTC).plusDays(2);
     }
 
     @AfterEach
@@ -110,7 +114,7 @@ class StudentChangesTest {
     /** It lies in another branch, and beyond the two weeks that the page usually offers. */
     @Test
     void aFutureReservationIsShownOnThePlanAndChanged() {
-        LocalDate day = tomorrow.plusDays(30);
+        LocalDate day = soon.plusDays(30);
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         alice.staff("/v1/reservations", body.formatted(ALICE, A1 + 20, at(day, 10), at(day, 12)));
         alice.signIn("/");
@@ -124,6 +128,7 @@ class StudentChangesTest {
         browser.press(".to-mine");
         browser.pressText("Change");
         choose("start", at(day, 11));
+        browser.await(".when", "11:00");
         choose("end", at(day, 14));
         browser.await(".sheet h2", "Seat A21");
         alice.check("change");
@@ -156,15 +161,15 @@ class StudentChangesTest {
 
     @Test
     void threeSeatsTogetherAreReservedEveryWeekButOne() {
-        alice.othersTake(A1 + 1, at(tomorrow, 0), Duration.ofHours(20));
+        alice.othersTake(A1 + 1, at(soon, 0), Duration.ofHours(20));
         for (int seat = A1; seat < A1 + 24; seat++) {
-            alice.othersTake(seat, at(tomorrow.plusWeeks(1), 9), Duration.ofHours(2));
+            alice.othersTake(seat, at(soon.plusWeeks(1), 9), Duration.ofHours(2));
         }
         alice.signIn("/");
         alice.showArea(HALL);
         browser.press(".together option[value='3']");
         browser.press(".when");
-        browser.press("[name=day] option[value='" + tomorrow + "']");
+        browser.press("[name=day] option[value='" + soon + "']");
         browser.press("[name=weeks] option[value='3']");
         alice.check("weeks");
         browser.press(".when");
@@ -177,20 +182,22 @@ class StudentChangesTest {
         browser.press(".notice button");
         browser.await(".mine h2", "Seats A1, A4, A5");
         assertThat(browser.texts(".mine h2")).hasSize(2);
-        LocalDate last = tomorrow.plusWeeks(2);
+        LocalDate last = soon.plusWeeks(2);
         assertThat(held())
                 .hasSize(6)
-                .contains(held(A1, at(tomorrow, 8), at(tomorrow, 10)), held(A1 + 4, at(last, 8), at(last, 10)));
+                .contains(held(A1, at(soon, 8), at(soon, 10)), held(A1 + 4, at(last, 8), at(last, 10)));
         browser.press(".mine .options");
         alice.check("series");
-        browser.pressText("Cancel all 6");
+        browser.pressText("Give back only A5");
+        browser.await(".undo", "A5 given back");
+        browser.pressText("Cancel all 5");
         browser.awaitNo(".mine");
         assertThat(held()).isEmpty();
     }
 
     @Test
     void atNightTheMorningIsOfferedAndDraggingSetsTheTime() {
-        LocalDate day = tomorrow.plusDays(2);
+        LocalDate day = soon.plusDays(2);
         alice.staff(
                 "/v1/openingHours:set",
                 "{\"week\":[{\"days\":[\"%s\"],\"opens\":\"08:00\",\"closes\":\"20:00\"}]}"
@@ -208,6 +215,45 @@ class StudentChangesTest {
         browser.press(".sheet .main");
         browser.find(".mine");
         assertThat(held()).containsExactly(held(A1 + 2, at(day, 14), at(day, 17)));
+    }
+
+    /** The library's clocks show noon, whenever this runs. */
+    @Test
+    void theKeyboardChoosesQuickTimesChangesAndUndoes() {
+        int fromNoon = alice.node.one.clock.now().atZone(ZoneOffset.UTC).getHour() - 12;
+        String hours = "{\"time_zone\":\"Etc/GMT%+d\",\"week\":[{\"days\":%s,\"opens\":\"08:00\",\"closes\":\"%s\"}]}";
+        String days = new Gson().toJson(DayOfWeek.values());
+        alice.staff("/v1/openingHours:set", hours.formatted(fromNoon, days, "11:00"));
+        alice.signIn("/");
+        browser.await(".none .then", "Tomorrow from 8:00");
+        alice.staff("/v1/openingHours:set", hours.formatted(fromNoon, days, "20:00"));
+        alice.open("/");
+        browser.await(".sheet .main", "Reserve until");
+        enter(".when");
+        enter(".asks .today");
+        browser.find(".asks .today[aria-pressed=true]");
+        enter(".asks .tomorrow");
+        browser.await(".when", "8:00 AM – 10:00 AM");
+        enter(".sheet .main");
+        browser.await(".mine .next", "Change");
+        List<String> first = held();
+        enter(".mine .next");
+        browser.find("[name=end] option:nth-child(40)");
+        alice.tabTo("[name=end]");
+        browser.keys(Keys.ARROW_DOWN);
+        browser.await(".sheet .main", "10:15");
+        enter(".sheet .main");
+        browser.await(".undo", "10:15");
+        enter(".undo .again");
+        browser.await(".undo", "10:00");
+        assertThat(held()).isEqualTo(first);
+    }
+
+    private void enter(String css) {
+        browser.awaitNo("#app[aria-busy]");
+        browser.find(css);
+        alice.tabTo(css);
+        browser.enter();
     }
 
     @Test
@@ -238,5 +284,7 @@ class StudentChangesTest {
         alice.check("full");
         browser.press(".none .then");
         browser.await(".sheet h2", "Seat A10");
+        browser.press(".together option[value='2']");
+        browser.await(".none", "No 2 free seats stand together here.");
     }
 }

@@ -54,6 +54,21 @@ class StudentComesBackTest {
         }
     }
 
+    @Test
+    void thePageOfADeskWaitsToo(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390);
+                var cable = new Cable(alice.node.uri("/").getPort())) {
+            alice.browser.open(cable.uri("/s/40"));
+            alice.signIn("S2021001", "password123");
+            alice.browser.find(".desk .main:enabled");
+            cable.pull();
+            alice.browser.ask("dispatchEvent(new Event('offline'))");
+            alice.browser.find(".desk .main:disabled");
+            alice.browser.await(".desk [role=status]", "There is no connection.");
+            alice.check("desk-waits");
+        }
+    }
+
     /** Such as a server whose disk hangs. */
     @Test
     void aServerThatNeverAnswersLeavesNoPageBlank(@TempDir Path folder) throws Exception {

@@ -167,6 +167,8 @@ class StudentRoomsTest {
         alice.signIn("/");
         browser.press(".when");
         browser.find(".asks .tomorrow:disabled");
+        browser.awaitThat("const ends = document.querySelector('[name=end]').options;"
+                + "return ends[1].value - ends[0].value === 45 * 60_000");
         browser.press("[name=end] option:nth-child(2)");
         Instant end =
                 Instant.ofEpochMilli(Long.parseLong(browser.find("[name=end]").getDomProperty("value")));

@@ -194,7 +194,14 @@ final class NaiveChanges {
                 .or(() -> library.parties.hasGuestElsewhere(old.in(slot))
                         ? Optional.of(Refusal.GUEST_ELSEWHERE.rejected())
                         : Optional.empty())
-                .orElseGet(() -> move(actor, now, old, wanted, Optional.empty()));
+                .orElseGet(() -> {
+                    Reservation made = continued(library, old, seat, slot, now);
+                    Optional<Instant> confirmBy = old.party()
+                            .confirmBy()
+                            .filter(any -> library.book.of(wanted).isOn(BookingRule.CONFIRM_MINUTES));
+                    Party party = actor.staff() ? old.party() : library.parties.party(actor, now, wanted, confirmBy);
+                    return moved(now, old, made.with(made.details().with(party)));
+                });
     }
 
     private Outcome move(Actor actor, Instant now, Reservation old, SeatCommand.Reserve wanted, Optional<Proof> shown) {

@@ -45,6 +45,8 @@ class RestoredErasuresTest {
                 .hasMessageContaining("--erasures-from");
         assertThat(restore(backup, folder.resolve("new"), Optional.of(old))).endsWith("at the start: 1");
         assertThat(restore(backup, old, Optional.empty())).endsWith("at the start: 1");
+        // A folder of a cluster that follows the backup's may lack people whom nobody has erased.
+        assertThat(restore(backup, folder.resolve("new"), Optional.empty())).contains("are not known");
 
         var options = Map.of(
                 NodeOption.ID,

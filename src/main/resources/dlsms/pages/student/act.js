@@ -118,7 +118,7 @@ export const moveTo = (old, seat, times) => proven(async (code) => {
   const [from, until] = [time(moved.start_time), time(moved.end_time)];
   const before = times && { start_time: time(old.start_time), end_time: time(old.end_time) };
   const name = seatName(seat.id);
-  page.undo = {
+  page.undo = times && from <= libraryNow() ? undefined : { // what has begun can't move back to its time
     text: say('undo.changed', { to: times ? `${name}, ${period(from, until)}` : name }),
     freed: [old],
     act: () => moveTo(moved, { id: old.seat_id }, before),
@@ -145,23 +145,37 @@ export function change(group, what) {
 export const giveBack = (all) => act(async () => {
   /** @type {Reservation[]} */
   const freed = [];
+  let refusal;
   for (const each of all) {
-    await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
-    freed.push(each);
-    page.undo = { text: say('undo.given-back', { seat: seatNames(freed) }), freed, act: () => takeAgain(freed) };
+    try {
+      await post(`/v1/reservations/${each.id}:${each.status === 'CHECKED_IN' ? 'end' : 'cancel'}`);
+      freed.push(each);
+      page.undo = { text: say('undo.given-back', { seat: seatNames(freed) }), freed, act: () => takeAgain(freed) };
+    } catch (error) {
+      if (!(error instanceof Problem) || error.isPassing) {
+        throw error;
+      }
+      refusal ??= error; // it may be too late for this week, but not for the others
+    }
+  }
+  if (refusal) {
+    throw refusal;
   }
   rememberSeat(all[0].seat_id);
   return say('mine.said-over', { seat: seatNames(all) });
 });
 
 /** Reserves again what was given back. Somebody who was there is checked in at once. @param {Reservation[]} freed */
-function takeAgain(freed) {
+async function takeAgain(freed) {
   const all = freed.map((each) =>
     ({ seat_id: each.seat_id, start_time: fromNow(time(each.start_time)), end_time: time(each.end_time) }));
   const [{ party, status }] = freed;
-  const people = party && { people: party.people, guests: party.guests.map((each) => each.invited_as) };
+  const guests = party?.guests.filter((each) => each.answer !== 'DECLINED').map((each) => each.invited_as) ?? [];
   if (party || status !== 'CHECKED_IN' || all.length > 1) {
-    return reserveAll(all, people);
+    await reserveAll(all, party && { people: party.people, guests });
+    const again = page.mine.filter((each) => !each.party?.confirm_deadline && !each.party?.approval_deadline
+      && freed.some((old) => old.seat_id === each.seat_id && old.end_time === each.end_time));
+    return status === 'CHECKED_IN' && again.length && !page.notice ? change(again, 'checkIn') : undefined;
   }
   const [{ seat_id: seat, end_time: until }] = all;
   return proven((code) => post(`/v1/seats/${seat}:sitDown`, { end_time: until, code }).then(

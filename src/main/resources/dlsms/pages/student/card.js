@@ -108,6 +108,8 @@ function choices(group) {
     act: () => changeEnd(group, new Date(end.getTime() + more * minute)),
   };
   const finish = { text: say('mine.end'), isLast: true, act: () => giveBack(group) };
+  const single = group.length === 1 ? [] : group.map((each) =>
+    ({ text: say('several.give-back', { seat: seatNames([each]) }), act: () => giveBack([each]) }));
   if (reservation.status !== 'CHECKED_IN') {
     const series = madeWith(reservation).filter((each) => each.status !== 'CHECKED_IN');
     const edit = group.length > 1 ? { text: say('mine.on-plan'), act: () => showOnPlan(reservation) }
@@ -116,14 +118,14 @@ function choices(group) {
     return [
       ...(canCheckIn && !isPending(reservation) ? [checkIn] : []), ...(hasBegun ? [] : [edit]),
       { ...extend, isLast: true }, { ...finish, text: say('mine.cancel') },
-      ...(series.length > group.length ? [cancelAll] : []),
+      ...(series.length > group.length ? [cancelAll] : []), ...single,
     ];
   }
   if (reservation.away) {
     return [back, finish];
   }
   const stay = end.getTime() - libraryNow().getTime() < endsSoon;
-  return [...(stay ? [extend] : []), ...(away ? [leave] : []), finish, ...(stay ? [] : [extend])];
+  return [...(stay ? [extend] : []), ...(away ? [leave] : []), finish, ...(stay ? [] : [extend]), ...single];
 }
 
 /** @param {Reservation} reservation */

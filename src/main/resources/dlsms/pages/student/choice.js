@@ -1,6 +1,6 @@
 /** Chooses the seats that the page proposes. */
 
-import { nearest, place } from '../room.js';
+import { place } from '../room.js';
 import { isRoom } from '../standing.js';
 import { favourites, lastSeat } from './favourites.js';
 import { page } from './page.js';
@@ -8,8 +8,9 @@ import { page } from './page.js';
 /** @typedef {import('../room.js').Shown} Shown */
 /** @typedef {import('./page.js').Seat} Seat */
 
-/** Seats are neighbours up to this multiple of the smallest distance in their area. No seat fits in between. */
+/** Seats are neighbours up to this multiple of the usual distance in their area. No seat fits in between. */
 const reach = 1.95;
+const samples = 15;
 
 /** Chooses a favourite, else the seat that is nearest to the one that the user had last. @param {Shown[]} free */
 export function best(free) {
@@ -40,6 +41,14 @@ export function nearestTo(seat, free) {
     ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one)) : all[0];
 }
 
+/** The median distance to the nearest other seat. A few seats stand for all. @param {Seat[]} seats */
+function usualDistance(seats) {
+  const some = seats.filter((_, at) => at % Math.ceil(seats.length / samples) === 0);
+  const distances = some.map((one) =>
+    seats.reduce((least, other) => (other === one ? least : Math.min(least, distance(one, other))), Infinity));
+  return distances.sort((one, other) => one - other)[Math.floor(distances.length / 2)];
+}
+
 /**
  * Returns a test of whether two seats of an area are neighbours. Without a plan they follow each other in the list.
  *
@@ -48,7 +57,7 @@ export function nearestTo(seat, free) {
  */
 export function neighbours(area) {
   if (area.every(({ seat }) => seat.position)) {
-    const most = reach * nearest(area.map(({ seat }) => place(seat)));
+    const most = reach * usualDistance(area.map(({ seat }) => seat));
     return (one, other) => distance(one, other) <= most;
   }
   const numbers = new Map(area.map(({ seat }, at) => [seat.id, at]));

@@ -230,7 +230,7 @@ let offers = '';
 // Another offer may be one to this user, so their own data is loaded again.
 function changed() {
   const seats = [...(page.live?.seats.values() ?? [])];
-  if (!seats.some((each) => each.area === page.area)) {
+  if ((seats.length || !page.area) && !seats.some((each) => each.area === page.area)) {
     const last = seats.find((each) => each.area === localStorage.getItem(lastArea));
     page.area = (page.mine.find((each) => each.branch === page.branch) ?? last ?? seats[0])?.area ?? '';
   }

@@ -50,6 +50,16 @@ function grab(event, day) {
   }
 }
 
+// The bar may have left the page before the finger is lifted.
+for (const type of ['pointerup', 'pointercancel']) {
+  document.addEventListener(type, () => {
+    if (held) {
+      held = undefined;
+      show();
+    }
+  });
+}
+
 /** A tap sets the start, and a drag sets the start and the end. @param {PointerEvent} event */
 function drag(event) {
   if (!held) {
@@ -91,12 +101,11 @@ export function dayBar(seat, from, until) {
   const taken = (seat ? takenOf(seat) : []).filter((each) => each.start < end && each.end > start);
   const times = taken.map((each) => `${clock(new Date(Math.max(each.start, start)))} – `
     + clock(new Date(Math.min(each.end, end)))).join(', ');
-  const drop = () => { held = undefined; show(); };
   return html`
     <svg class="day" role="img" aria-hidden=${!seat}
         aria-label=${taken.length ? say('seats.day-taken', { times }) : say('seats.day-free')}
         @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, day)}
-        @pointermove=${drag} @pointerup=${drag} @lostpointercapture=${drop}>
+        @pointermove=${drag} @pointerup=${drag}>
       ${part('open', start, end)}
       ${libraryNow().getTime() > start ? part('over', start, libraryNow().getTime()) : nothing}
       ${part('chosen', from.getTime(), until.getTime())}

@@ -7,7 +7,7 @@ import { nameOf, overlaps, standing } from '../standing.js';
 import { clock, libraryNow } from '../times.js';
 import { say } from '../words.js';
 import { moveTo, reserve, sitDown, wait } from './act.js';
-import { card, whyNot } from './card.js';
+import { asOf, card, waitsNote, whyNot } from './card.js';
 import { nearestTo } from './choice.js';
 import { watch } from './data.js';
 import { reportButton } from './empty.js';
@@ -62,7 +62,8 @@ export function deskPage() {
     <main class="reads desk">
       <small>${whereIs(seat)}</small>
       <h1>${nameOf(seat)}</h1>
-      ${own ? card(own) : offer(seat, wish)}
+      ${asOf()}
+      ${own ? card(own) : html`<fieldset ?disabled=${!!page.asOf}>${offer(seat, wish)}${waitsNote()}</fieldset>`}
       <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
     </main>`;
 }

@@ -15,7 +15,7 @@ const all = [];
 export function lazily(load) {
   /** @type {T | undefined} */
   let module;
-  const fetch = () => load().then((loaded) => { module = loaded; show(); }, () => {}); // the next drawing tries again
+  const fetch = () => load().then((loaded) => { module = loaded; show(); }, () => {}); // the page works without it
   all.push(fetch);
   return () => {
     if (!module) {

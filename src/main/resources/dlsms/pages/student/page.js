@@ -4,6 +4,7 @@ import { Problem } from '../api.js';
 import { floorName } from '../floors.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { nameOf } from '../standing.js';
+import { rememberSeat } from './favourites.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
@@ -177,9 +178,11 @@ export function signedOut() {
   Object.assign(page, {
     user: undefined, live: undefined, mine: [], past: [], waiting: [], told: [], chosen: undefined, asOf: undefined,
     changing: undefined, undo: undefined, wayOut: undefined, heard: '',
+    start: undefined, minutes: usualMinutes, together: 1, weeks: 1, features: new Set(), people: 0, isAsking: false,
   });
   sessionEnds();
   localStorage.removeItem('dlsms.kept');
+  rememberSeat(undefined);
 }
 
 function leave() {

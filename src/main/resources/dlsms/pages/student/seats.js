@@ -26,9 +26,16 @@ import { fitStart, wanted } from './wish.js';
 /** The user's reservations without the one that they are changing. */
 const kept = () => page.mine.filter((each) => each !== page.changing);
 
-/** The reservation that is being changed is not in its own way. @param {import('./page.js').Seat} seat */
-const vacated = (seat) => (seat.id === page.changing?.seat_id
-  ? { ...seat, taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time) } : seat);
+/**
+ * The reservation that is being changed is not in its own way, even if it lies beyond the times that a seat lists.
+ *
+ * @param {import('./page.js').Seat} seat
+ */
+const vacated = (seat) => (seat.id !== page.changing?.seat_id ? seat : {
+  ...seat,
+  taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time),
+  more_taken_from: undefined,
+});
 
 /**
  * All seats of the area. A filter hides none of them, so that the plan does not jump.

@@ -59,6 +59,7 @@ const option = (at, chosen) =>
 function lists(wish, days) {
   const [today, chosen] = [date(libraryNow()), date(wish.from)];
   const all = [...new Set([...(canStartNow() ? [today] : []), ...days.keys()])];
+  const starts = new Set([...(days.get(chosen) ?? []), page.start ?? []].flat().map(Number)); // it may not be round
   const chooseStart = (/** @type {Event} */ e) => startAt(value(e) ? new Date(Number(value(e))) : undefined);
   const chooseEnd = (/** @type {Event} */ e) => {
     page.minutes = (Number(value(e)) - wish.from.getTime()) / 60_000;
@@ -75,7 +76,7 @@ function lists(wish, days) {
         <select name="start" @change=${chooseStart}>
           ${chosen === today && canStartNow() ? html`
             <option value="" .selected=${!page.start}>${say('when.now')}</option>` : nothing}
-          ${(days.get(chosen) ?? []).map((each) => option(each, page.start))}
+          ${[...starts].sort((one, other) => one - other).map((each) => option(new Date(each), page.start))}
         </select></label>
       <label>${say('when.end')}
         <select name="end" @change=${chooseEnd}>

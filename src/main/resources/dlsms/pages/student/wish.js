@@ -67,8 +67,8 @@ function nearestEnd(from, desired, limit) {
 
 /** The ends in the list. @param {Wish} wish */
 export function endsToChoose({ from, until, closing }) {
-  const all = endsUpTo(from, closing.getTime());
-  return all.length ? all.map((end) => new Date(end)) : [until];
+  const all = new Set([...endsUpTo(from, closing.getTime()), until.getTime()]);
+  return [...all].sort((one, other) => one - other).map((end) => new Date(end));
 }
 
 /** @param {Date | undefined} start undefined: now */
@@ -91,8 +91,14 @@ export const canStartNow = () =>
 /** @type {Date | undefined} the start that the page has chosen, because none is possible now */
 let proposed;
 
+/** A reservation that is being changed keeps its start until the user chooses another, even if it isn't round. */
+const keepsStart = () => page.changing && page.start?.getTime() === time(page.changing.start_time).getTime();
+
 /** Moves the desired start to the next one that the rules allow, and back to now when they allow that again. */
 export function fitStart() {
+  if (keepsStart()) {
+    return;
+  }
   const chosen = page.start !== proposed && page.start && page.start > libraryNow() ? page.start : undefined;
   page.start = chosen;
   if (page.open && (chosen || !canStartNow())) {
@@ -138,6 +144,10 @@ function opened(from) {
 export function wanted() {
   const from = fromNow(page.start);
   const closing = new Date(Math.min(closes(page.open, from).getTime(), opened(from)));
+  const ownEnd = time(page.changing?.end_time);
+  if (keepsStart() && page.minutes === (ownEnd.getTime() - from.getTime()) / minute) {
+    return { from, closing, until: ownEnd };
+  }
   const length = Math.min(page.minutes ? page.minutes * minute : least(), most());
   const rest = closing.getTime() - from.getTime();
   const desired = from.getTime() + (rest >= least() ? Math.min(length, rest) : length);

@@ -98,6 +98,7 @@ export const texts = {
   'several.weeks': 'Jede Woche, {count}-mal',
   'several.said': 'Sie haben {count} Reservierungen vorgenommen.',
   'several.without': 'Ohne {day} reservieren',
+  'several.give-back': 'Nur {seat} zurückgeben',
   'several.cancel': 'Alle {count} absagen',
 
   // Changing a reservation, and taking an action back.

@@ -97,6 +97,7 @@ export const texts = {
   'several.weeks': 'Every week, {count} times',
   'several.said': 'You have made {count} reservations.',
   'several.without': 'Reserve without {day}',
+  'several.give-back': 'Give back only {seat}',
   'several.cancel': 'Cancel all {count}',
 
   // Changing a reservation, and taking an action back.

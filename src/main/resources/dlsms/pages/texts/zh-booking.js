@@ -97,6 +97,7 @@ export const texts = {
   'several.weeks': '每周一次，共 {count} 次',
   'several.said': '您已完成 {count} 个预约。',
   'several.without': '跳过 {day} 并预约',
+  'several.give-back': '仅退还 {seat}',
   'several.cancel': '取消全部 {count} 个预约',
 
   // Changing a reservation, and taking an action back.
