@@ -91,7 +91,12 @@ public final class TenYears implements Callable<Integer> {
                 }
             }
             double seconds = (System.nanoTime() - begin) / 1e9;
-            double processor = ProcFs.cpuSeconds(ProcessHandle.current().pid());
+            double processor = ProcessHandle.current()
+                            .info()
+                            .totalCpuDuration()
+                            .orElseThrow()
+                            .toMillis()
+                    / 1e3;
             String summary = "%nScale %s: %,d log entries in %.0f s, with %.0f s of processor time.%n";
             out.printf(Locale.ROOT, summary, scale, fed.entries(), seconds, processor);
         }

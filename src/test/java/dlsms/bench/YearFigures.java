@@ -96,9 +96,16 @@ record YearFigures(int year, Counts counts, long heapBytes, long diskBytes, Cost
         return Cost.since(begin, Files.size(file));
     }
 
+    /** Only every fourth full collection of the serial collector removes all garbage. */
     private static long heap() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        long least = Long.MAX_VALUE;
+        for (int collection = 0; collection < 4; collection++) {
+            System.gc();
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        }
+        return least;
     }
 
     private static Cost start(Path data, Path logs) {

@@ -227,19 +227,18 @@ class MyDataTest {
         browser.await(".stored", text);
         browser.awaitThat("return getComputedStyle(document.querySelector('.stored')).display === 'grid'");
         browser.run("document.querySelectorAll('.stored details').forEach(each => { each.open = true; })");
-        browser.await(".stored .reservations", "H7");
+        browser.await(".stored [data-list=reservations]", "H7");
         assertThat(browser.barriers()).isEmpty();
         assertThat(browser.find(".stored").getText())
                 .contains("alice@uni.example", "Asked us")
                 .doesNotContain("{");
         assertThat(browser.isWiderThanWindow()).isFalse();
-        browser.run("document.querySelectorAll('.stored details:not(.reservations, .invitations)')"
+        browser.run("document.querySelectorAll('.stored details:not([data-list$=tions])')"
                 + ".forEach(each => { each.open = false; }); document.querySelector('.my-data').scrollIntoView()");
         browser.picture(PICTURES.resolve("my-data-" + language + ".png"));
     }
 
     private static void staffSave(Browser browser, Path folder) throws Exception {
-        browser.resize(1280, 820);
         StaffPagesTest.signIn(node, browser);
         browser.press("nav a[href='#people']");
         browser.pressText("Alice Johnson");

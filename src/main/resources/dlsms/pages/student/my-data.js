@@ -79,9 +79,9 @@ function stored(data) {
 
 /** @param {Text} title @param {Row[]} rows */
 const list = (title, rows) => html`
-  <details class=${title}>
+  <details data-list=${title}>
     <summary>${tell(title)} <span class="number">${rows.length}</span></summary>
-    <ul class="plain">${rows.slice(0, shownMax).map(([line, below]) => html`
+    <ul>${rows.slice(0, shownMax).map(([line, below]) => html`
       <li>${line}<small class="small">${below}</small></li>`)}</ul>
     ${rows.length > shownMax ? html`<p class="small">${tell('more', { count: rows.length - shownMax })}</p>` : nothing}
   </details>`;
@@ -108,7 +108,7 @@ const facts = ({ account, ...data }) => [
   [say('messages.email'), account.email],
   [tell('bounced'), at(account.email_bounce_time)],
   [say('me.language'), languages[/** @type {'en'} */ (account.language)] ?? account.language],
-  [tell('role'), joined(tell(`role-${account.role === 'STAFF' || account.role === 'OPERATOR' ? account.role : 'STUDENT'}`),
+  [tell('role'), joined(tell(`role-${/** @type {'STUDENT'} */ (account.role)}`),
     ...(account.staff_branches ?? []).map((id) => tell('staff-of', { branch: branchName(id) })))],
   [tell('created'), dated(account.create_time)],
   [tell('used'), dated(data.use_time)],
@@ -139,7 +139,11 @@ const reserved = (each, what) => [
 /** @param {PersonalData} data @returns {[Text, Row[]][]} */
 const lists = (data) => [...seatLists(data), ...conductLists(data), ...messageLists(data)];
 
-/** @template T @param {Text} title @param {T[] | undefined} all @param {(each: T) => Row} row @returns {[Text, Row[]]} */
+/**
+ * @template T
+ * @param {Text} title @param {T[] | undefined} all @param {(each: T) => Row} row
+ * @returns {[Text, Row[]]}
+ */
 const listOf = (title, all, row) => [title, (all ?? []).map(row)];
 
 /** @param {PersonalData} data */
@@ -147,7 +151,8 @@ const seatLists = (data) => [
   listOf('reservations', data.reservations, (each) =>
     reserved(each, tell(`status-${/** @type {'CONFIRMED'} */ (each.status)}`))),
   listOf('invitations', data.invitations, (each) => reserved(each, joined(tell('host', { name: each.user_name ?? '' }),
-    tell(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`)))),
+    tell(`answer-${/** @type {'INVITED'} */ (each.party?.guests?.[0]?.answer ?? 'INVITED')}`),
+    each.status === 'CANCELLED' && tell('status-CANCELLED')))),
   listOf('waitlist', data.waitlist_entries, (each) => [
     joined(branchName(each.branch), each.seat_id ? tell('seat', { seat: seatName(each.seat_id) }) : each.area),
     tell('since', { time: at(each.create_time) })]),
