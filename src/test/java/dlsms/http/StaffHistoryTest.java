@@ -111,8 +111,10 @@ class StaffHistoryTest {
     @ValueSource(strings = {"en", "de", "zh"})
     void everyEventEveryKindOfRecordAndEveryFieldHasItsWords(String language) {
         Stream<String> events = Stream.of(SeatEvent.class.getPermittedSubclasses())
-                .filter(type -> type != SeatEvent.Changed.class && type != SeatEvent.MessagesChanged.class)
-                .map(type -> type == SeatEvent.ClusterInitialized.class ? "Founded" : type.getSimpleName());
+                .flatMap(StaffHistoryTest::kinds)
+                .filter(kind ->
+                        !List.of("Changed", "MessagesChanged", "TotalsAdded").contains(kind))
+                .map(kind -> kind.equals("ClusterInitialized") ? "Founded" : kind);
         List<String> records = kinds(StateRecord.class).toList();
         List<String> needed = Stream.of(
                         events,

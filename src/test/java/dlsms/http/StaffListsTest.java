@@ -125,7 +125,7 @@ class StaffListsTest {
 
     /** Each link to a file leads to one. */
     @ParameterizedTest
-    @CsvSource({"seats, 1", "hours, 1", "people, 1", "reports, 4", "cluster, 1"})
+    @CsvSource({"seats, 1", "hours, 1", "people, 1", "reports, 6", "cluster, 1"})
     void filesCanBeSaved(String page, long count) {
         browser.open(node.uri("/staff#" + page));
         browser.find("nav a[aria-current][href='#" + page + "']");

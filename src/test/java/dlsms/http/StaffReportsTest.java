@@ -101,7 +101,7 @@ class StaffReportsTest {
         browser.await("[data-question=full] tbody", "576");
         assertThat(answer("full")).contains("24% of the opening hours");
         choose(history.monday.plusDays(1), history.monday.plusDays(1));
-        browser.await("[data-question=full] .answer", "38% of the opening hours, up from 25%");
+        browser.await("[data-question=full] .answer", "38% of the opening hours, up from 33%");
         choose(history.monday.minusDays(7), history.monday.minusDays(1));
         browser.await("[data-question=full] .small", "The period before has no figures");
         assertThat(answer("away")).isEqualTo("Nobody missed a reservation.");

@@ -47,7 +47,10 @@ class RestoredErasuresTest {
         assertThat(restore(backup, old, Optional.empty())).endsWith("at the start: 1");
         // A folder of a cluster that follows the backup's may lack people whom nobody has erased.
         assertThat(restore(backup, folder.resolve("new"), Optional.empty())).contains("are not known");
+        theNewNodeErasesAgain(old);
+    }
 
+    private static void theNewNodeErasesAgain(Path old) {
         var options = Map.of(
                 NodeOption.ID,
                 "n1",

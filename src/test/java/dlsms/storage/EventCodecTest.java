@@ -13,6 +13,7 @@ import dlsms.seat.Actor;
 import dlsms.seat.Cause;
 import dlsms.seat.Cluster;
 import dlsms.seat.Level;
+import dlsms.seat.NamesEvent;
 import dlsms.seat.Reservation;
 import dlsms.seat.Role;
 import dlsms.seat.SeatEvent;
@@ -79,6 +80,8 @@ class EventCodecTest {
                 SeatEvent.WaiterNotified.of(FOR_A_BRANCH.waiting(), FOR_A_BRANCH, new SeatId(2), "free"),
                 new SeatEvent.RetentionSet(7, 30),
                 new SeatEvent.HistoryDropped(List.of(), 12),
+                new NamesEvent.NamesKept(0, 30),
+                new NamesEvent.NamesDropped(NOON, List.of(reserved.id()), List.of(FOR_A_SEAT.id()), List.of()),
                 new SeatEvent.LevelRaised(Level.ZERO, Level.ONE),
                 new SeatEvent.TimeSetBack(
                         Instant.parse("2026-02-03T11:00:00Z"), Instant.parse("2026-02-03T10:00:00.000001Z")),
@@ -111,7 +114,9 @@ class EventCodecTest {
         }
         assertThat(events().stream().map(Object::getClass).distinct().toList())
                 .containsExactlyInAnyOrderElementsOf(Stream.of(SeatEvent.class.getPermittedSubclasses())
-                        .filter(type -> type != SeatEvent.MessagesChanged.class) // the outbox has none
+                        .flatMap(type -> type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.of(type))
+                        // The outbox has none of these.
+                        .filter(type -> type != SeatEvent.MessagesChanged.class && type != NamesEvent.TotalsAdded.class)
                         .toList());
         assertThat(causes(events())).containsExactlyInAnyOrder(Cause.values());
     }

@@ -129,7 +129,8 @@ export function seatsTab() {
           <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
         </div>
       </div>
-      ${isOld || group.length ? nothing : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+      ${isOld || group.length ? nothing
+    : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
     : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats) : nothing}
       ${lastSheet}
     </main>`;
