@@ -6,11 +6,9 @@ import { loadLibrary } from './library.js';
 import { comeBack, mayHaveSession } from './session.js';
 import { enter, refreshMine } from './student/data.js';
 import { keepPages, showKept } from './student/kept.js';
-import { lazily, loadParts } from './student/lazy.js';
-import { arrive, drawWith, go, page, show } from './student/page.js';
+import { arrive, drawWith, go, lazily, loadParts, page, show } from './student/page.js';
 import { asksDigits, scanNote, takeScan } from './student/proof.js';
 import { seatsTab, settle } from './student/seats.js';
-import { signIn } from './student/sign-in.js';
 import { say } from './words.js';
 
 const minute = 60_000;
@@ -59,12 +57,15 @@ function draw(name) {
   return pages[name]();
 }
 
+const entrance = lazily(() => import('./student/sign-in.js'));
+
 drawWith(() => {
   const title = say('seats.title');
   document.title = page.user && page.tab !== 'seats' ? `${say(`nav.${page.tab}`)} · ${title}` : title;
   root.toggleAttribute('aria-busy', page.isBusy);
   const hadFocus = root.contains(document.activeElement);
-  render(page.user ? shell() : page.isKnown ? signIn([notice(), scanNote()]) : page.isSlow ? waits() : nothing, root);
+  render(page.user ? shell() : page.isKnown ? entrance()?.signIn([notice(), scanNote()])
+    : page.isSlow ? waits() : nothing, root);
   if (hadFocus && !root.contains(document.activeElement)) {
     next()?.focus({ preventScroll: true });
   }

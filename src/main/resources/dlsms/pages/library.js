@@ -42,3 +42,6 @@ export function links(library = known) {
   return all.length ? html`<p class="library-links">${all.map(([text, address]) => html`
     <a href=${address ?? ''} rel="noopener">${say(text)}</a>`)}</p>` : nothing;
 }
+
+/** Adds the word for a floor where staff typed only a number. @param {string} [floor] */
+export const floorName = (floor = '') => (/^-?\d+$/.test(floor) ? say('seats.floor-number', { floor }) : floor);

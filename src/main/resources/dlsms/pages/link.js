@@ -7,8 +7,7 @@ import { ask, Problem } from './api.js';
 import { html, nothing, render } from './lib/lit-html.js';
 import { brand, links, loadLibrary } from './library.js';
 import { sentence } from './refusals.js';
-import { when } from './student/span.js';
-import { clock, time } from './times.js';
+import { clock, time, when } from './times.js';
 import { language, say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['ActionLink']} ActionLink */

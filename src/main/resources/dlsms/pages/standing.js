@@ -1,6 +1,6 @@
-/** The state of a seat for somebody who wants it for a certain time. */
+/** The state of a seat for somebody who wants it for a certain time, and of those who wait for one. */
 
-import { time } from './times.js';
+import { libraryNow, time } from './times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
@@ -119,3 +119,14 @@ export const isRoom = (seat) => Boolean(seat?.features?.includes('group_room'));
 
 /** The name that is written on the desk. @param {{id: number, label?: string}} seat */
 export const nameOf = (seat) => seat.label || String(seat.id);
+
+/** @typedef {import('dlsms/api').components['schemas']['WaitlistEntry']} WaitlistEntry */
+
+/** Whether the user was not notified yet, and the desired time is not over. @param {WaitlistEntry} entry */
+export const stillWaits = (entry) => !entry.notify_time
+  && (!entry.desired_end_time || time(entry.desired_end_time) > libraryNow());
+
+/** A text that changes whenever another seat is offered to somebody who waits. @param {Seat[]} seats */
+export const offersOf = (seats) => seats.flatMap((seat) => (seat.taken ?? [])
+  .filter((each) => each.offered)
+  .map((each) => `${seat.id} ${each.start_time}`)).join();

@@ -1,6 +1,6 @@
-/** Writes dates and times in the time zone of the branch and in the format of the reader. */
+/** Writes dates, times and durations in the time zone of the branch and in the format of the reader. */
 
-import { locale } from './words.js';
+import { count, locale, say } from './words.js';
 
 /** @type {string | undefined} the browser's own until the branch's is known */
 let zone;
@@ -80,3 +80,31 @@ export function setClock(date) {
 
 /** Parses a time from a message of the API. @param {string | undefined} text */
 export const time = (text) => new Date(text ?? 0);
+
+const minute = 60_000;
+
+/** @param {number} minutes */
+export function span(minutes) {
+  const [hours, rest] = [Math.floor(minutes / 60), minutes % 60];
+  if (!hours) {
+    return say('span.minutes', { minutes: rest });
+  }
+  return rest ? say('span.hours-minutes', { hours, minutes: rest }) : say('span.hours', { hours });
+}
+
+/** The time of day, with the day unless it is today. @param {Date} moment */
+export const when = (moment) =>
+  (date(moment) === date(libraryNow()) ? clock(moment) : `${shortDay(moment)}, ${clock(moment)}`);
+
+/** @param {Date} from @param {Date} until */
+export const period = (from, until) => `${when(from)} – ${clock(until)}`;
+
+/** The time that remains until then. @param {Date} moment */
+export function left(moment) {
+  const minutes = Math.floor((moment.getTime() - libraryNow().getTime()) / minute);
+  if (minutes < 1) {
+    return say('span.soon');
+  }
+  const days = Math.round(minutes / 1440);
+  return minutes < 1440 ? span(minutes) : count('span.day', 'span.days', days);
+}

@@ -3,7 +3,9 @@
  * missing texts.
  */
 
-import { texts as forStudents } from './texts/en.js';
+import { texts as booking } from './texts/en-booking.js';
+import { texts as refusals } from './texts/en-refusals.js';
+import { texts as student } from './texts/en-student.js';
 
 /** @typedef {keyof typeof import('./texts/en-all.js').texts} Text */
 /** @typedef {Record<string, string | number>} Values */
@@ -34,7 +36,7 @@ export const locale = wanted.find((each) => each.slice(0, 2) in languages) ?? 'e
 export const language = locale.slice(0, 2);
 
 /** @type {Partial<Record<Text, string>>} */
-const texts = language in files ? (await files[language]()).texts : forStudents;
+const texts = language in files ? (await files[language]()).texts : { ...student, ...booking, ...refusals };
 document.documentElement.lang = locale;
 
 /** @param {keyof typeof languages} next */

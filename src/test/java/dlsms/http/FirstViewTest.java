@@ -13,6 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FirstViewTest {
 
     private static final int BYTES_MAX = 100_000;
+
+    /** A browser loads six files at a time, and each round costs a slow phone 150 ms. */
+    private static final int FILES_MAX = 36;
+
     private static final int SEATS = 200;
 
     @Test
@@ -28,6 +32,9 @@ class FirstViewTest {
                     + ".flatMap(kind => performance.getEntriesByType(kind))"
                     + ".reduce((sum, each) => sum + each.transferSize, 0)");
             assertThat(pages).isGreaterThan(10_000);
+            assertThat((Long) alice.browser.ask("return document.querySelectorAll("
+                            + "'[rel=modulepreload], [rel=stylesheet], script[src]').length"))
+                    .isLessThanOrEqualTo(FILES_MAX);
             assertThat(pages + seatBytes(alice.node)).isLessThan(BYTES_MAX);
         }
     }

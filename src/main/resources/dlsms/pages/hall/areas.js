@@ -1,7 +1,7 @@
 /** Shows the areas of a branch as cards. The number of free seats can be read from far away. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { floorName } from '../floors.js';
+import { floorName } from '../library.js';
 import { clock } from '../times.js';
 import { count, say } from '../words.js';
 import { nextFree, summary } from './free.js';

@@ -3,7 +3,7 @@
  * area.
  */
 
-import { floorName } from '../floors.js';
+import { floorName } from '../library.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { count, say } from '../words.js';
 import { addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats } from './seat-forms.js';

@@ -2,13 +2,12 @@
 
 import { ask, Problem } from '../api.js';
 import { sentence } from '../refusals.js';
-import { clock, libraryNow, shortDay, time } from '../times.js';
+import { clock, libraryNow, period, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
-import { rememberSeat } from './favourites.js';
+import { rememberSeat } from './choice.js';
 import { attempt, go, page, seatName, seatNames } from './page.js';
 import { withProof } from './proof.js';
-import { period } from './span.js';
 import { fromNow } from './wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */

@@ -6,14 +6,13 @@
 import { ask, Problem } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { isRoom } from '../standing.js';
-import { clock, libraryNow, shortDay, time } from '../times.js';
+import { clock, left, libraryNow, period, shortDay, span, time, when } from '../times.js';
 import { say } from '../words.js';
 import { change, changeEnd, giveBack } from './act.js';
 import { rulesAt, watchSeat } from './data.js';
 import { go, page, seatNames, show, whereIs } from './page.js';
 import { isPending, partyOf } from './party.js';
 import { minutesMore } from './slots.js';
-import { left, period, span, when } from './span.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('dlsms/api').components['schemas']['SeatAction']} SeatAction */

@@ -1,8 +1,7 @@
-/** Chooses the seats that the page proposes. */
+/** Chooses the seats that the page proposes, and keeps the user's favourites on this device. */
 
 import { place } from '../room.js';
 import { isRoom } from '../standing.js';
-import { favourites, lastSeat } from './favourites.js';
 import { page } from './page.js';
 
 /** @typedef {import('../room.js').Shown} Shown */
@@ -94,3 +93,28 @@ export function together(count, { area, free, chosen }) {
   }
   return undefined;
 }
+
+const favouritesKey = 'dlsms.favourites';
+
+/** @returns {number[]} */
+export function favourites() {
+  const text = localStorage.getItem(favouritesKey) ?? '';
+  return text.split(',').map(Number).filter((each) => each > 0);
+}
+
+/** @param {number} seat */
+export const isFavourite = (seat) => favourites().includes(seat);
+
+/** @param {number} seat */
+export function toggleFavourite(seat) {
+  const others = favourites().filter((each) => each !== seat);
+  localStorage.setItem(favouritesKey, String(isFavourite(seat) ? others : [...others, seat]));
+}
+
+const lastKey = 'dlsms.last-seat';
+
+/** The seat that the user had last: people like to come back. */
+export const lastSeat = () => Number(localStorage.getItem(lastKey));
+
+/** @param {number | undefined} seat */
+export const rememberSeat = (seat) => localStorage.setItem(lastKey, String(seat ?? 0));

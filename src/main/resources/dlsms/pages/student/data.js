@@ -3,9 +3,8 @@
 import { ask } from '../api.js';
 import { LiveSeats } from '../live.js';
 import { sentence, unseen } from '../notices.js';
-import { nameOf } from '../standing.js';
+import { nameOf, offersOf, stillWaits } from '../standing.js';
 import { clock, date, libraryNow, time, useZone } from '../times.js';
-import { offersOf, stillWaits } from '../waiting.js';
 import { say } from '../words.js';
 import { keep } from './kept.js';
 import { areasOf, names, page, seatAndArea, show, signedInAs } from './page.js';

@@ -1,15 +1,13 @@
 /** The header, in which users choose the place, the time and the features of the seat. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { clock } from '../times.js';
+import { clock, when } from '../times.js';
 import { byName, say } from '../words.js';
 import { watch, watchArea } from './data.js';
-import { favourites } from './favourites.js';
-import { lazily } from './lazy.js';
-import { page, show } from './page.js';
+import { favourites } from './choice.js';
+import { lazily, page, show } from './page.js';
 import { sizeFilter } from './rooms.js';
 import { togetherFilter } from './several.js';
-import { when } from './span.js';
 
 const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room']);
 

@@ -2,12 +2,11 @@
 
 import { ask } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
-import { time } from '../times.js';
+import { period, time, when } from '../times.js';
 import { say } from '../words.js';
 import { act } from './act.js';
 import { getAreas } from './data.js';
 import { page, show, whereIs } from './page.js';
-import { period, when } from './span.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 

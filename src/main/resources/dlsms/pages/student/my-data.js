@@ -4,10 +4,9 @@ import { Problem } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../notices.js';
 import { personalData, saveData } from '../personal-file.js';
-import { clock, time, zoneNow } from '../times.js';
+import { clock, span, time, zoneNow } from '../times.js';
 import { language, languages, locale, say } from '../words.js';
 import { page, seatName, show } from './page.js';
-import { span } from './span.js';
 
 /** @typedef {import('../personal-file.js').PersonalData} PersonalData */
 /** @typedef {import('./page.js').Reservation} Reservation */

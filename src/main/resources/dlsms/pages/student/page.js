@@ -1,10 +1,10 @@
 /** The state of the student's pages. */
 
 import { Problem } from '../api.js';
-import { floorName } from '../floors.js';
+import { floorName } from '../library.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { nameOf } from '../standing.js';
-import { rememberSeat } from './favourites.js';
+import { rememberSeat } from './choice.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
@@ -135,6 +135,32 @@ export function show() {
     });
   }
 }
+
+/** The parts that the first view doesn't need. Each file delays it on a slow phone. @type {(() => Promise<void>)[]} */
+const parts = [];
+
+/**
+ * Returns a function that gives a module, or undefined until it is loaded. The page is drawn again then.
+ *
+ * @template T
+ * @param {() => Promise<T>} load
+ * @returns {() => T | undefined}
+ */
+export function lazily(load) {
+  /** @type {T | undefined} */
+  let module;
+  const fetch = () => load().then((loaded) => { module = loaded; show(); }, () => {}); // the page works without it
+  parts.push(fetch);
+  return () => {
+    if (!module) {
+      fetch();
+    }
+    return module;
+  };
+}
+
+/** Loads all parts in advance. */
+export const loadParts = () => Promise.all(parts.map((each) => each()));
 
 /**
  * Runs work that may be refused, and shows why it was. Only one runs at a time: a second tap is ignored.

@@ -3,12 +3,11 @@
 import { ask } from '../api.js';
 import { html, nothing } from '../lib/lit-html.js';
 import { isRoom } from '../standing.js';
-import { time } from '../times.js';
+import { time, when } from '../times.js';
 import { count, say } from '../words.js';
 import { act } from './act.js';
 import { rulesAt } from './data.js';
 import { page, show } from './page.js';
-import { when } from './span.js';
 
 /** @typedef {import('./page.js').BookingRules} BookingRules */
 /** @typedef {import('./page.js').Reservation} Reservation */

@@ -1,10 +1,9 @@
 /** Writes each booking rule that binds the user as a sentence, and says since when it applies and why. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { date, time } from '../times.js';
+import { date, span, time } from '../times.js';
 import { count, locale, say } from '../words.js';
 import { items } from './slots.js';
-import { span } from './span.js';
 
 /** @typedef {import('./page.js').BookingRules} BookingRules */
 

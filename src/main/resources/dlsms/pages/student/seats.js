@@ -4,24 +4,23 @@ import { html, nothing } from '../lib/lit-html.js';
 import { noticeCard, unseen } from '../notices.js';
 import { arrange, room } from '../room.js';
 import { isRoom, opensNext, overlaps, standing } from '../standing.js';
-import { clock, day, libraryNow, time } from '../times.js';
+import { clock, day, libraryNow, period, time } from '../times.js';
 import { count, say } from '../words.js';
 import { asOf, cardsOf } from './card.js';
-import { best, nearestTo, together } from './choice.js';
-import { favourites } from './favourites.js';
+import { best, favourites, nearestTo, together } from './choice.js';
 import { header } from './header.js';
-import { list } from './list.js';
 import { Moves } from './moves.js';
-import { go, page, seatAndArea, seatName, show } from './page.js';
+import { go, lazily, page, seatAndArea, seatName, show } from './page.js';
 import { sizeWanted } from './rooms.js';
 import { seatsWanted } from './several.js';
 import { sheet, waitingSheet, waysOut } from './sheet.js';
-import { period } from './span.js';
-import { waits } from './waits.js';
 import { fitStart, wanted } from './wish.js';
 
 /** @typedef {import('../room.js').Shown} Shown */
 /** @typedef {import('../standing.js').Wish} Wish */
+
+const listed = lazily(() => import('./list.js'));
+const waiting = lazily(() => import('./waits.js'));
 
 /** The user's reservations without the one that they are changing. */
 const kept = () => page.mine.filter((each) => each !== page.changing);
@@ -120,7 +119,7 @@ export function seatsTab() {
     ${header(wish)}
     <main class=${isOld ? 'find old' : 'find'}>
       <div class="own">${page.changing ? changing(page.changing) : cards()}</div>
-      ${page.isList ? list(seats, group) : html`
+      ${page.isList ? listed()?.list(seats, group) : html`
         <div class="map"><div class="hall" @click=${choose}>${room(seats, group, planOf())}</div></div>`}
       <div class="under">
         ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, free.length, seats)}
@@ -143,7 +142,7 @@ function cards() {
   const news = unseen(page.told);
   const soon = new Date(libraryNow().getTime() + 3.6e6);
   return html`
-    ${waits()}
+    ${page.waiting.length ? waiting()?.waits() : nothing}
     ${cardsOf(page.mine.filter((each) => overlaps(each, libraryNow(), soon)))}
     ${news.length ? noticeCard(news, seatAndArea, show) : nothing}`;
 }

@@ -3,17 +3,15 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { words } from '../room.js';
 import { nameOf, overlaps } from '../standing.js';
-import { clock, time } from '../times.js';
+import { clock, period, time } from '../times.js';
 import { say } from '../words.js';
 import { moveTo, reserveAll, wait } from './act.js';
-import { isFavourite, toggleFavourite } from './favourites.js';
+import { isFavourite, toggleFavourite } from './choice.js';
 import { featureName } from './header.js';
-import { lazily } from './lazy.js';
-import { page, show } from './page.js';
+import { lazily, page, show } from './page.js';
 import { approvalHint, asksForPeople, peopleForm } from './party.js';
 import { featuresOf, titleOf } from './rooms.js';
 import { weekly, weeksWanted } from './several.js';
-import { period } from './span.js';
 import { canHave, endAt, lengthName, lengths, rulesThen } from './wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */

@@ -5,8 +5,7 @@ import { brand, links } from '../library.js';
 import { linkForm, needsLink, signInWays, signInWith, universityLinks } from '../session.js';
 import { language, languages, say, speak } from '../words.js';
 import { enter } from './data.js';
-import { lazily } from './lazy.js';
-import { attempt, page, show } from './page.js';
+import { attempt, lazily, page, show } from './page.js';
 
 /** @typedef {'password' | 'code' | 'new'} Way */
 

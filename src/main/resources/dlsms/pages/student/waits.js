@@ -1,15 +1,13 @@
 /** Cards for the user's entries on the waitlist. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { clock, libraryNow, time } from '../times.js';
+import { clock, left, libraryNow, period, time, when } from '../times.js';
 import { say } from '../words.js';
 import { reserve, waitNoLonger } from './act.js';
 import { waitsNote } from './card.js';
 import { rulesAt } from './data.js';
-import { lazily } from './lazy.js';
-import { page, seatName, whereIs } from './page.js';
+import { lazily, page, seatName, whereIs } from './page.js';
 import { asksForPeople, peopleForm } from './party.js';
-import { left, period, when } from './span.js';
 import { fromNow, wanted } from './wish.js';
 
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */

@@ -1,12 +1,11 @@
 /** When the user wants a seat, and for how long they can have it. */
 
 import { closes } from '../standing.js';
-import { clock, date, libraryNow, moment, time } from '../times.js';
+import { clock, date, libraryNow, moment, span, time } from '../times.js';
 import { say } from '../words.js';
 import { keepDays, rulesOn } from './days.js';
 import { page, show } from './page.js';
 import { daysAfter, possibleEnds } from './slots.js';
-import { span } from './span.js';
 import { ofDay, starts, stepOf } from './starts.js';
 
 /** @typedef {import('../standing.js').Wish} Wish */
