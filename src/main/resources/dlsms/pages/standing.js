@@ -66,7 +66,7 @@ export function standing(seat, { from, until, closing }, mine) {
     const next = taken.find((each) => each.start >= until.getTime());
     return { kind: 'free', until: moment(Math.min(next?.start ?? Infinity, closing.getTime())) };
   }
-  if (inTheWay.start >= from.getTime() + minute) {
+  if (inTheWay.start >= from.getTime() + minute && inTheWay.start > libraryNow().getTime()) {
     return { kind: 'short', until: moment(inTheWay.start) };
   }
   const kind = inTheWay.closed ? 'closed' : inTheWay.offered ? 'offered' : 'taken';

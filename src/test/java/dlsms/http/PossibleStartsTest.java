@@ -59,6 +59,21 @@ class PossibleStartsTest {
         }
     }
 
+    /** In the first seconds of a minute, a wish for now still begins with the minute before. */
+    @Test
+    void aSeatThatSomebodyHasJustTakenIsNotFreeForLess(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.withSampleData(folder.resolve("node"));
+                var browser = new Browser(folder.resolve("profile"), 390, 780)) {
+            browser.open(node.uri("/icon.svg"));
+            assertThat(browser.run("""
+                    const { standing } = await import('/standing.js');
+                    const at = (seconds) => new Date(Date.now() + seconds * 1000);
+                    const seat = { id: 1, taken: [{ start_time: at(-1).toJSON(), end_time: at(3600).toJSON() }] };
+                    return standing(seat, { from: at(-62), until: at(3600), closing: at(7200) }, []).kind;
+                    """)).isEqualTo("taken");
+        }
+    }
+
     /** In a library that never closes, with seats for the same day only. */
     @Test
     void aWishEndsWhereTheNextDayIsNotOpenYet(@TempDir Path folder) throws Exception {

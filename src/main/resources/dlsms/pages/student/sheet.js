@@ -59,7 +59,8 @@ export function sheet(group, wish, area) {
         ${bar()?.dayBar(seat, wish.from, isFree ? endAt(wish, now) : wish.until)}</div>` : nothing}
       ${isOpen && isFree ? lengthChips(wish, now) : nothing}
       ${isLost ? waysOut()?.neighbour(shown, wish, area) : nothing}
-      ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen) : now.kind === 'taken' ? html`
+      ${isFree ? reserveButton(seats, wish.from, endAt(wish, now), isOpen)
+    : ['taken', 'short'].includes(now.kind) ? html`
         <button class="wide wait" @click=${() => wait(wish.from, wish.until, seat.id)}>
           ${say('seats.wait-this')}</button>` : nothing}
     </section>`;
