@@ -8,6 +8,7 @@ import dlsms.seat.UserId;
 import dlsms.wire.command.ReservationRecord;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -99,9 +100,10 @@ final class PastRecords {
     /** Returns reservations of all users by number, both bounds included. */
     List<Reservation> between(ReservationId first, ReservationId last) {
         var found = new ArrayList<Reservation>();
-        byte[] prefix = {BY_NUMBER};
-        try (Cursor cursor = database.cursor(ColumnFamily.PAST).at(byNumber(first))) {
-            for (; cursor.validWithin(prefix) && numberOf(cursor.key()).value() <= last.value(); cursor.next()) {
+        byte[] lastKey = byNumber(last);
+        byte[] end = Arrays.copyOf(lastKey, lastKey.length + 1);
+        try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
+            for (cursor.at(byNumber(first)); cursor.valid(); cursor.next()) {
                 find(cursor.key(), cursor.value()).ifPresent(found::add);
             }
         }

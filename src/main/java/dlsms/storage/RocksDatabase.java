@@ -218,6 +218,11 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         return hold().cursor(family, this::letGo);
     }
 
+    /** See {@link RocksFolder#cursorBefore}. */
+    Cursor cursorBefore(ColumnFamily family, byte[] end) {
+        return hold().cursorBefore(family, end, this::letGo);
+    }
+
     /** Creates an empty batch. It must be written before another database becomes the live one. */
     Batch batch() {
         return reading(RocksFolder::batch);

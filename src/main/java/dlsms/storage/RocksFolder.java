@@ -125,6 +125,17 @@ final class RocksFolder implements AutoCloseable {
         return new Cursor(family, database.newIterator(handles.get(family)), whenClosed);
     }
 
+    /** Sees only the keys before {@code end}, so it doesn't walk over the deleted keys behind them. */
+    Cursor cursorBefore(ColumnFamily family, byte[] end, Runnable whenClosed) {
+        var bound = new Slice(end);
+        ReadOptions options = new ReadOptions().setIterateUpperBound(bound);
+        return new Cursor(family, database.newIterator(handles.get(family), options), () -> {
+            options.close();
+            bound.close();
+            whenClosed.run();
+        });
+    }
+
     /** Opens a snapshot, which stays readable until it is released or the database is closed. */
     Snapshot pin() {
         Snapshot moment = database.getSnapshot();
