@@ -21,7 +21,7 @@ public final class AccountReview {
     private final Optional<UnusedAccounts> unused;
     private final Instant now;
 
-    /** What a review does with an account. */
+    /** A review takes one of these steps for an account. */
     public enum Step {
         NOTE_USE,
         ANNOUNCE_END,

@@ -3,7 +3,7 @@ package dlsms.seat;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What the totals of an area and a day count. Each figure is a series of amounts under whole-numbered keys. */
+/** The totals of an area and a day count these figures. Each is a series of amounts under whole-numbered keys. */
 public enum Figure {
     /** Counts the reservations that begin on the day, whatever became of them. The key is 0. */
     RESERVATIONS(1),

@@ -34,7 +34,7 @@ public final class Attendance {
     public record Group(String name, Counts counts) {}
 
     /**
-     * What a time to check in would have changed.
+     * Describes the effect of another time to check in.
      *
      * @param freed how long the seats of no-shows were kept beyond the limit
      * @param late the number of check-ins after the limit

@@ -15,7 +15,7 @@ public final class SeatCounts {
 
     private final Instant start;
     private final int minutes;
-    /** Has the change of the count at each minute of the period, in pieces of 24 hours that are made when needed. */
+    /** Stores by how much the count changes at each minute. Each piece covers 24 hours and is made when needed. */
     private final int[][] changes;
 
     /** The greatest number of seats, and the first time at which it was reached. */

@@ -46,7 +46,7 @@ public final class MomentCells {
     }
 
     /**
-     * What a cell says.
+     * Holds the parsed content of a cell.
      *
      * @param date absent if the cell has only a time of day
      * @param minutes after midnight

@@ -47,7 +47,7 @@ public final class OldNamesSearch {
     }
 
     /**
-     * What a search needs of the state.
+     * Holds the part of the state that a search needs.
      *
      * @param before what is earlier is old
      * @param last the newest reservation's number

@@ -90,7 +90,7 @@ public final class AuditLog {
                         rows -> rows.stream().map(row -> row.without(erased)).toList()));
     }
 
-    /** What the entries name. Their JSON is read before the loop's thread is asked for the records. */
+    /** Lists the records that the entries name. Their JSON is read before the loop's thread is asked. */
     private record Mentioned(List<UserId> users, List<SeatId> seats, Optional<Instant> keptSince) {}
 
     private CompletableFuture<Result<Found>> named(Call call, List<AuditEntry> entries) {

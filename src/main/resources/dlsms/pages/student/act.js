@@ -7,6 +7,7 @@ import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
 import { rememberSeat } from './choice.js';
 import { attempt, go, page, seatName, seatNames } from './page.js';
+import { isPending } from './party.js';
 import { withProof } from './proof.js';
 import { fromNow } from './wish.js';
 
@@ -50,7 +51,7 @@ function isYours(id, until) {
 /** Makes all reservations or none. @param {Wanted[]} all @param {People} [people] */
 async function make(all, people) {
   const [{ seat_id: seat, start_time: from, end_time: until }] = all;
-  const { party } = all.length > 1 ? await makeSeveral(all, people)
+  const first = all.length > 1 ? await makeSeveral(all, people)
     : await post('/v1/reservations', { ...all[0], ...people });
   Object.assign(page, { together: 1, weeks: 1, isAsking: false });
   if (from > libraryNow()) { // the plan for now does not show it
@@ -58,7 +59,7 @@ async function make(all, people) {
     go('mine');
   }
   const said = isYours(seat, until);
-  return party?.confirm_deadline || party?.approval_deadline ? say('party.said-held', { seat: seatName(seat) })
+  return isPending(first) ? say('party.said-held', { seat: seatName(seat) })
     : all.length > 1 ? say('several.said', { count: all.length }) : said;
 }
 
@@ -172,7 +173,7 @@ async function takeAgain(freed) {
   const guests = party?.guests.filter((each) => each.answer !== 'DECLINED').map((each) => each.invited_as) ?? [];
   if (party || status !== 'CHECKED_IN' || all.length > 1) {
     await reserveAll(all, party && { people: party.people, guests });
-    const again = page.mine.filter((each) => !each.party?.confirm_deadline && !each.party?.approval_deadline
+    const again = page.mine.filter((each) => !isPending(each)
       && freed.some((old) => old.seat_id === each.seat_id && old.end_time === each.end_time));
     return status === 'CHECKED_IN' && again.length && !page.notice ? change(again, 'checkIn') : undefined;
   }

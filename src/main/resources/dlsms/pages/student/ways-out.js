@@ -1,4 +1,4 @@
-/** What the page offers where the user can't have what they want. */
+/** Offers other seats and times when the user can't have the chosen one. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { isRoom, nameOf, standing } from '../standing.js';
