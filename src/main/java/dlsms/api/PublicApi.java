@@ -5,10 +5,12 @@ import dlsms.wire.library.Library;
 import dlsms.wire.raft.Raft;
 import dlsms.wire.v1.AccountEndsProto;
 import dlsms.wire.v1.Accounts;
+import dlsms.wire.v1.AllocationsProto;
 import dlsms.wire.v1.Audit;
 import dlsms.wire.v1.BookingRulesProto;
 import dlsms.wire.v1.Imports;
 import dlsms.wire.v1.LibraryProto;
+import dlsms.wire.v1.LoansProto;
 import dlsms.wire.v1.MessageQueueProto;
 import dlsms.wire.v1.Messages;
 import dlsms.wire.v1.Notices;
@@ -36,6 +38,8 @@ public final class PublicApi {
                 Seats.getDescriptor(),
                 Reservations.getDescriptor(),
                 RoomsProto.getDescriptor(),
+                LoansProto.getDescriptor(),
+                AllocationsProto.getDescriptor(),
                 PresenceProto.getDescriptor(),
                 Waitlist.getDescriptor(),
                 LibraryProto.getDescriptor(),

@@ -10,9 +10,11 @@ import dlsms.node.NodeTooOldException;
 import dlsms.raft.LogEntry;
 import dlsms.raft.Membership;
 import dlsms.seat.AccountCommand;
+import dlsms.seat.AllocationCommand;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Cluster;
 import dlsms.seat.ImportReservations;
+import dlsms.seat.LendingCommand;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.Micros;
@@ -80,6 +82,7 @@ public final class CommandCodec {
                 || command instanceof PresenceCommand.Arrive
                 || command instanceof PresenceCommand.PassGate
                 || command instanceof SeatCommand.SetPassword
+                || command instanceof AllocationCommand.Apply // each attempt brings another random code
                 || command instanceof SeatCommand.InitializeCluster
                 || command instanceof SeatCommand.SetTimeBack; // to the moment of each attempt
     }
@@ -124,6 +127,9 @@ public final class CommandCodec {
         }
         if (target.hasReserve()) {
             target.getReserveBuilder().clearLate();
+        }
+        if (target.getLending().hasApply()) {
+            target.getLendingBuilder().getApplyBuilder().clearCode();
         }
         PresenceCodec.clearProofs(target);
         if (target.hasFound()) {
@@ -212,6 +218,7 @@ public final class CommandCodec {
             case PartyCommand party -> PartyCodec.put(target, party);
             case ImportReservations list -> target.setImportReservations(ReservationCodec.encode(list));
             case AccountCommand accounts -> AccountEndCodec.put(target, accounts);
+            case LendingCommand lending -> target.setLending(LendingCodec.encode(lending));
         }
     }
 
@@ -335,6 +342,7 @@ public final class CommandCodec {
             case DECIDE_APPROVAL -> PartyCodec.decode(command.getDecideApproval());
             case IMPORT_RESERVATIONS -> ReservationCodec.decode(command.getImportReservations());
             case SET_UNUSED_MONTHS, NOTE_USE, END_ACCOUNTS, REVIEW_ACCOUNTS -> AccountEndCodec.decode(command);
+            case LENDING -> LendingCodec.decode(command.getLending());
             default -> throw unknown(command);
         };
     }

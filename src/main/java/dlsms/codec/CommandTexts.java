@@ -4,6 +4,7 @@ import dlsms.hours.ZoneOffsets;
 import dlsms.seat.AccountCommand;
 import dlsms.seat.Cluster;
 import dlsms.seat.ImportReservations;
+import dlsms.seat.LendingCommand;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.NamesCommand;
@@ -153,6 +154,7 @@ final class CommandTexts {
             case MessagingCommand messages -> describe(messages);
             case ImportReservations list -> "import " + list.rows().size() + " past reservations";
             case AccountCommand accounts -> AccountEndCodec.describe(accounts);
+            case LendingCommand lending -> LendingCodec.describe(lending);
             case PresenceCommand.Arrive arrive ->
                 "user " + arrive.user() + " scanned a screen" + place(arrive.place()) + " at " + arrive.time();
             case PresenceCommand.PassGate(UserId user, Passage passage, var recent) ->

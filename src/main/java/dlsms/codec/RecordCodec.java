@@ -1,7 +1,11 @@
 package dlsms.codec;
 
 import com.google.protobuf.Message;
+import dlsms.seat.Allocation;
+import dlsms.seat.Application;
 import dlsms.seat.BookingRules;
+import dlsms.seat.Loan;
+import dlsms.seat.LoanPlace;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.Reservation;
@@ -12,6 +16,10 @@ import dlsms.seat.WaitlistEntry;
 import dlsms.wire.command.AnyRecord;
 import dlsms.wire.command.ReservationRecord;
 import dlsms.wire.command.SeatRecord;
+import dlsms.wire.command.StoredAllocation;
+import dlsms.wire.command.StoredApplication;
+import dlsms.wire.command.StoredLoan;
+import dlsms.wire.command.StoredLoanPlace;
 import dlsms.wire.command.UserRecord;
 import dlsms.wire.command.WaitlistRecord;
 
@@ -30,6 +38,10 @@ public final class RecordCodec {
             case BookingRules rules -> PlaceCodec.encode(rules);
             case OpeningHours hours -> HoursCodec.encode(hours);
             case PlaceDetails details -> PlaceCodec.encode(details);
+            case LoanPlace place -> LoanCodec.encode(place);
+            case Loan loan -> LoanCodec.encode(loan);
+            case Allocation allocation -> AllocationCodec.encode(allocation);
+            case Application application -> AllocationCodec.encode(application);
         };
     }
 
@@ -43,6 +55,10 @@ public final class RecordCodec {
             case dlsms.wire.command.BookingRules rules -> PlaceCodec.decode(rules);
             case dlsms.wire.command.OpeningHours hours -> HoursCodec.decode(hours);
             case dlsms.wire.command.PlaceDetails details -> PlaceCodec.decode(details);
+            case StoredLoanPlace place -> LoanCodec.decode(place);
+            case StoredLoan loan -> LoanCodec.decode(loan);
+            case StoredAllocation allocation -> AllocationCodec.decode(allocation);
+            case StoredApplication application -> AllocationCodec.decode(application);
             default -> throw new IllegalArgumentException("no record: " + encoded.getDescriptorForType());
         };
     }
@@ -58,6 +74,10 @@ public final class RecordCodec {
             case BookingRules rules -> any.setBookingRules(PlaceCodec.encode(rules));
             case OpeningHours hours -> any.setOpeningHours(HoursCodec.encode(hours));
             case PlaceDetails details -> any.setPlaceDetails(PlaceCodec.encode(details));
+            case LoanPlace place -> any.setLoanPlace(LoanCodec.encode(place));
+            case Loan loan -> any.setLoan(LoanCodec.encode(loan));
+            case Allocation allocation -> any.setAllocation(AllocationCodec.encode(allocation));
+            case Application application -> any.setApplication(AllocationCodec.encode(application));
         }
         return any.build();
     }

@@ -59,6 +59,7 @@ public final class SeatCodec {
         details.position().map(SeatCodec::encode).ifPresent(encoded::setPosition);
         NamedFieldCodec.write(details.quantities(), encoded);
         NamedFieldCodec.write(details.texts(), encoded);
+        details.lent().forEach(slot -> encoded.addLent(ValueCodec.encode(slot)));
         return encoded.build();
     }
 
@@ -85,7 +86,8 @@ public final class SeatCodec {
                         .filter(any -> details.hasPosition())
                         .map(SeatCodec::decode),
                 details.getRetired(),
-                NamedFieldCodec.read(SeatText.values(), details));
+                NamedFieldCodec.read(SeatText.values(), details),
+                details.getLentList().stream().map(ValueCodec::decode).toList());
     }
 
     static SeatClosing encode(SeatDetails.Closing closing) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +38,17 @@ public final class Replies {
             StreamObserver<R> to,
             Function<CallContext, CompletableFuture<Result<List<T>>>> useCase,
             Function<? super List<T>, ? extends R> message) {
+        sendSized(to, useCase, List::size, message);
+    }
+
+    /** As {@link #sendList}, for a result that contains a list. @param size counts its elements */
+    public static <T, R> void sendSized(
+            StreamObserver<R> to,
+            Function<CallContext, CompletableFuture<Result<T>>> useCase,
+            ToIntFunction<T> size,
+            Function<? super T, ? extends R> message) {
         run(to, useCase, (incoming, result) -> {
-            if (result instanceof Result.Ok<List<T>>(var list, var ignored) && list.size() > ON_IO_MAX) {
+            if (result instanceof Result.Ok<T>(T value, var ignored) && size.applyAsInt(value) > ON_IO_MAX) {
                 ((ServerCallStreamObserver<R>) to).setCompression(Gzip.NAME);
                 Thread.startVirtualThread(() -> answer(to, incoming, result, message));
             } else {

@@ -2,6 +2,8 @@ package dlsms.projection;
 
 import dlsms.codec.OutboxEntry;
 import dlsms.seat.Cause;
+import dlsms.seat.LoanPlace;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.Offer;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.Reservation;
@@ -134,6 +136,7 @@ public final class OutboxSearch {
             case User user -> Stream.of(user.number());
             case Reservation reservation -> Stream.of(reservation.user().value());
             case WaitlistEntry entry -> Stream.of(entry.user().value());
+            case LoanRecord lending -> lending.owner().stream().map(UserId::value);
             case Seat seat -> Stream.empty();
             case PlaceRecord place -> Stream.empty();
         });
@@ -150,6 +153,8 @@ public final class OutboxSearch {
                     case Reservation reservation -> Stream.of(reservation.seat());
                     case WaitlistEntry entry ->
                         Stream.concat(entry.seat().stream(), entry.offer().map(Offer::seat).stream());
+                    case LoanPlace place -> place.seat().stream();
+                    case LoanRecord other -> Stream.empty();
                     case User user -> Stream.empty();
                     case PlaceRecord place -> Stream.empty();
                 });

@@ -1,8 +1,8 @@
 package dlsms.projection;
 
+import dlsms.seat.LastIds;
 import dlsms.seat.Micros;
 import dlsms.seat.Reservation;
-import dlsms.seat.SeatState.LastIds;
 import dlsms.seat.StateRecord;
 import dlsms.storage.ConsistentView;
 import dlsms.storage.Outbox;

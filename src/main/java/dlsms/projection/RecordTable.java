@@ -1,13 +1,23 @@
 package dlsms.projection;
 
+import static dlsms.projection.Column.flag;
+import static dlsms.projection.Column.number;
+import static dlsms.projection.Column.optionalTime;
+import static dlsms.projection.Column.text;
+import static dlsms.projection.Column.time;
+
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dlsms.hours.ZoneOffsets;
 import dlsms.seat.AccountFlag;
+import dlsms.seat.Allocation;
+import dlsms.seat.Application;
 import dlsms.seat.BookingRule;
 import dlsms.seat.BookingRules;
+import dlsms.seat.Loan;
+import dlsms.seat.LoanPlace;
 import dlsms.seat.LocalName;
 import dlsms.seat.Offer;
 import dlsms.seat.OpeningHours;
@@ -37,7 +47,6 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.statement.PreparedBatch;
@@ -52,18 +61,18 @@ final class RecordTable {
             "users",
             User.class,
             withProfile(List.of(
-                    text("student_id", User::studentId),
-                    text("name", User::name),
+                    Column.text("student_id", User::studentId),
+                    Column.text("name", User::name),
                     flag("staff", User::staff),
                     flag("operator", user -> user.role() == Role.OPERATOR),
                     time("created_at", User::created),
-                    text("user_group", user -> user.standing().group()),
-                    text("card", user -> user.standing().card()),
+                    Column.text("user_group", user -> user.standing().group()),
+                    Column.text("card", user -> user.standing().card()),
                     flag("blocked", user -> user.standing().blocked()),
                     number("no_shows", user -> user.standing().noShows().size()),
                     optionalTime("paused_until_at", user -> user.standing().pausedUntil()),
                     optionalTime("ends_at", user -> user.life().ends()),
-                    text(
+                    Column.text(
                             "staff_branches",
                             user -> String.join("\n", user.standing().branches())))));
 
@@ -71,20 +80,20 @@ final class RecordTable {
             "seats",
             Seat.class,
             withDetails(List.of(
-                    text("branch", Seat::branch),
-                    text("area", Seat::area),
+                    Column.text("branch", Seat::branch),
+                    Column.text("area", Seat::area),
                     flag("has_power", Seat::power),
                     flag("has_monitor", Seat::monitor),
                     flag("maintenance", Seat::maintenance),
-                    text("label", Seat::label),
-                    text(
+                    Column.text("label", Seat::label),
+                    Column.text(
                             "features",
                             seat -> seat.details().features().stream()
                                     .map(SeatFeature::field)
                                     .collect(Collectors.joining(","))),
                     optionalTime("closed_from", seat -> closed(seat).map(Slot::start)),
                     optionalTime("closed_until", seat -> closed(seat).map(Slot::end)),
-                    text(
+                    Column.text(
                             "closed_reason",
                             seat -> seat.details()
                                     .closing()
@@ -92,7 +101,12 @@ final class RecordTable {
                                     .orElse("")),
                     number("plan_x", seat -> position(seat).x()),
                     number("plan_y", seat -> position(seat).y()),
-                    flag("retired", seat -> seat.details().retired()))));
+                    flag("retired", seat -> seat.details().retired()),
+                    Column.text(
+                            "lent",
+                            seat -> seat.details().lent().stream()
+                                    .map(slot -> slot.start() + "/" + slot.end())
+                                    .collect(Collectors.joining("\n"))))));
 
     static final RecordTable RESERVATIONS = new RecordTable(
             "reservations",
@@ -102,7 +116,7 @@ final class RecordTable {
                     number("seat_id", reservation -> reservation.seat().value()),
                     time("starts_at", reservation -> reservation.slot().start()),
                     time("ends_at", reservation -> reservation.slot().end()),
-                    text("status", reservation -> reservation.status().name()),
+                    Column.text("status", reservation -> reservation.status().name()),
                     time("created_at", Reservation::created),
                     optionalTime("checked_in_at", Reservation::checkedIn),
                     optionalTime("release_at", Reservation::checkInDeadline),
@@ -127,8 +141,8 @@ final class RecordTable {
             List.of(
                     number("user_id", entry -> entry.user().value()),
                     new Column<>("seat_id", entry -> entry.seat().map(SeatId::value)),
-                    text("branch", WaitlistEntry::branch),
-                    text("area", WaitlistEntry::area),
+                    Column.text("branch", WaitlistEntry::branch),
+                    Column.text("area", WaitlistEntry::area),
                     optionalTime("desired_at", WaitlistEntry::desired),
                     optionalTime("desired_until", WaitlistEntry::end),
                     time("created_at", WaitlistEntry::created),
@@ -144,9 +158,10 @@ final class RecordTable {
             BookingRules.class,
             Stream.concat(
                             Stream.<Column<BookingRules>>of(
-                                    text("branch", RecordTable::branch),
-                                    text("area", RecordTable::area),
-                                    text("user_group", rules -> rules.scope().group()),
+                                    Column.text("branch", RecordTable::branch),
+                                    Column.text("area", RecordTable::area),
+                                    Column.text(
+                                            "user_group", rules -> rules.scope().group()),
                                     new Column<>(
                                             "first_day",
                                             rules -> rules.terms()
@@ -157,7 +172,9 @@ final class RecordTable {
                                             rules -> rules.terms()
                                                     .days()
                                                     .map(days -> days.last().toString())),
-                                    text("explanation", rules -> rules.terms().explanation())),
+                                    Column.text(
+                                            "explanation",
+                                            rules -> rules.terms().explanation())),
                             Stream.of(BookingRule.values())
                                     .map(rule -> new Column<BookingRules>(rule.field(), rules -> value(rules, rule))))
                     .toList());
@@ -166,8 +183,8 @@ final class RecordTable {
             "opening_hours",
             OpeningHours.class,
             List.of(
-                    text("branch", RecordTable::branch),
-                    text("area", RecordTable::area),
+                    Column.text("branch", RecordTable::branch),
+                    Column.text("area", RecordTable::area),
                     new Column<>("time_zone", set -> set.zone().map(ZoneOffsets::zone)),
                     new Column<>("week", set -> HoursText.week(set.hours())),
                     new Column<>("special_days", set -> HoursText.special(set.hours()))));
@@ -176,41 +193,44 @@ final class RecordTable {
             "places",
             PlaceDetails.class,
             List.of(
-                    text("branch", RecordTable::branch),
-                    text("area", RecordTable::area),
-                    text("name", PlaceDetails::name),
-                    text("name_en", place -> place.localNames().getOrDefault(LocalName.EN, "")),
-                    text("name_de", place -> place.localNames().getOrDefault(LocalName.DE, "")),
-                    text("name_zh", place -> place.localNames().getOrDefault(LocalName.ZH, "")),
-                    text("floor", PlaceDetails::floor),
-                    text("contact", PlaceDetails::contact),
-                    text(
+                    Column.text("branch", RecordTable::branch),
+                    Column.text("area", RecordTable::area),
+                    Column.text("name", PlaceDetails::name),
+                    Column.text("name_en", place -> place.localNames().getOrDefault(LocalName.EN, "")),
+                    Column.text("name_de", place -> place.localNames().getOrDefault(LocalName.DE, "")),
+                    Column.text("name_zh", place -> place.localNames().getOrDefault(LocalName.ZH, "")),
+                    Column.text("floor", PlaceDetails::floor),
+                    Column.text("contact", PlaceDetails::contact),
+                    Column.text(
                             "plan",
                             place -> place.plan().stream()
                                     .map(PlanShape::toString)
                                     .collect(Collectors.joining("\n")))));
 
+    static final RecordTable LOAN_PLACES = new RecordTable("loan_places", LoanPlace.class, LoanColumns.LOAN_PLACE);
+    static final RecordTable LOANS = new RecordTable("loans", Loan.class, LoanColumns.LOAN);
+    static final RecordTable ALLOCATIONS = new RecordTable("allocations", Allocation.class, LoanColumns.ALLOCATION);
+    static final RecordTable APPLICATIONS = new RecordTable("applications", Application.class, LoanColumns.APPLICATION);
+
     /** A table comes after those to which its rows refer. */
-    static final List<RecordTable> ALL =
-            List.of(USERS, SEATS, RESERVATIONS, WAITLIST, BOOKING_RULES, OPENING_HOURS, PLACES);
+    static final List<RecordTable> ALL = List.of(
+            USERS,
+            SEATS,
+            RESERVATIONS,
+            WAITLIST,
+            BOOKING_RULES,
+            OPENING_HOURS,
+            PLACES,
+            LOAN_PLACES,
+            ALLOCATIONS,
+            LOANS,
+            APPLICATIONS);
 
     private static final String NONE = "none";
 
     private final String title;
     private final List<Column<StateRecord>> columns;
     private final String insert;
-
-    /** @param value an Integer, a String, a Boolean or an Instant, as PostgreSQL can hold it */
-    private record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value) {
-
-        Column(String name, Function<R, Optional<?>> value) {
-            this(name, false, value);
-        }
-
-        Column<StateRecord> of(Class<R> type) {
-            return new Column<>(name, isTime, record -> value.apply(type.cast(record)));
-        }
-    }
 
     private <R extends StateRecord> RecordTable(String title, Class<R> type, List<Column<R>> columns) {
         this.title = title;
@@ -225,31 +245,11 @@ final class RecordTable {
                         .collect(Collectors.joining(", "));
     }
 
-    private static <R> Column<R> number(String name, Function<R, Integer> value) {
-        return new Column<>(name, record -> Optional.of(value.apply(record)));
-    }
-
-    private static <R> Column<R> text(String name, Function<R, String> value) {
-        return new Column<>(name, record -> Optional.of(Cells.text(value.apply(record))));
-    }
-
-    private static <R> Column<R> flag(String name, Function<R, Boolean> value) {
-        return new Column<>(name, record -> Optional.of(value.apply(record)));
-    }
-
-    private static <R> Column<R> time(String name, Function<R, Instant> value) {
-        return optionalTime(name, value.andThen(Optional::of));
-    }
-
-    private static <R> Column<R> optionalTime(String name, Function<R, Optional<Instant>> value) {
-        return new Column<>(name, true, record -> value.apply(record).map(Cells::moment));
-    }
-
     /** Appends the columns for texts and flags that came after level 1. */
     private static List<Column<User>> withProfile(List<Column<User>> columns) {
         Stream<Column<User>> texts = ProfileField.ADDED.stream()
-                .map(field ->
-                        text(field.field(), user -> user.standing().profile().get(field)));
+                .map(field -> Column.text(
+                        field.field(), user -> user.standing().profile().get(field)));
         Stream<Column<User>> flags = AccountFlag.ADDED.stream()
                 .map(flag -> flag(flag.field(), user -> user.standing().has(flag)));
         return Stream.concat(columns.stream(), Stream.concat(texts, flags)).toList();
@@ -259,7 +259,8 @@ final class RecordTable {
         Stream<Column<Seat>> quantities = Stream.of(SeatQuantity.values())
                 .map(field -> number(field.field(), seat -> seat.details().quantity(field)));
         Stream<Column<Seat>> texts = Stream.of(SeatText.values())
-                .map(field -> text(field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
+                .map(field -> Column.text(
+                        field.field(), seat -> seat.details().texts().getOrDefault(field, "")));
         return Stream.concat(columns.stream(), Stream.concat(quantities, texts)).toList();
     }
 
@@ -313,6 +314,10 @@ final class RecordTable {
             case BookingRules rules -> BOOKING_RULES;
             case OpeningHours hours -> OPENING_HOURS;
             case PlaceDetails details -> PLACES;
+            case LoanPlace place -> LOAN_PLACES;
+            case Loan loan -> LOANS;
+            case Allocation allocation -> ALLOCATIONS;
+            case Application application -> APPLICATIONS;
         };
     }
 

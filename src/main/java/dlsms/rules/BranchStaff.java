@@ -1,6 +1,11 @@
 package dlsms.rules;
 
 import dlsms.seat.Actor;
+import dlsms.seat.AllocationCommand;
+import dlsms.seat.LendingCommand;
+import dlsms.seat.LoanBook;
+import dlsms.seat.LoanCommand;
+import dlsms.seat.LoanPlace;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
 import dlsms.seat.Role;
@@ -60,7 +65,22 @@ final class BranchStaff {
                 Stream.of(named(state, set.scope().branch()));
             case SeatCommand.ChangePlace change ->
                 Stream.of(named(state, change.scope().branch()));
+            case LendingCommand lending -> Stream.of(of(state, lending));
             default -> Stream.empty();
+        };
+    }
+
+    private static Optional<String> of(SeatState state, LendingCommand command) {
+        LoanBook book = state.loans();
+        return switch (command) {
+            case LoanCommand.AddLoanPlaces add -> named(state, add.branch());
+            case LoanCommand.OfPlace one -> book.place(one.place()).map(LoanPlace::branch);
+            case LoanCommand.OfLoan one ->
+                book.loan(one.loan()).flatMap(loan -> book.place(loan.place())).map(LoanPlace::branch);
+            case AllocationCommand.Announce announce ->
+                named(state, announce.terms().branch());
+            case AllocationCommand.OfAllocation one ->
+                book.allocation(one.allocation()).map(found -> found.terms().branch());
         };
     }
 

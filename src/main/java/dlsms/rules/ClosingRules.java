@@ -8,7 +8,6 @@ import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
-import dlsms.seat.SeatDetails;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatId;
 import dlsms.seat.SeatState;
@@ -45,6 +44,10 @@ final class ClosingRules {
         if (isBack && !Capacity.hasRoomForSeat(context.state(), policy)) {
             return Decision.of(Refusal.limitReached("seatsMax", policy.seatsMax()));
         }
+        Optional<Outcome.Rejected> lent = isLent(context, before, after);
+        if (lent.isPresent()) {
+            return Decision.of(lent.get());
+        }
         List<Reservation> hit = hit(context, before, after);
         if (!hit.isEmpty() && command.reserved() == SeatCommand.WhenReserved.REFUSE) {
             return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit.size()));
@@ -61,6 +64,13 @@ final class ClosingRules {
         return new Decision(new Outcome.Changed(after), List.copyOf(events));
     }
 
+    /** A lent seat must first be marked as out of order among the places for loans, which tells its holder. */
+    static Optional<Outcome.Rejected> isLent(RuleContext context, Seat before, Seat after) {
+        return before.lentIn(new Slot(context.now(), Instant.MAX))
+                .filter(any -> after.maintenance() && !before.maintenance())
+                .map(Refusal.SEAT_LENT::rejected);
+    }
+
     /** Offers a seat that is open again to those who wait, until its next reservation. */
     private List<SeatEvent> opened(RuleContext context, Seat before, Seat after) {
         Instant now = context.now();
@@ -72,9 +82,7 @@ final class ClosingRules {
                 context.state().schedule(after.id()).stream()
                         .flatMap(schedule -> schedule.after(now, 1).stream())
                         .map(Reservation::slot),
-                after.details().closing().stream()
-                        .map(SeatDetails.Closing::slot)
-                        .filter(closed -> closed.start().isAfter(now)));
+                after.details().blocked().filter(closed -> closed.start().isAfter(now)));
         Instant end = next.map(Slot::start).min(Comparator.naturalOrder()).orElse(Instant.MAX);
         Instant longest = now.plus(policy.reservationMax());
         return OfferRules.opened(context, after, new Slot(now, end.isBefore(longest) ? end : longest));

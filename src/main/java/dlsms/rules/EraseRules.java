@@ -39,7 +39,8 @@ final class EraseRules {
             return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
         }
         List<SeatEvent> events = leaves(context, open, context.state().waitlistOf(command.user()));
-        // Only clusters from level 2 on have guests and messages.
+        // Only clusters from level 2 on have guests, loans and messages.
+        events.addAll(LoanRules.erased(context, command.user()));
         events.addAll(uninvited(context, command.user()));
         MessageRules.withdrawn(context, command.user()::equals).ifPresent(events::add);
         SeatEvent.Changed erased = erased(user.get(), context.now());

@@ -3,6 +3,7 @@ package dlsms.rules;
 import dlsms.seat.BookingRules;
 import dlsms.seat.Cause;
 import dlsms.seat.Level;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.Reservation;
@@ -70,6 +71,7 @@ final class HopelessWaits {
                     case WaitlistEntry entry -> false;
                     case User user -> false;
                     case PlaceDetails details -> false;
+                    case LoanRecord record -> false;
                 })
                 .isPresent();
     }
@@ -78,6 +80,7 @@ final class HopelessWaits {
     private static boolean mayClose(Seat before, Seat after) {
         return !Scope.of(before).equals(Scope.of(after))
                 || !before.details().closing().equals(after.details().closing())
+                || !before.details().lent().equals(after.details().lent())
                 || before.details().retired() != after.details().retired();
     }
 
@@ -140,9 +143,7 @@ final class HopelessWaits {
 
         /** A seat in maintenance may open again at any time. */
         private static boolean isInUse(Seat seat, Slot slot) {
-            return !seat.details().retired()
-                    && seat.details().closing().stream()
-                            .noneMatch(closing -> closing.slot().overlaps(slot));
+            return !seat.details().retired() && seat.details().blocked().noneMatch(slot::overlaps);
         }
 
         private boolean isAllowed(Seat seat, UserId user, Slot span) {

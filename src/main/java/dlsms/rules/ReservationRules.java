@@ -151,8 +151,11 @@ final class ReservationRules {
         }
         Slot slot = request.slot();
         if (seat.isClosed(slot)) {
-            Slot closed = seat.details().closing().orElseThrow().slot();
-            return Optional.of(Refusal.SEAT_CLOSED_THEN.rejected(closed).from(closed.end()));
+            Optional<Slot> lent = seat.lentIn(slot);
+            Slot closed =
+                    lent.orElseGet(() -> seat.details().closing().orElseThrow().slot());
+            Refusal why = lent.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;
+            return Optional.of(why.rejected(closed).from(closed.end()));
         }
         return firstTaken(context, seat, request)
                 .map(Refusal.SEAT_TAKEN::rejected)

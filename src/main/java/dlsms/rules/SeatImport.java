@@ -104,6 +104,10 @@ final class SeatImport {
 
     private Optional<Outcome.Rejected> change(Seat before, SeatChange change) {
         Seat after = change.of(before);
+        Optional<Outcome.Rejected> lent = ClosingRules.isLent(context, before, after);
+        if (lent.isPresent()) {
+            return lent;
+        }
         int hit = ClosingRules.hit(context, before, after).size();
         if (hit > 0) {
             return Optional.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit));

@@ -2,7 +2,9 @@ package dlsms.rules;
 
 import dlsms.seat.AccountCommand;
 import dlsms.seat.Actor;
+import dlsms.seat.AllocationCommand;
 import dlsms.seat.ImportReservations;
+import dlsms.seat.LoanCommand;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.NamesCommand;
 import dlsms.seat.PartyCommand;
@@ -36,6 +38,8 @@ public final class SeatRules {
     private final BranchStaff branchStaff;
     private final PresenceRules presence;
     private final PartyRules parties;
+    private final LoanRules loans;
+    private final AllocationRules allocations;
 
     /** Knows no reservation but those of the state. */
     public SeatRules(Policy policy) {
@@ -63,6 +67,8 @@ public final class SeatRules {
         this.branchStaff = new BranchStaff(past);
         this.presence = new PresenceRules(new ArrivalRules(policy, reservations));
         this.parties = new PartyRules(reservations, ticks);
+        this.loans = new LoanRules(policy);
+        this.allocations = new AllocationRules(policy);
     }
 
     /**
@@ -146,6 +152,8 @@ public final class SeatRules {
             case PartyCommand party -> parties.decide(context, party);
             case ImportReservations list -> pastImport.decide(context, list);
             case AccountCommand accounts -> AccountEndRules.decide(context, accounts);
+            case LoanCommand loan -> loans.decide(context, loan);
+            case AllocationCommand allocation -> allocations.decide(context, allocation);
         };
     }
 }

@@ -3,6 +3,7 @@ package dlsms.rules;
 import dlsms.hours.Hours;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRules;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.Offer;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.Outcome;
@@ -103,6 +104,7 @@ public final class SpanOffers {
                                 context.now()));
             case BookingRules rules -> placeChanged(rules, new Slot(context.now(), Instant.MAX));
             case PlaceDetails details -> {}
+            case LoanRecord record -> {}
         }
     }
 

@@ -33,6 +33,7 @@ final class TickRules {
         context.state()
                 .due(context.now(), policy.duePerTickMax() - offers.size())
                 .forEach(reservation -> events.addAll(end(context, reservation, done)));
+        events.addAll(LoanTicks.due(context, policy.duePerTickMax())); // only clusters from level 2 on have loans
         return new Decision(new Outcome.Done(), List.copyOf(events));
     }
 

@@ -92,9 +92,10 @@ public final class AccountReview {
                 .anyMatch(each -> each.status().isOpen());
     }
 
-    /** Whether the user has a reservation, an invitation or an offer. Each of these passes by itself. */
+    /** Whether the user has a reservation, a loan, a key, a ticket, an invitation or an offer. */
     private boolean isBusy(User user) {
         return hasReservation(user)
+                || state.loans().isBusy(user.id(), now)
                 || !state.parties().invitationsOf(user.id()).isEmpty()
                 || state.waitlistOf(user.id()).stream()
                         .anyMatch(entry -> entry.offer().isPresent());

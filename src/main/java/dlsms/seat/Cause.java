@@ -116,7 +116,77 @@ public enum Cause {
     /** The end of the account was taken back. */
     ACCOUNT_KEPT,
     /** An erased account has left the table of accounts. Its number is never given again. */
-    ACCOUNT_REMOVED;
+    ACCOUNT_REMOVED,
+    /** There is a new place for loans. */
+    LOAN_PLACE_ADDED,
+    /** A place for loans is out of order, or repaired. */
+    LOAN_PLACE_CHANGED,
+    /** Staff have removed a place for loans. */
+    LOAN_PLACE_REMOVED,
+    /** The times have changed in which a seat is lent or set aside for an allocation. */
+    SEAT_LENT,
+    /** A place is a user's for months. */
+    LOAN_MADE,
+    /** The holder has got a better wish in the allocation. */
+    LOAN_MOVED,
+    /** The loan lasts longer. */
+    LOAN_EXTENDED,
+    /** The loan has ended early. */
+    LOAN_ENDED,
+    /** The end of the loan is near. */
+    LOAN_ENDS_SOON,
+    /** An old loan no longer says whose it was, or is deleted. */
+    LOAN_FORGOTTEN,
+    /** The holder has got the key or the code. */
+    KEY_GIVEN,
+    /** The key is back, or the code is changed. */
+    KEY_RETURNED,
+    /** The key is lost. */
+    KEY_LOST,
+    /** The holder is reminded of an overdue key. */
+    KEY_REMINDED,
+    /** Staff have announced an allocation. */
+    ALLOCATION_ANNOUNCED,
+    /** The list of the allocation is frozen. */
+    ALLOCATION_FROZEN,
+    /** A member of staff has entered the public number. */
+    NUMBER_ENTERED,
+    /** Two members of staff have entered the same number, which gives the order. */
+    ALLOCATION_DRAWN,
+    /** The places of the allocation were computed in another round. */
+    PLACES_COMPUTED,
+    /** A place has left the allocation or is back in it. */
+    ALLOCATION_CHANGED,
+    /** Staff have stopped the allocation. */
+    ALLOCATION_CANCELLED,
+    /** The tickets of an old allocation are deleted. */
+    ALLOCATION_ARCHIVED,
+    /** A user has applied for a place. */
+    APPLIED,
+    /** The applicant has other wishes. */
+    WISHES_CHANGED,
+    /** The applicant has withdrawn before the list was frozen. */
+    APPLICATION_WITHDRAWN,
+    /** The applicant is in a group with another weight when the list is frozen. */
+    APPLICATION_WEIGHED,
+    /** The applicant is told of the frozen list. */
+    APPLICATION_LISTED,
+    /** The applicant is told that the draw has given them no place so far. */
+    APPLICATION_WAITS,
+    /** The applicant has an offer. */
+    PLACE_OFFERED,
+    /** The applicant has accepted the offer. */
+    PLACE_ACCEPTED,
+    /** The applicant has got a better wish. */
+    PLACE_IMPROVED,
+    /** The applicant no longer moves to a better wish. */
+    PLACE_KEPT,
+    /** The applicant's place has left the allocation, so they are in line again. */
+    PLACE_LOST,
+    /** The ticket takes no further part in the allocation. */
+    APPLICATION_LEFT,
+    /** An old application no longer says whose it was, or is deleted. */
+    APPLICATION_FORGOTTEN;
 
     /** As the audit log has it: {@code NoShow}. */
     public String label() {

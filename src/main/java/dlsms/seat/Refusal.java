@@ -183,6 +183,62 @@ public enum Refusal {
     REPORTED_RECENTLY(Kind.PRECONDITION, "This seat was reported as empty within the last hour"),
     /** The key of a screen or a gate is wrong, of the other kind, expired or withdrawn. */
     DEVICE_KEY_INVALID(Kind.PERMISSION, "This is no valid key for this kind of device"),
+    /** The seat is lent, or set aside for an allocation: names from when until when. */
+    SEAT_LENT(Kind.PRECONDITION, "The seat is given out as a long loan in a part of this time"),
+    /** No place for loans has this number, or it is in another branch. */
+    LOAN_PLACE_UNKNOWN(Kind.NOT_FOUND, "Place for loans not found"),
+    /** No loan has this number. */
+    LOAN_UNKNOWN(Kind.NOT_FOUND, "Loan not found"),
+    /** No allocation has this number. */
+    ALLOCATION_UNKNOWN(Kind.NOT_FOUND, "Allocation not found"),
+    /** The user has not applied, or no ticket has this code. */
+    APPLICATION_UNKNOWN(Kind.NOT_FOUND, "Application not found"),
+    /** Another loan or an allocation is in the way: names the place. */
+    PLACE_PROMISED(Kind.EXISTS, "This place is promised to others in a part of this time: %s"),
+    /** The place is out of order, or its seat is in maintenance: names the place. */
+    PLACE_OUT_OF_ORDER(Kind.PRECONDITION, "This place is out of order: %s"),
+    /** A loan or an allocation refers to the place. */
+    PLACE_IN_USE(Kind.PRECONDITION, "Loans or allocations refer to this place, so it can't be removed"),
+    /** The loan has ended, or would have. */
+    LOAN_OVER(Kind.PRECONDITION, "The loan is over"),
+    /** The key of this loan, or of an earlier one of the place, is out. */
+    KEY_STILL_OUT(Kind.PRECONDITION, "The key of this place must come back to the desk first"),
+    /** There is no key to take back. */
+    NO_KEY_OUT(Kind.PRECONDITION, "No key or code of this loan is out"),
+    /** The key isn't overdue, or the holder was reminded within a day: names when a reminder is possible. */
+    NO_REMINDER_DUE(Kind.PRECONDITION, "A reminder is possible once a day, for a key that is overdue"),
+    /** The loan allows no extension, or has had it. */
+    NO_EXTENSION(Kind.PRECONDITION, "This loan can't be extended, or not again"),
+    /** The end is too far away: names when the loan can be extended. */
+    EXTENSION_TOO_EARLY(Kind.PRECONDITION, "A loan can be extended in its last %s days", "extend_within_days"),
+    /** The new last day is not after the old one, or too far after it. */
+    EXTENSION_TOO_LONG(Kind.PRECONDITION, "An extension adds 1 to %s days", "extension_days"),
+    /** The time to apply is over. */
+    APPLICATIONS_CLOSED(Kind.PRECONDITION, "The time to apply is over"),
+    /** The account is linked to nobody at the university. */
+    ACCOUNT_NOT_CONFIRMED(Kind.PRECONDITION, "Only people who sign in through the university can apply"),
+    /** The user is in none of the groups that may apply: names them. */
+    ALLOCATION_FOR_GROUPS(Kind.PRECONDITION, "Only these groups can apply: %s"),
+    /** The place is not one of the allocation's. */
+    NOT_IN_ALLOCATION(Kind.PRECONDITION, "This place is not part of the allocation"),
+    /** The allocation is cancelled, or its period is over or ends before an offer could be answered. */
+    ALLOCATION_OVER(Kind.PRECONDITION, "The allocation is over or cancelled"),
+    /** The public number doesn't exist yet: names when it will. */
+    NUMBER_TOO_EARLY(Kind.PRECONDITION, "This number does not exist yet"),
+    /** The first number was not entered in time. */
+    SUBSTITUTE_COUNTS(Kind.PRECONDITION, "The first number came too late, so its substitute decides"),
+    /** The text doesn't have the announced form: names that form. */
+    NUMBER_MALFORMED(Kind.INVALID, "This is not the announced number, which consists of %s"),
+    /** The order is known already. */
+    ALREADY_DRAWN(Kind.PRECONDITION, "The allocation is drawn already"),
+    /** Staff neither see nor remove applicants before the draw. */
+    NOT_DRAWN_YET(Kind.PRECONDITION, "This is possible only after the draw"),
+    /** The user has no offer of this place, or its time is over. */
+    NO_OFFER(Kind.PRECONDITION, "There is no such offer, or no longer"),
+    /** The user has a loan, which they must end to give the place back. */
+    PLACE_ACCEPTED_ALREADY(Kind.PRECONDITION, "The place is accepted already: end its loan to give it back"),
+    /** The people concerned, or the public, will read why staff did it. */
+    REASON_NEEDED(Kind.INVALID, "This change needs a reason"),
     /** One waits for a seat or for a branch. */
     SEAT_OR_BRANCH_NEEDED(Kind.INVALID, "Either seat_id or branch must be provided"),
     /** The actor may not do this, or not for that user. */

@@ -1,5 +1,8 @@
 package dlsms.seat;
 
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A seat and what it offers.
  *
@@ -33,17 +36,35 @@ public record Seat(
         return maintenance
                 || details.closing()
                         .filter(closing -> closing.slot().overlaps(slot))
-                        .isPresent();
+                        .isPresent()
+                || lentIn(slot).isPresent();
+    }
+
+    /** Returns the first time of a long loan or an allocation that overlaps the slot. */
+    public Optional<Slot> lentIn(Slot slot) {
+        return details.lent().isEmpty()
+                ? Optional.empty()
+                : details.lent().stream().filter(slot::overlaps).findFirst();
+    }
+
+    public Seat lent(List<Slot> times) {
+        var next = new SeatDetails(
+                details.features(),
+                details.quantities(),
+                details.closing(),
+                details.position(),
+                details.retired(),
+                details.texts(),
+                times);
+        return new Seat(id, branch, area, power, monitor, maintenance, label, next);
     }
 
     /** Whether nobody can have it in all of that time. */
     public boolean isClosedThroughout(Slot slot) {
         return maintenance
-                || details.closing()
-                        .map(SeatDetails.Closing::slot)
-                        .filter(closed -> !closed.start().isAfter(slot.start())
-                                && !closed.end().isBefore(slot.end()))
-                        .isPresent();
+                || details.blocked()
+                        .anyMatch(closed -> !closed.start().isAfter(slot.start())
+                                && !closed.end().isBefore(slot.end()));
     }
 
     /** Whether it has all that the other one has. */

@@ -112,7 +112,8 @@ public record SeatChange(
                         .filter(next -> next.slot().start().isBefore(next.slot().end())),
                 position.or(() -> before.position().filter(old -> stays)).filter(SeatDetails.Position::isOnPlan),
                 isRetired(before),
-                texts(before));
+                texts(before),
+                before.lent());
     }
 
     private SortedMap<SeatQuantity, Integer> quantities(SeatDetails before) {

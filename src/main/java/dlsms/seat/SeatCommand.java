@@ -44,7 +44,8 @@ public sealed interface SeatCommand {
                     PartyCommand,
                     ImportReservations,
                     NamesCommand,
-                    AccountCommand {
+                    AccountCommand,
+                    LendingCommand {
 
         @Override
         default Level since() {

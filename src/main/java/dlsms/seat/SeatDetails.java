@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The properties that only some seats have.
@@ -15,6 +16,7 @@ import java.util.TreeMap;
  * @param position on the area's plan; absent: nobody said
  * @param retired the seat is gone for good: only history knows it
  * @param texts none of them is empty
+ * @param lent has the times of long loans and allocations in order, past ones too; the rules derive them
  */
 public record SeatDetails(
         List<SeatFeature> features,
@@ -22,7 +24,8 @@ public record SeatDetails(
         Optional<Closing> closing,
         Optional<Position> position,
         boolean retired,
-        SortedMap<SeatText, String> texts) {
+        SortedMap<SeatText, String> texts,
+        List<Slot> lent) {
 
     /** A seat for one person. */
     public static final SeatDetails USUAL = new SeatDetails(
@@ -31,7 +34,8 @@ public record SeatDetails(
             Optional.empty(),
             Optional.empty(),
             false,
-            Collections.emptySortedMap());
+            Collections.emptySortedMap(),
+            List.of());
 
     public SeatDetails {
         features = List.copyOf(features);
@@ -39,6 +43,12 @@ public record SeatDetails(
         unusual.entrySet().removeIf(entry -> entry.getValue() == entry.getKey().usual());
         quantities = copy(unusual);
         texts = copy(texts);
+        lent = List.copyOf(lent);
+    }
+
+    /** Returns the times in which the seat is closed or lent. */
+    public Stream<Slot> blocked() {
+        return Stream.concat(closing.map(Closing::slot).stream(), lent.stream());
     }
 
     private static <F, V> SortedMap<F, V> copy(SortedMap<F, V> values) {
@@ -87,6 +97,7 @@ public record SeatDetails(
         position.ifPresent(at -> hash.add(at.x()).add(at.y()));
         hash.add(retired);
         texts.forEach((field, text) -> hash.add(field.name()).add(text));
+        lent.forEach(slot -> hash.add("lent").add(Micros.of(slot.start())).add(Micros.of(slot.end())));
         quantities.forEach((field, value) -> {
             if (field.since() != Level.ONE) {
                 hash.add(field.name()).add(value);

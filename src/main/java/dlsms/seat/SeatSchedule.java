@@ -16,11 +16,10 @@ public final class SeatSchedule {
         this.seat = seat;
         this.reservations = reservations;
         this.offered = offered;
-        this.blocked = seat.details()
-                .closing()
-                .map(closing -> Stream.concat(offered.stream(), Stream.of(closing.slot()))
-                        .toList())
-                .orElse(offered);
+        this.blocked = seat.details().closing().isEmpty()
+                        && seat.details().lent().isEmpty()
+                ? offered
+                : Stream.concat(offered.stream(), seat.details().blocked()).toList();
     }
 
     public Seat seat() {

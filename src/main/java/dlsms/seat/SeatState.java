@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +23,7 @@ public final class SeatState {
     private final WaitlistIndex waitlist = new WaitlistIndex();
     private final RuleBook rules = new RuleBook(this::calendars);
     private final MessageQueue messages = new MessageQueue();
+    private final LoanBook loans = new LoanBook();
     private Calendars calendars = Calendars.NONE;
     private Optional<Cluster> cluster = Optional.empty();
     private Retention retention = Retention.FOR_EVER;
@@ -70,6 +72,7 @@ public final class SeatState {
             case OpeningHours gone when changed.after().isEmpty() -> calendars = calendars.without(gone.number());
             case PlaceDetails gone when changed.after().isEmpty() -> places.remove(gone);
             case PlaceRecord set -> restore(changed.record());
+            case LoanRecord record -> loans.apply(changed);
         }
     }
 
@@ -83,6 +86,7 @@ public final class SeatState {
             case BookingRules set -> rules.put(set);
             case OpeningHours set -> calendars = calendars.with(set);
             case PlaceDetails set -> places.put(set);
+            case LoanRecord record -> loans.put(record);
         }
     }
 
@@ -156,6 +160,15 @@ public final class SeatState {
 
     public MessageQueue messages() {
         return messages;
+    }
+
+    public LoanBook loans() {
+        return loans;
+    }
+
+    /** Returns the steps that time will take for loans and allocations, the earliest first. Callers only read them. */
+    public SortedSet<LoanChore> loanChores() {
+        return loans.chores(retention.names());
     }
 
     /** What staff have set for booking. */
@@ -265,9 +278,14 @@ public final class SeatState {
 
     /** When time does something next. Forgetting waits for the next command, whichever that is. */
     public Optional<Instant> nextDue() {
-        Optional<Instant> due = reservations.nextDue();
-        Optional<Instant> over = waitlist.nextOfferOver();
-        return over.isEmpty() || due.isPresent() && due.get().isBefore(over.get()) ? due : over;
+        Optional<Instant> due = earlier(reservations.nextDue(), waitlist.nextOfferOver());
+        return loanChores().isEmpty()
+                ? due
+                : earlier(due, Optional.of(loanChores().first().due()));
+    }
+
+    private static Optional<Instant> earlier(Optional<Instant> one, Optional<Instant> other) {
+        return other.isEmpty() || one.isPresent() && one.get().isBefore(other.get()) ? one : other;
     }
 
     /** How many are in memory. */
@@ -369,28 +387,5 @@ public final class SeatState {
 
     private static List<Reservation> reservations(Collection<LiveReservation> found) {
         return found.stream().map(LiveReservation::reservation).toList();
-    }
-
-    /** The highest number given of each kind; 0: none yet. */
-    public record LastIds(int user, int seat, int reservation, int waitlist) {
-
-        /** Of the same kind as {@code record}. */
-        public int of(StateRecord record) {
-            return switch (record) {
-                case User any -> user;
-                case Seat any -> seat;
-                case Reservation any -> reservation;
-                case WaitlistEntry any -> waitlist;
-                case PlaceRecord any -> PlaceRecord.NUMBERS_MAX; // these are given again
-            };
-        }
-
-        LastIds atLeast(LastIds other) {
-            return new LastIds(
-                    Math.max(user, other.user),
-                    Math.max(seat, other.seat),
-                    Math.max(reservation, other.reservation),
-                    Math.max(waitlist, other.waitlist));
-        }
     }
 }

@@ -39,6 +39,8 @@ final class StateHash {
         state.messages().all().forEach(whole::add);
         state.messages().webhooks().forEach(whole::add);
         state.messages().announcements().forEach(whole::add);
+        // These records consist of numbers, texts and times only, so their texts are the same in every process.
+        state.loans().all().forEach(record -> whole.hash.add(record.toString()));
         return whole.hash.value();
     }
 
@@ -75,7 +77,7 @@ final class StateHash {
         hash.add(cluster.id()).add(cluster.tokenSecret());
     }
 
-    private void add(SeatState.LastIds last) {
+    private void add(LastIds last) {
         hash.add(last.user()).add(last.seat()).add(last.reservation()).add(last.waitlist());
     }
 

@@ -21,6 +21,12 @@ public enum TextRule {
     NOTE("note", 200),
     EXPLANATION("explanation", 200),
     CARD("card", 64),
+    /** The title of an allocation, or the name of its public number. */
+    TITLE("title", 120),
+    /** The address of a page that publishes a number. */
+    URL("url", 300),
+    /** The number on a key. */
+    KEY("key", 20),
     /** The student ID or mail address of a guest. */
     GUEST("guests", 254),
     EMAIL("email", 254),

@@ -93,6 +93,20 @@ public final class Inputs {
                         : Result.failed(new Failure.Rejected(Refusal.END_NOT_AFTER_START.rejected())));
     }
 
+    /** A whole number that must lie within bounds. */
+    static Optional<Failure> between(String field, long value, long min, long max) {
+        return unless(value >= min && value <= max, field, field + " is " + min + " to " + max);
+    }
+
+    /** A condition that the field must meet. */
+    static Optional<Failure> unless(boolean holds, String field, String problem) {
+        return holds ? Optional.empty() : Optional.of(bad(field, problem));
+    }
+
+    static Failure bad(String field, String problem) {
+        return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, problem);
+    }
+
     private static Failure bad(TextRule rule, String problem) {
         return new Failure.Invalid(Failure.Flaw.BAD_TEXT, rule.field(), problem, OptionalLong.of(rule.max()));
     }

@@ -27,6 +27,8 @@ public record UseCases(
         OpeningSettings openingSettings,
         Reports reports,
         Rooms rooms,
+        Loans loans,
+        Allocations allocations,
         Screens screens,
         Gates gates,
         FreeSeats freeSeats) {
@@ -66,6 +68,8 @@ public record UseCases(
                 new OpeningSettings(gateway),
                 new Reports(gateway, noticeList),
                 new Rooms(gateway),
+                new Loans(gateway),
+                new Allocations(gateway),
                 new Screens(gateway),
                 new Gates(gateway),
                 new FreeSeats(gateway));

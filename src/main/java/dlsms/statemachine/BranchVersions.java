@@ -1,6 +1,7 @@
 package dlsms.statemachine;
 
 import dlsms.seat.BookingRules;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.NamesEvent;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.PlaceDetails;
@@ -85,6 +86,7 @@ final class BranchVersions {
             case WaitlistEntry entry -> entry.offer().ifPresent(offer -> raise(offer.seat(), index, state));
             case BookingRules rules -> {}
             case PlaceDetails details -> {}
+            case LoanRecord lending -> {}
             case OpeningHours hours -> raiseAll(index);
         }
     }

@@ -3,10 +3,10 @@ package dlsms.storage;
 import dlsms.codec.Levels;
 import dlsms.raft.LogPosition;
 import dlsms.seat.KeptNames;
+import dlsms.seat.LastIds;
 import dlsms.seat.Level;
 import dlsms.seat.Micros;
 import dlsms.seat.Retention;
-import dlsms.seat.SeatState;
 import dlsms.seat.UpgradeHold;
 import dlsms.wire.command.AppliedRecord;
 import java.util.Optional;
@@ -33,7 +33,7 @@ final class AppliedRecords {
                 new LogPosition(record.getTerm(), record.getIndex()),
                 record.getStamp(),
                 record.getEventsHash(),
-                new SeatState.LastIds(
+                new LastIds(
                         record.getLastUserId(),
                         record.getLastSeatId(),
                         record.getLastReservationId(),

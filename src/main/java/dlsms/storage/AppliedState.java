@@ -1,9 +1,9 @@
 package dlsms.storage;
 
 import dlsms.raft.LogPosition;
+import dlsms.seat.LastIds;
 import dlsms.seat.Level;
 import dlsms.seat.Retention;
-import dlsms.seat.SeatState.LastIds;
 import dlsms.seat.UpgradeHold;
 
 /**

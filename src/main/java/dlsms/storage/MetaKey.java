@@ -56,6 +56,12 @@ final class MetaKey {
     /** The prefix of the details of places. */
     static final byte[] PLACE_DETAILS = text("place-details/");
 
+    // These four are the prefixes of the records about long loans.
+    static final byte[] LOAN_PLACES = text("loan-place/");
+    static final byte[] LOANS = text("loan/");
+    static final byte[] ALLOCATIONS = text("allocation/");
+    static final byte[] APPLICATIONS = text("application/");
+
     /** The prefix of messages to people. */
     static final byte[] MESSAGES = text("message/");
 
@@ -67,16 +73,23 @@ final class MetaKey {
 
     private static final List<byte[]> STATE = List.of(APPLIED, CLUSTER, OUTBOX, MESSAGE_PROGRESS, WEBHOOKS);
 
+    private static final List<byte[]> STATE_PREFIXES = List.of(
+            BOOKING_RULES,
+            OPENING_HOURS,
+            PLACE_DETAILS,
+            LOAN_PLACES,
+            LOANS,
+            ALLOCATIONS,
+            APPLICATIONS,
+            MESSAGES,
+            ANNOUNCEMENTS);
+
     private MetaKey() {}
 
     /** Whether the record belongs to the state, which is sent to other nodes in snapshots and stored in backups. */
     static boolean isState(byte[] key) {
         return STATE.stream().anyMatch(each -> Arrays.equals(each, key))
-                || startsWith(BOOKING_RULES, key)
-                || startsWith(OPENING_HOURS, key)
-                || startsWith(PLACE_DETAILS, key)
-                || startsWith(MESSAGES, key)
-                || startsWith(ANNOUNCEMENTS, key);
+                || STATE_PREFIXES.stream().anyMatch(prefix -> startsWith(prefix, key));
     }
 
     /** Whether the record is about messages to people. */

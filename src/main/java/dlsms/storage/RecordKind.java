@@ -4,7 +4,11 @@ import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dlsms.codec.CorruptDataException;
 import dlsms.codec.RecordCodec;
+import dlsms.seat.Allocation;
+import dlsms.seat.Application;
 import dlsms.seat.BookingRules;
+import dlsms.seat.Loan;
+import dlsms.seat.LoanPlace;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.PlaceDetails;
 import dlsms.seat.Reservation;
@@ -14,6 +18,10 @@ import dlsms.seat.User;
 import dlsms.seat.WaitlistEntry;
 import dlsms.wire.command.ReservationRecord;
 import dlsms.wire.command.SeatRecord;
+import dlsms.wire.command.StoredAllocation;
+import dlsms.wire.command.StoredApplication;
+import dlsms.wire.command.StoredLoan;
+import dlsms.wire.command.StoredLoanPlace;
 import dlsms.wire.command.UserRecord;
 import dlsms.wire.command.WaitlistRecord;
 import java.nio.ByteBuffer;
@@ -48,9 +56,30 @@ final class RecordKind<R extends StateRecord, M extends Message> {
     static final RecordKind<PlaceDetails, dlsms.wire.command.PlaceDetails> PLACE_DETAILS =
             inMeta(PlaceDetails.class, MetaKey.PLACE_DETAILS, dlsms.wire.command.PlaceDetails.parser());
 
+    static final RecordKind<LoanPlace, StoredLoanPlace> LOAN_PLACE =
+            inMeta(LoanPlace.class, MetaKey.LOAN_PLACES, StoredLoanPlace.parser());
+
+    static final RecordKind<Loan, StoredLoan> LOAN = inMeta(Loan.class, MetaKey.LOANS, StoredLoan.parser());
+
+    static final RecordKind<Allocation, StoredAllocation> ALLOCATION =
+            inMeta(Allocation.class, MetaKey.ALLOCATIONS, StoredAllocation.parser());
+
+    static final RecordKind<Application, StoredApplication> APPLICATION =
+            inMeta(Application.class, MetaKey.APPLICATIONS, StoredApplication.parser());
+
     /** All kinds, ordered so that records refer only to records of earlier kinds. */
-    static final List<RecordKind<?, ?>> ALL =
-            List.of(USER, SEAT, RESERVATION, WAITLIST_ENTRY, BOOKING_RULES, OPENING_HOURS, PLACE_DETAILS);
+    static final List<RecordKind<?, ?>> ALL = List.of(
+            USER,
+            SEAT,
+            RESERVATION,
+            WAITLIST_ENTRY,
+            BOOKING_RULES,
+            OPENING_HOURS,
+            PLACE_DETAILS,
+            LOAN_PLACE,
+            ALLOCATION,
+            LOAN,
+            APPLICATION);
 
     private final Class<R> type;
     private final ColumnFamily family;
@@ -90,6 +119,10 @@ final class RecordKind<R extends StateRecord, M extends Message> {
             case BookingRules rules -> BOOKING_RULES;
             case OpeningHours hours -> OPENING_HOURS;
             case PlaceDetails details -> PLACE_DETAILS;
+            case LoanPlace place -> LOAN_PLACE;
+            case Loan loan -> LOAN;
+            case Allocation allocation -> ALLOCATION;
+            case Application application -> APPLICATION;
         };
     }
 

@@ -4,14 +4,19 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import dlsms.codec.CorruptDataException;
 import dlsms.codec.EventCodec;
+import dlsms.seat.Allocation;
+import dlsms.seat.Application;
+import dlsms.seat.LastIds;
 import dlsms.seat.Level;
+import dlsms.seat.Loan;
+import dlsms.seat.LoanPlace;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.Policy;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatId;
 import dlsms.seat.SeatState;
-import dlsms.seat.SeatState.LastIds;
 import dlsms.seat.StateRecord;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
@@ -19,6 +24,7 @@ import dlsms.seat.WaitlistEntry;
 import dlsms.wire.command.EventsRecord;
 import dlsms.wire.command.RequestRecord;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Verifies each record of the state: it must be readable, have the right key, and refer to existing records. Not
@@ -101,6 +107,7 @@ final class StateVerification {
             case Reservation reservation -> refersToUserAndSeat(reservation);
             case WaitlistEntry entry -> waiting(entry);
             case PlaceRecord set -> {}
+            case LoanRecord lending -> refersToItsPlaces(lending);
         }
         state.restore(record); // fails if the reservation overlaps another one
         if (record instanceof Reservation reservation) {
@@ -117,6 +124,20 @@ final class StateVerification {
         boolean mayBeGone = removesUsers && !reservation.status().isOpen() && user <= lastIds.user();
         require(mayBeGone || isUser(reservation.user()), "user " + reservation.user() + " is missing");
         require(isSeat(reservation.seat()), "seat " + reservation.seat() + " is missing");
+    }
+
+    private void refersToItsPlaces(LoanRecord record) {
+        List<Integer> places = switch (record) {
+            case LoanPlace place -> {
+                place.seat().ifPresent(seat -> require(isSeat(seat), "seat " + seat + " is missing"));
+                yield List.of();
+            }
+            case Allocation allocation ->
+                allocation.archived() ? List.of() : allocation.terms().places();
+            case Loan loan -> List.of(loan.place());
+            case Application application -> List.of(); // the state checks that it has the allocation
+        };
+        places.forEach(place -> require(state.loans().place(place).isPresent(), "place " + place + " is missing"));
     }
 
     private boolean isUser(UserId user) {

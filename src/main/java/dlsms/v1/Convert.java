@@ -5,6 +5,7 @@ import com.google.protobuf.util.Timestamps;
 import dlsms.seat.Refusal;
 import dlsms.seat.Slot;
 import dlsms.service.Failure;
+import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -54,5 +55,14 @@ final class Convert {
                 .flatMap(slot -> slot.start().isBefore(slot.end())
                         ? Result.ok(slot)
                         : Result.failed(new Failure.Rejected(Refusal.END_NOT_AFTER_START.rejected())));
+    }
+
+    /** A forgotten field must not count as "no". */
+    static Result<Inputs.Fine> given(boolean isGiven, String field) {
+        return isGiven ? Inputs.check() : badValue(field, field + " must be true or false");
+    }
+
+    static <T> Result<T> badValue(String field, String text) {
+        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
     }
 }

@@ -3,10 +3,7 @@ package dlsms.v1;
 import dlsms.account.Accounts;
 import dlsms.grpc.Replies;
 import dlsms.seat.ReservationId;
-import dlsms.service.Failure;
-import dlsms.service.Inputs;
 import dlsms.service.Reservations;
-import dlsms.service.Result;
 import dlsms.service.Rooms;
 import dlsms.service.UseCases;
 import dlsms.wire.v1.AnswerInvitationRequest;
@@ -62,7 +59,7 @@ final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         var id = new ReservationId(request.getReservationId());
         Replies.send(
                 to,
-                incoming -> given(request.hasAccept(), "accept")
+                incoming -> Convert.given(request.hasAccept(), "accept")
                         .then(fine -> accounts.resolve(incoming.read(), request.getUser()))
                         .thenCompose(result -> result.then(guest -> rooms.answer(
                                         incoming.call(""), id, guest, request.getAccept())
@@ -87,17 +84,10 @@ final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
         var id = new ReservationId(request.getReservationId());
         Replies.send(
                 to,
-                incoming -> given(request.hasApprove(), "approve")
+                incoming -> Convert.given(request.hasApprove(), "approve")
                         .then(fine ->
                                 rooms.decide(incoming.call("").because(request.getReason()), id, request.getApprove()))
                         .thenCompose(written -> reservations.detailed(incoming.read(), written)),
                 ReservationMessages::of);
-    }
-
-    /** A forgotten field must not count as "no". */
-    private static Result<Inputs.Fine> given(boolean isGiven, String field) {
-        return isGiven
-                ? Inputs.check()
-                : Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, field + " must be true or false"));
     }
 }

@@ -26,6 +26,8 @@ public final class V1 {
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
                 new ReservationApi(useCases, access.accounts()),
                 new RoomApi(useCases, access.accounts()),
+                new LoanApi(useCases.loans(), access.accounts()),
+                new AllocationApi(useCases.allocations(), access.accounts()),
                 new PresenceApi(useCases, access),
                 new WaitlistApi(useCases.waitlist(), access.accounts()),
                 new NoticeApi(useCases.noticeList(), access.accounts()),

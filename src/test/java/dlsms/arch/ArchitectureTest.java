@@ -82,8 +82,12 @@ class ArchitectureTest {
             "java.math",
             "java.io");
 
-    /** The same everywhere, unlike others of its package, which know a locale. */
-    private static final Set<String> PURE_CLASSES = Set.of("java.text.Normalizer", "java.text.Normalizer$Form");
+    /** These are the same everywhere, unlike others of their packages, which know a locale or chance. */
+    private static final Set<String> PURE_CLASSES = Set.of(
+            "java.text.Normalizer",
+            "java.text.Normalizer$Form",
+            "java.security.MessageDigest",
+            "java.security.NoSuchAlgorithmException");
 
     private static final Set<String> UNORDERED = Set.of(
             "java.util.HashMap",
@@ -115,7 +119,7 @@ class ArchitectureTest {
             "java.util.stream.Collectors.toMap",
             "java.util.stream.Collectors.groupingBy");
 
-    private static final Set<String> PURE_PACKAGES = Set.of("raft", "rules", "seat", "hours", "time");
+    private static final Set<String> PURE_PACKAGES = Set.of("raft", "rules", "seat", "hours", "lot", "time");
 
     private final PackageTable table = PackageTable.read();
     // Reading takes longer than all tests. The builders of generated messages are left out, because they import

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.codec.OutboxEntry;
 import dlsms.raft.NodeId;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
@@ -127,6 +128,7 @@ record Mirror(List<String> rows, List<String> events, List<String> notifications
             case Reservation reservation -> List.of(line(reservation));
             case WaitlistEntry entry -> List.of(line(entry));
             case PlaceRecord set -> List.of(); // no load sets any
+            case LoanRecord lending -> List.of(); // no load makes any
         };
     }
 

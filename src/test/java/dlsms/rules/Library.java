@@ -91,6 +91,7 @@ public final class Library {
         state.rules().all().forEach(other.state::restore);
         state.calendars().all().forEach(other.state::restore);
         state.places().details().all().forEach(other.state::restore);
+        state.loans().all().forEach(other.state::restore);
         state.cluster().ifPresent(other.state::restore);
     }
 

@@ -5,6 +5,7 @@ import dlsms.seat.AccountCommand;
 import dlsms.seat.Actor;
 import dlsms.seat.BookingRule;
 import dlsms.seat.ImportReservations;
+import dlsms.seat.LendingCommand;
 import dlsms.seat.Level;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.NamesCommand;
@@ -134,6 +135,7 @@ final class NaiveLibrary {
             case PartyCommand party -> parties.decide(actor, now, party);
             case ImportReservations list -> history.take(actor, now, list);
             case AccountCommand ends -> new NaiveAccountEnds(this, now).decide(actor, ends);
+            case LendingCommand lending -> throw new IllegalArgumentException("LendingProperties checks " + lending);
         };
     }
 

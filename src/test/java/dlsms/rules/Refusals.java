@@ -64,6 +64,13 @@ public final class Refusals {
             case GUEST_UNKNOWN -> refusal.rejected("guest", "S7");
             case GUEST_BUSY -> refusal.rejected(SLOT);
             case NOT_AWAITING_APPROVAL -> refusal.rejected(Reservation.Status.CANCELLED);
+            case SEAT_LENT -> refusal.rejected(SLOT).from(SLOT.end());
+            case PLACE_PROMISED, PLACE_OUT_OF_ORDER -> refusal.rejected("place", "Basement / L01");
+            case NO_REMINDER_DUE, NUMBER_TOO_EARLY -> refusal.rejected().from(Instant.EPOCH);
+            case EXTENSION_TOO_EARLY -> refusal.rejected(30).from(Instant.EPOCH);
+            case EXTENSION_TOO_LONG -> refusal.rejected(30);
+            case ALLOCATION_FOR_GROUPS -> refusal.rejected("groups", "doctoral");
+            case NUMBER_MALFORMED -> refusal.rejected("form", "6 whole numbers");
             // The others name a status, or nothing.
             default ->
                 refusal.text().contains("%s") ? refusal.rejected(Reservation.Status.CANCELLED) : refusal.rejected();

@@ -7,6 +7,7 @@ import static dlsms.rules.Library.minutes;
 import static dlsms.rules.Library.student;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.seat.LastIds;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
@@ -15,7 +16,6 @@ import dlsms.seat.ReservationDetails;
 import dlsms.seat.ReservationId;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
-import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
 import dlsms.seat.UserId;
 import java.time.Duration;
@@ -206,7 +206,7 @@ class ReserveTest {
 
     @Test
     void whenTheNumbersRunOutNoneIsGivenTwice() {
-        library.state.restore(new SeatState.LastIds(2, 2, Integer.MAX_VALUE, 0));
+        library.state.restore(new LastIds(2, 2, Integer.MAX_VALUE, 0));
 
         assertThat(library.reserve(1, 1, hours(1, 2)))
                 .isEqualTo(Refusal.limitReached("reservationNumbersMax", Integer.MAX_VALUE));

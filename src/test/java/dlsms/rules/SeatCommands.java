@@ -1,7 +1,7 @@
 package dlsms.rules;
 
+import dlsms.seat.LastIds;
 import dlsms.seat.SeatCommand;
-import dlsms.seat.SeatState;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** Commands for tests of other packages. */
 public final class SeatCommands {
 
-    private static final SeatState.LastIds LAST = new SeatState.LastIds(5, 5, 5, 5);
+    private static final LastIds LAST = new LastIds(5, 5, 5, 5);
 
     private SeatCommands() {}
 

@@ -6,6 +6,7 @@ import dlsms.hours.ZoneOffsets;
 import dlsms.seat.AccountFlag;
 import dlsms.seat.Actor;
 import dlsms.seat.ExternalIdentity;
+import dlsms.seat.LastIds;
 import dlsms.seat.Level;
 import dlsms.seat.LocalName;
 import dlsms.seat.PlaceDetails;
@@ -20,7 +21,6 @@ import dlsms.seat.SeatDetails;
 import dlsms.seat.SeatFeature;
 import dlsms.seat.SeatId;
 import dlsms.seat.SeatQuantity;
-import dlsms.seat.SeatState;
 import dlsms.seat.Slot;
 import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
@@ -182,7 +182,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
     }
 
     /** @param last the numbers given so far */
-    SeatCommand command(Instant now, SeatState.LastIds last) {
+    SeatCommand command(Instant now, LastIds last) {
         var newest = new ReservationId(last.reservation() - Math.floorMod(length, 2));
         return switch (kind) {
             case REGISTER ->

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.seat.BookingRule;
 import dlsms.seat.Cause;
+import dlsms.seat.LastIds;
 import dlsms.seat.Outcome;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
@@ -16,7 +17,6 @@ import dlsms.seat.Scope;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatId;
-import dlsms.seat.SeatState;
 import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
 import dlsms.seat.WaitlistId;
@@ -283,7 +283,7 @@ class WaitlistTest {
 
     @Test
     void whenTheNumbersRunOutNoneIsGivenTwice() {
-        library.state.restore(new SeatState.LastIds(2, 2, 0, Integer.MAX_VALUE));
+        library.state.restore(new LastIds(2, 2, 0, Integer.MAX_VALUE));
         var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
 
         assertThat(library.does(command)).isEqualTo(Refusal.limitReached("waitlistNumbersMax", Integer.MAX_VALUE));

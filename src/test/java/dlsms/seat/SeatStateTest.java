@@ -120,11 +120,11 @@ class SeatStateTest {
     @Test
     void numbersNeverGoBack() {
         var state = new SeatState(Policy.DEFAULT);
-        state.restore(new SeatState.LastIds(5, 6, 7, 8));
+        state.restore(new LastIds(5, 6, 7, 8));
         state.restore(new Seat(new SeatId(2), "Main", "Silent", false, false, false, "", SeatDetails.USUAL));
-        state.restore(new SeatState.LastIds(1, 1, 1, 9));
+        state.restore(new LastIds(1, 1, 1, 9));
 
-        assertThat(state.lastIds()).isEqualTo(new SeatState.LastIds(5, 6, 7, 9));
+        assertThat(state.lastIds()).isEqualTo(new LastIds(5, 6, 7, 9));
     }
 
     /** The number was written down once; another process, machine or Java version must come to it too. */

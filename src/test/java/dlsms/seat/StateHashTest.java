@@ -127,10 +127,10 @@ class StateHashTest {
                 state -> state.restore(new Cluster("one", new byte[] {1})),
                 state -> state.restore(new Cluster("two", new byte[] {1})),
                 state -> state.restore(new Cluster("one", new byte[] {2})),
-                state -> state.restore(new SeatState.LastIds(1, 0, 0, 0)),
-                state -> state.restore(new SeatState.LastIds(0, 1, 0, 0)),
-                state -> state.restore(new SeatState.LastIds(0, 0, 1, 0)),
-                state -> state.restore(new SeatState.LastIds(0, 0, 0, 1))));
+                state -> state.restore(new LastIds(1, 0, 0, 0)),
+                state -> state.restore(new LastIds(0, 1, 0, 0)),
+                state -> state.restore(new LastIds(0, 0, 1, 0)),
+                state -> state.restore(new LastIds(0, 0, 0, 1))));
     }
 
     private static void assertAllDiffer(List<Consumer<SeatState>> restored) {
@@ -164,7 +164,7 @@ class StateHashTest {
     /** So that an id counts for itself, not for the number given last. */
     private static Consumer<SeatState> withLastIds(Consumer<SeatState> restored) {
         return state -> {
-            state.restore(new SeatState.LastIds(9, 9, 9, 9));
+            state.restore(new LastIds(9, 9, 9, 9));
             restored.accept(state);
         };
     }

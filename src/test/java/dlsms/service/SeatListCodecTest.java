@@ -45,7 +45,8 @@ class SeatListCodecTest {
                                         Optional.empty(),
                                         Optional.of(new SeatDetails.Position(1, 10_000)),
                                         true,
-                                        new TreeMap<>(Map.of(SeatText.NOTE, "The socket is below the desk.")))
+                                        new TreeMap<>(Map.of(SeatText.NOTE, "The socket is below the desk.")),
+                                        List.of(new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(60))))
                                 : SeatDetails.USUAL);
                 views.add(new Seats.SeatView(seat, status, (bits & 8) != 0, times(bits)));
             }

@@ -3,6 +3,7 @@ package dlsms.statemachine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.codec.OutboxEntry;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.PlaceRecord;
 import dlsms.seat.Reservation;
 import dlsms.seat.ReservationId;
@@ -73,6 +74,7 @@ record FollowedRows(
             case Reservation reservation -> put(reservation);
             case WaitlistEntry entry -> waitlist.put(entry.id(), entry);
             case PlaceRecord set -> {} // followed by the projection's own tests
+            case LoanRecord lending -> {} // followed by the projection's own tests
         }
     }
 

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dlsms.node.NodeTooOldException;
 import dlsms.raft.LogPosition;
+import dlsms.seat.LastIds;
 import dlsms.seat.Level;
 import dlsms.seat.Retention;
-import dlsms.seat.SeatState;
 import dlsms.seat.UpgradeHold;
 import dlsms.wire.command.AppliedRecord;
 import java.util.Optional;
@@ -22,7 +22,7 @@ class AppliedRecordsTest {
                 new LogPosition(3, 9),
                 4,
                 5,
-                new SeatState.LastIds(1, 2, 3, 4),
+                new LastIds(1, 2, 3, 4),
                 new Retention(7, 2),
                 level,
                 hold,

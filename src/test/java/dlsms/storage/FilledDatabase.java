@@ -11,6 +11,7 @@ import dlsms.raft.NodeId;
 import dlsms.seat.AccountStanding;
 import dlsms.seat.Actor;
 import dlsms.seat.Cause;
+import dlsms.seat.LastIds;
 import dlsms.seat.Policy;
 import dlsms.seat.Reservation;
 import dlsms.seat.Role;
@@ -99,7 +100,7 @@ final class FilledDatabase implements AutoCloseable {
                 ChangeCodec.only(Cause.WAITLIST_JOINED, waiting(number)),
                 new SeatEvent.OperationExecuted("x".repeat(textBytes), "here"));
         var applied = new AppliedState(
-                position, 1_000L * number, -number, new SeatState.LastIds(number, number, 2 * number + 1, number));
+                position, 1_000L * number, -number, new LastIds(number, number, 2 * number + 1, number));
         var happened = StateChange.EntryEvents.of(events, EventCodec.encode(position, 7, Actor.SYSTEM, events));
         return new StateChange(applied, List.of(happened), List.of(), List.of(SeatRecordsContract.request(number)), 1);
     }

@@ -3,6 +3,7 @@ package dlsms.storage;
 import dlsms.raft.LogPosition;
 import dlsms.seat.Cluster;
 import dlsms.seat.DayTotals;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.MessageQueue;
 import dlsms.seat.NamesEvent;
 import dlsms.seat.PlaceRecord;
@@ -35,6 +36,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
     private final TreeMap<ReservationId, Reservation> past = new TreeMap<>();
     private final SortedMap<WaitlistId, WaitlistEntry> waitlist = new TreeMap<>();
     private final List<PlaceRecord> places = new ArrayList<>();
+    private final SortedMap<Integer, SortedMap<Integer, LoanRecord>> lending = new TreeMap<>();
     private final SortedMap<Long, RememberedRequest> requests = new TreeMap<>();
     private final MessageQueue messages = new MessageQueue();
     private final DayTotals.Sums totals = new DayTotals.Sums();
@@ -53,6 +55,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
         live.values().forEach(state::restore);
         waitlist.values().forEach(state::restore);
         places.forEach(state::restore);
+        lending.values().forEach(ofKind -> ofKind.values().forEach(state::restore));
         messages.all().forEach(state.messages()::restore);
         messages.announcements().forEach(state.messages()::restore);
         messages.progress().ifPresent(state.messages()::restore);
@@ -105,6 +108,11 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
             case Reservation over -> end(over);
             case WaitlistEntry entry when changed.after().isEmpty() -> waitlist.remove(entry.id());
             case WaitlistEntry entry -> waitlist.put(entry.id(), entry);
+            case LoanRecord record ->
+                lending.computeIfAbsent(RecordKind.ALL.indexOf(RecordKind.of(record)), kind -> new TreeMap<>())
+                        .compute(
+                                record.number(),
+                                (number, before) -> changed.after().isPresent() ? record : null);
             case PlaceRecord gone when changed.after().isEmpty() -> places.removeIf(each -> sameKey(each, gone));
             case PlaceRecord set -> {
                 places.removeIf(each -> sameKey(each, set));

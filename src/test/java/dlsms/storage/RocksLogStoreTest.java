@@ -10,7 +10,7 @@ import dlsms.raft.LogEntry;
 import dlsms.raft.LogPosition;
 import dlsms.raft.MembershipAt;
 import dlsms.raft.NodeId;
-import dlsms.seat.SeatState;
+import dlsms.seat.LastIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,7 +55,7 @@ class RocksLogStoreTest implements LogStoreContract {
 
     @Override
     public void applied(long index) {
-        var applied = new AppliedState(new LogPosition(1, index), 1, 1, new SeatState.LastIds(0, 0, 0, 0));
+        var applied = new AppliedState(new LogPosition(1, index), 1, 1, new LastIds(0, 0, 0, 0));
         new SeatStore(database).write(new StateChange(applied, List.of(), List.of(), List.of(), index + 1));
     }
 

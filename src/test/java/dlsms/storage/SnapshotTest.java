@@ -13,7 +13,7 @@ import dlsms.raft.LogPosition;
 import dlsms.raft.MembershipAt;
 import dlsms.raft.NodeId;
 import dlsms.raft.SnapshotMeta;
-import dlsms.seat.SeatState;
+import dlsms.seat.LastIds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -306,7 +306,7 @@ class SnapshotTest {
             assertThat(Folders.databases(temporary.resolve("target"))).containsExactly("db", "db-1");
         }
         target.fill(1, 1);
-        var far = new AppliedState(new LogPosition(1, 5_000), 1, 1, new SeatState.LastIds(0, 0, 0, 0));
+        var far = new AppliedState(new LogPosition(1, 5_000), 1, 1, new LastIds(0, 0, 0, 0));
         target.records.write(new StateChange(far, List.of(), List.of(), List.of(), 1));
         reopenTarget();
         assertThat(Folders.databases(temporary.resolve("target"))).containsExactly("db");

@@ -1,0 +1,105 @@
+package dlsms.seat;
+
+import dlsms.lot.DrawOrder;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The applications of one allocation. Callers outside this package only read them. One thread. */
+public final class Applications {
+
+    private final SortedMap<String, Cell> byCode = new TreeMap<>();
+    private final SortedMap<UserId, Cell> byUser = new TreeMap<>();
+    private final Map<Application.Status, SortedMap<Integer, Cell>> byStatus = new EnumMap<>(Application.Status.class);
+
+    // Sorting thousands of hashes takes milliseconds, so the order is kept until a ticket comes or goes.
+    private List<Cell> order = List.of();
+    private String orderedBy = "";
+
+    /** All indexes share this, so a change of an application doesn't change the order. */
+    private static final class Cell {
+        private Application application;
+
+        Cell(Application application) {
+            this.application = application;
+        }
+    }
+
+    Applications() {
+        for (Application.Status status : Application.Status.values()) {
+            byStatus.put(status, new TreeMap<>());
+        }
+    }
+
+    void put(Application application) {
+        Cell cell = byCode.computeIfAbsent(application.ticket().code(), code -> {
+            orderedBy = "";
+            return new Cell(application);
+        });
+        unindex(cell.application);
+        cell.application = application;
+        application.owner().ifPresent(user -> byUser.put(user, cell));
+        byStatus.get(application.status()).put(application.number(), cell);
+    }
+
+    void remove(Application application) {
+        unindex(byCode.remove(application.ticket().code()).application);
+        order = List.of();
+        orderedBy = "";
+    }
+
+    private void unindex(Application application) {
+        byUser.remove(application.user());
+        byStatus.get(application.status()).remove(application.number());
+    }
+
+    public int size() {
+        return byCode.size();
+    }
+
+    /** Returns them in the order of their codes, which says nothing about the time of applying. */
+    public Stream<Application> all() {
+        return of(byCode.values());
+    }
+
+    public Optional<Application> withCode(String code) {
+        return Optional.ofNullable(byCode.get(code)).map(cell -> cell.application);
+    }
+
+    public Optional<Application> of(UserId user) {
+        return Optional.ofNullable(byUser.get(user)).map(cell -> cell.application);
+    }
+
+    /** Returns those that still say whose they are. */
+    public Stream<Application> named() {
+        return of(byUser.values());
+    }
+
+    public Stream<Application> in(Application.Status... statuses) {
+        return Stream.of(statuses).flatMap(status -> of(byStatus.get(status).values()));
+    }
+
+    public int count(Application.Status... statuses) {
+        return Stream.of(statuses)
+                .mapToInt(status -> byStatus.get(status).size())
+                .sum();
+    }
+
+    /** Returns them in the order that the public number gives. */
+    public Stream<Application> inOrder(String number) {
+        if (!orderedBy.equals(number)) {
+            order = DrawOrder.of(number, byCode.values(), cell -> cell.application.ticket());
+            orderedBy = number;
+        }
+        return of(order);
+    }
+
+    private static Stream<Application> of(Collection<Cell> cells) {
+        return cells.stream().map(cell -> cell.application);
+    }
+}
