@@ -21,7 +21,7 @@ const minutesOfAnHour = 60;
 /** The limits that have a sentence of their own, with the name of its case. @type {Record<string, string>} */
 const cases = {
   directoryFailuresMax: 'directory', emailCodesMax: 'code', wrongEmailCodesMax: 'code', wrongScreenCodesMax: 'screen',
-  unknownGuestsMax: 'guests', guestsMax: 'guests',
+  unknownGuestsMax: 'guests', guestsMax: 'guests', wishesMax: 'wishes', allocationPlacesMax: 'places',
 };
 
 /** @param {Refused} refused @returns {string} */

@@ -84,6 +84,10 @@ class RefusalTextsTest {
             Map.entry("people", "8"),
             Map.entry("confirmations_min", "2"),
             Map.entry("guest", "S2021009"),
+            Map.entry("place", "Basement / L01"),
+            Map.entry("groups", "doctoral, staff"),
+            Map.entry("extend_within_days", "30"),
+            Map.entry("extension_days", "30"),
             Map.entry("open_reservations_max", "5"));
 
     /** Where the usual example makes no sense. */
@@ -133,6 +137,8 @@ class RefusalTextsTest {
                 problem("BUSY", Map.of("limit", "wrongScreenCodesMax")),
                 problem("BUSY", Map.of("limit", "unknownGuestsMax")),
                 problem("LIMIT_REACHED", Map.of("limit", "guestsMax", "max", "20")),
+                problem("LIMIT_REACHED", Map.of("limit", "wishesMax", "max", "20")),
+                problem("LIMIT_REACHED", Map.of("limit", "allocationPlacesMax", "max", "2000")),
                 problem("BUSY", Map.of("limit", "directoryFailuresMax")));
         Stream<JsonObject> ofUniversity = Arrays.stream(AccountFault.values())
                 .map(fault -> problem("CREDENTIALS_WRONG", Map.of("account", fault.name())));
