@@ -39,11 +39,11 @@ final class StaticPages {
     private static final Map<String, String> PLACES =
             Map.of("/", "/index.html", "/staff", "/staff.html", "/hall", "/hall.html", "/api", "/api.html");
 
-    /** The path in the code on a desk, which contains the seat's number. */
-    private static final Pattern DESK = Pattern.compile("/s/[0-9]{1,10}");
-
-    /** The path of a link in a mail. */
-    private static final Pattern LINK = Pattern.compile(ActionLinks.PAGE + "[0-9a-z-]{1,100}");
+    /** These paths name something: the seat of a desk's code, the link in a mail, or an allocation. */
+    private static final Map<Pattern, String> NAMING = Map.of(
+            Pattern.compile("/s/[0-9]{1,10}"), "/index.html",
+            Pattern.compile(ActionLinks.PAGE + "[0-9a-z-]{1,100}"), "/link.html",
+            Pattern.compile("/draw(?:/[0-9]{1,10})?"), "/draw.html");
 
     /**
      * Before all other routes, because the last one that matches a path determines whether another HTTP method is
@@ -82,9 +82,11 @@ final class StaticPages {
     }
 
     private static Optional<String> find(String path) {
-        String file = DESK.matcher(path).matches()
-                ? PLACES.get("/")
-                : LINK.matcher(path).matches() ? "/link.html" : PLACES.getOrDefault(path, path);
+        String file = NAMING.keySet().stream()
+                .filter(pattern -> pattern.matcher(path).matches())
+                .findAny()
+                .map(NAMING::get)
+                .orElse(PLACES.getOrDefault(path, path));
         return Optional.of(file)
                 .filter(name -> PATH.matcher(name).matches() && TYPES.containsKey(ending(name)))
                 .filter(name -> StaticPages.class.getResource(FOLDER + name.substring(1)) != null);

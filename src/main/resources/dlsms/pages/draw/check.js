@@ -1,0 +1,122 @@
+/** The part of the page with which people check an allocation themselves. */
+
+import { html, nothing } from '../lib/lit-html.js';
+import { saveFile } from '../save-file.js';
+import { canonical, decidingSource } from './list.js';
+import { verify } from './verify.js';
+import { figure, sourceLink, tell } from './words.js';
+
+/** @typedef {'hash' | 'number'} Compared */
+
+export class Check {
+  /** @param {import('./record.js').DrawRecord} record @param {() => void} show draws the page again */
+  constructor(record, show) {
+    this.record = record;
+    this.show = show;
+    this.isRunning = false;
+    this.share = 0;
+    /** @type {import('./verify.js').Finding[]} */
+    this.findings = [];
+    this.failure = '';
+    this.pasted = { hash: '', number: '' };
+  }
+
+  async run() {
+    if (this.isRunning) {
+      return;
+    }
+    Object.assign(this, { isRunning: true, share: 0, findings: [], failure: '' });
+    this.show();
+    try {
+      this.findings = await verify(this.record, (share) => {
+        this.share = share;
+        this.show();
+      });
+    } catch (error) {
+      this.failure = tell('check.failed', { error: String(error) });
+    }
+    this.isRunning = false;
+    this.show();
+  }
+
+  section() {
+    const { draw, allocation, isDrawn } = this.record;
+    return draw.list ? html`
+      <section class="card" id="check" aria-labelledby="check-title">
+        <h2 id="check-title">${tell('check.title')}</h2>
+        <p>${tell(isDrawn ? 'check.about' : 'check.about-list')}</p>
+        ${isSecureContext ? nothing : html`<p class="warning">${tell('check.plain-http')}</p>`}
+        <button class="main wide" aria-disabled=${this.isRunning} @click=${() => this.run()}>
+          ${tell(isDrawn ? 'check.run' : 'check.run-list')}</button>
+        <div role="status">${this.verdict()}</div>
+        ${this.isRunning ? html`<progress aria-label=${tell('check.running')} value=${this.share}></progress>`
+    : nothing}
+        ${this.findings.length ? html`<ul class="findings">${this.findings.map((each) => this.finding(each))}</ul>`
+    : nothing}
+        <h3>${tell('compare.title')}</h3>
+        <p>${tell('compare.about')}</p>
+        ${this.comparison('hash')}
+        ${isDrawn ? html`${this.comparison('number')}
+          <small>${tell('compare.source')} ${sourceLink(decidingSource(allocation))}</small>` : nothing}
+        ${this.files()}
+      </section>` : nothing;
+  }
+
+  verdict() {
+    if (this.isRunning || this.failure) {
+      return html`<p class=${this.failure ? 'verdict differs' : ''}>${this.failure || tell('check.running')}</p>`;
+    }
+    const agrees = this.findings.every((each) => !each.differences.length);
+    return this.findings.length ? html`<p class=${agrees ? 'verdict agrees' : 'verdict differs'}>
+      ${tell(!agrees ? 'check.differs' : this.record.isDrawn ? 'check.agrees' : 'check.list-agrees')}</p>` : nothing;
+  }
+
+  /** @param {import('./verify.js').Finding} finding */
+  finding({ step, differences }) {
+    const { list, draw } = this.record;
+    const counts = {
+      tickets: figure(list.tickets.length), places: figure(list.places.length), rounds: figure(draw.rounds),
+    };
+    return differences.length ? html`
+      <li class="differs" data-step=${step}><b>${tell(`fails.${step}`)}</b>
+        <ul>${differences.map((each) => html`<li>${each}</li>`)}</ul></li>`
+      : html`<li class="agrees" data-step=${step}>${tell(`holds.${step}`, counts)}</li>`;
+  }
+
+  /** @param {Compared} what */
+  comparison(what) {
+    const { allocation } = this.record;
+    const source = decidingSource(allocation);
+    const pasted = this.pasted[what];
+    const value = canonical(pasted, what === 'hash' ? { ...source, count: 0 } : source);
+    const agrees = value === (what === 'hash' ? allocation.list_sha256 : allocation.number);
+    const incomplete = what === 'number' && source.count ? 'compare.not-whole' : 'compare.not-hex';
+    const said = tell(value ? `compare.${agrees ? 'same' : 'other'}-${what}` : incomplete, { count: source.count });
+    return html`
+      <div class="comparison" id=${`compare-${what}`}>
+        <label>${tell(`compare.${what}`)}<input autocomplete="off" autocapitalize="off" spellcheck="false"
+          @input=${(/** @type {Event} */ event) => {
+    this.pasted[what] = /** @type {HTMLInputElement} */ (event.target).value;
+    this.show();
+  }}></label>
+        <p role="status" class=${!value ? 'small' : agrees ? 'agrees' : 'differs'}>
+          ${pasted.trim() ? said : nothing}</p>
+      </div>`;
+  }
+
+  files() {
+    const { draw, allocation, isDrawn } = this.record;
+    const [list, record] = [`list-${allocation.id}.txt`, `draw-${allocation.id}.json`];
+    return html`
+      <h3>${tell('files.title')}</h3>
+      <p class="buttons">
+        <button class="save-list" @click=${() => saveFile(list, new Blob([draw.list], { type: 'text/plain' }))}>
+          ${tell('files.list')}</button>
+        <button class="save-record"
+          @click=${() => saveFile(record, new Blob([JSON.stringify(draw)], { type: 'application/json' }))}>
+          ${tell('files.record')}</button>
+      </p>
+      <p>${tell('files.hash')}<code>sha256sum ${list}</code></p>
+      ${isDrawn ? html`<p>${tell('files.python')}<code>python3 check-draw.py ${record}</code></p>` : nothing}`;
+  }
+}

@@ -1,0 +1,129 @@
+/**
+ * The public page of an allocation at `/draw/N`, and the list of all allocations at `/draw`. It needs no account and
+ * shows no name.
+ */
+
+import { ask, Problem } from '../api.js';
+import { html, nothing, render } from '../lib/lit-html.js';
+import { brand, links, loadLibrary } from '../library.js';
+import { language, languages, speak } from '../words.js';
+import { announcement, history } from './announcement.js';
+import { Check } from './check.js';
+import { DrawRecord } from './record.js';
+import { Tickets } from './tickets.js';
+import { periodOf, stageOf, tell } from './words.js';
+
+/** @typedef {import('./list.js').Allocation} Allocation */
+
+const root = /** @type {HTMLElement} */ (document.getElementById('draw'));
+const number = location.pathname.split('/')[2];
+
+/** Thousands of applicants open the page at the same moment, so the answer may take longer than others. */
+const millisMax = 20_000;
+
+/** @type {{record: DrawRecord, tickets: Tickets, check: Check} | undefined} */
+let one;
+/** @type {Allocation[] | undefined} */
+let all;
+/** @type {Problem | undefined} */
+let problem;
+/** Holds the names of branches in the reader's language. @type {Map<string, string>} */
+let branches = new Map();
+
+async function load() {
+  problem = undefined;
+  show();
+  try {
+    if (number) {
+      const record = new DrawRecord(await ask(`/v1/allocations/${number}/draw`, { token: '', millisMax }));
+      one = { record, tickets: new Tickets(record, show), check: new Check(record, show) };
+    } else {
+      all = (await ask('/v1/allocations', { token: '' })).allocations;
+    }
+  } catch (error) {
+    if (!(error instanceof Problem)) {
+      throw error;
+    }
+    problem = error;
+  }
+  arrive();
+}
+
+/** The page works without these names, and shows the branch's id then. */
+async function loadBranches() {
+  const found = await ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }));
+  branches = new Map(found.branches.map((/** @type {{id: string, name: string}} */ each) => [each.id, each.name]));
+  show();
+}
+
+/** Shows the ticket that the address names. */
+function arrive() {
+  one?.tickets.choose([...new URLSearchParams(location.hash.slice(1)).keys()].join(''));
+  show();
+  document.getElementById('ticket')?.focus();
+}
+
+function show() {
+  const title = one?.record.allocation.terms.title ?? tell('title');
+  document.title = title;
+  render(html`
+    <main>
+      ${brand()}
+      ${number ? html`<a class="back" href="/draw">${tell('all')}</a>` : nothing}
+      <h1>${title}</h1>
+      ${one ? allocationPage(one) : all ? overview(all) : problem ? refusal(problem)
+    : html`<p role="status">${tell('loading')}</p>`}
+      <p class="languages">${Object.entries(languages).map(([key, name]) => html`
+        <button class="quiet" lang=${key} aria-pressed=${key === language}
+          @click=${() => speak(/** @type {'en'} */ (key))}>${name}</button>`)}</p>
+      ${links()}
+    </main>`, root);
+}
+
+/** @param {Problem} refused */
+const refusal = (refused) => (refused.isPassing || refused.status === 429 ? html`
+  <p class="alert" role="alert">${refused.message}</p><button @click=${load}>${tell('again')}</button>`
+  : html`<p class="alert" role="alert">${refused.status < 500 ? tell('unknown') : refused.message}</p>`);
+
+/** @param {Allocation} allocation */
+const whereAndWhen = (allocation) =>
+  html`<small>${branches.get(allocation.terms.branch) || allocation.terms.branch} · ${periodOf(allocation)}</small>`;
+
+/** @param {Allocation[]} allocations */
+const overview = (allocations) => html`
+  <p>${tell('about')}</p>
+  ${allocations.length ? html`<ul class="allocations">${allocations.map((each) => html`
+    <li class="card"><h2><a href=${`/draw/${each.id}`}>${each.terms.title}</a></h2>
+      ${whereAndWhen(each)}<p>${stageOf(each)}</p></li>`)}</ul>` : html`<p class="card">${tell('none')}</p>`}`;
+
+/** @param {NonNullable<typeof one>} parts */
+const allocationPage = ({ record: { allocation }, tickets, check }) => html`
+  ${whereAndWhen(allocation)}
+  <p class="stage" data-stage=${allocation.stage}>${stageOf(allocation)}</p>
+  ${allocation.stage === 'OPEN' ? html`<a class="main" href="/#loans">${tell('apply')}</a>` : nothing}
+  ${tickets.chosen()}
+  ${history(allocation)}
+  ${check.section()}
+  ${tickets.changeList()}
+  ${tickets.ticketList()}
+  ${tickets.placeList()}
+  ${announcement(allocation)}
+  <section class="card" id="method" aria-labelledby="method-title">
+    <h2 id="method-title">${tell('method.title')}</h2>
+    <ol>${/** @type {const} */ (['list', 'number', 'order', 'places', 'rounds']).map((step) => html`
+      <li>${tell(`method.${step}`)}</li>`)}</ol>
+    <p>${tell('method.limits')}</p>
+  </section>`;
+
+window.addEventListener('hashchange', arrive);
+
+// A link to the ticket that is shown already changes no address.
+root.addEventListener('click', ({ target }) => {
+  if (target instanceof HTMLAnchorElement && target.hash && target.href === location.href) {
+    setTimeout(arrive);
+  }
+});
+
+load();
+loadLibrary(show);
+loadBranches();

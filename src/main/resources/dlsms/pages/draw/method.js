@@ -1,0 +1,148 @@
+/**
+ * Computes the order of the tickets and their places, as docs/allocations.md describes it. The work pauses often, so
+ * that the page stays usable.
+ */
+
+import { sha256 } from './sha256.js';
+
+/** @typedef {import('./list.js').Draw} Draw */
+/** @typedef {import('./list.js').Listed} Listed */
+/** @typedef {(share: number) => void} Progress receives the share of a step that is done, from 0 to 1 */
+
+/** The browser gets a turn after so much work. */
+const workMillisMax = 30;
+
+/** So many tickets are hashed between two looks at the clock. */
+const ticketsAtOnce = 100;
+
+/** Returns a function that reports progress and lets the browser draw, if that is due. @param {Progress} progress */
+function pacer(progress) {
+  let since = performance.now();
+  return async (/** @type {number} */ share) => {
+    if (performance.now() - since > workMillisMax) {
+      progress(share);
+      await new Promise((resolve) => { // Timers would wait for a second each in a hidden tab.
+        const { port1, port2 } = new MessageChannel();
+        port1.onmessage = () => resolve(port1.close());
+        port2.postMessage('');
+      });
+      since = performance.now();
+    }
+  };
+}
+
+/**
+ * Orders the tickets by their hashes. A ticket of weight w has w hashes, and the smallest one counts.
+ *
+ * @param {string} number @param {Listed[]} tickets @param {Progress} progress
+ */
+export async function orderOf(number, tickets, progress) {
+  const pause = pacer(progress);
+  const hashed = [];
+  for (let at = 0; at < tickets.length; at += ticketsAtOnce) {
+    hashed.push(...await Promise.all(tickets.slice(at, at + ticketsAtOnce).map(async (ticket) => {
+      const copies = Array.from({ length: ticket.weight }, (_, copy) => sha256(`${number} ${ticket.code} ${copy + 1}`));
+      return { ticket, hash: (await Promise.all(copies)).sort()[0] };
+    })));
+    await pause(at / tickets.length);
+  }
+  return hashed.sort((one, other) => (one.hash < other.hash ? -1 : 1)).map(({ ticket }) => ticket);
+}
+
+/**
+ * A ticket during the rounds.
+ *
+ * @typedef {object} Claim
+ * @property {Listed} ticket
+ * @property {number} place its place so far, or 0
+ * @property {boolean} isKept whether it stays at that place
+ * @property {number[]} keptAfter
+ * @property {number} leavesAfter
+ */
+
+/**
+ * Plays all rounds, and returns the place of each ticket at the end, or 0.
+ *
+ * @param {Draw} draw says who left or stayed, and which places were out, after how many rounds
+ * @param {Listed[]} order @param {number[]} places in ascending order @param {Progress} progress
+ */
+export async function placesOf(draw, order, places, progress) {
+  const pause = pacer(progress);
+  const told = new Map(draw.tickets.map((ticket) => [ticket.code, ticket]));
+  /** @type {Claim[]} */
+  const claims = order.map((ticket) => ({
+    ticket,
+    place: 0,
+    isKept: false,
+    keptAfter: told.get(ticket.code)?.kept_after ?? [],
+    leavesAfter: told.get(ticket.code)?.leaving?.after_round ?? Infinity,
+  }));
+  /** @type {Set<number>} */
+  const out = new Set();
+  for (let done = 0; done <= draw.rounds; done++) {
+    const lost = changePlaces(out, draw.changes.filter((change) => change.after_round === done));
+    for (const claim of claims) {
+      claim.place = claim.leavesAfter <= done || lost.has(claim.place) ? 0 : claim.place;
+      claim.isKept = claim.place !== 0 && (claim.isKept || claim.keptAfter.includes(done));
+    }
+    if (done < draw.rounds) {
+      const free = new Set(places.filter((place) => !out.has(place)));
+      claims.forEach((claim) => free.delete(claim.place));
+      const inLine = claims.filter((claim) => claim.leavesAfter > done && !claim.isKept);
+      await fill(inLine, free, () => pause(done / draw.rounds));
+    }
+    await pause(done / draw.rounds);
+  }
+  return new Map(claims.map(({ ticket, place }) => [ticket.code, place]));
+}
+
+/**
+ * Takes places out and puts them back. Returns those that were taken out, because their holders lose them either way.
+ *
+ * @param {Set<number>} out @param {Draw['changes']} changes
+ */
+export function changePlaces(out, changes) {
+  const lost = new Set();
+  for (const { kind, place_id: place } of changes) {
+    if (kind === 'PUT_BACK') {
+      out.delete(place);
+    } else {
+      out.add(place);
+      lost.add(place);
+    }
+  }
+  return lost;
+}
+
+/**
+ * Plays one round. The first ticket that can get a better place takes it, and its old place becomes free. That repeats
+ * until no ticket can.
+ *
+ * @param {Claim[]} claims @param {Set<number>} free @param {() => Promise<void>} pause
+ */
+async function fill(claims, free, pause) {
+  /** Holds for each place the position of the first ticket that would rather have it. @type {Map<number, number>} */
+  const missedAt = new Map();
+  for (let at = 0; at < claims.length && free.size; at++) {
+    const claim = claims[at];
+    const old = claim.place;
+    claim.place = best(claim, free, (wish) => missedAt.set(wish, Math.min(at, missedAt.get(wish) ?? at)));
+    free.delete(claim.place);
+    if (old && old !== claim.place) {
+      free.add(old);
+      at = Math.min(at, (missedAt.get(old) ?? Infinity) - 1);
+      await pause();
+    }
+  }
+}
+
+/** @param {Claim} claim @param {Set<number>} free @param {(wish: number) => void} missed */
+function best({ ticket, place }, free, missed) {
+  for (const wish of ticket.wishes) {
+    if (wish === place || free.has(wish)) {
+      return wish;
+    }
+    missed(wish);
+  }
+  return !place && ticket.anyOther ? Math.min(...free) : place;
+}

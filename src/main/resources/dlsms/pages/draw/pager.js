@@ -1,0 +1,64 @@
+/** Shows a long list a page at a time, with a field to search it. */
+
+import { html, nothing } from '../lib/lit-html.js';
+import { figure, tell } from './words.js';
+
+const rowsOfPage = 20;
+
+/** @template Row */
+export class Pager {
+  /** @param {string} id the id of the list's section @param {(query: string) => Row[]} find @param {() => void} show */
+  constructor(id, find, show) {
+    this.id = id;
+    this.find = find;
+    this.show = show;
+    this.query = '';
+    this.page = 0;
+    this.rows = find('');
+  }
+
+  /** @param {string} query */
+  search(query) {
+    Object.assign(this, { query, page: 0, rows: this.find(query) });
+  }
+
+  /** Goes to the page that has this row. @param {Row} row */
+  turnTo(row) {
+    this.search('');
+    this.page = Math.floor(this.rows.indexOf(row) / rowsOfPage);
+  }
+
+  /** @param {number} page */
+  turn(page) {
+    this.page = page;
+    this.show();
+    const count = /** @type {HTMLElement} */ (document.querySelector(`#${this.id} .count`));
+    count.focus({ preventScroll: true });
+    count.scrollIntoView({ block: 'nearest' });
+  }
+
+  /** @param {string} label */
+  field(label) {
+    return html`<label>${label}<input type="search" autocomplete="off" spellcheck="false" .value=${this.query}
+      @input=${(/** @type {Event} */ event) => {
+    this.search(/** @type {HTMLInputElement} */ (event.target).value);
+    this.show();
+  }}></label>`;
+  }
+
+  /** @param {(row: Row) => unknown} item draws a row as an `li` */
+  list(item) {
+    const first = this.page * rowsOfPage;
+    const shown = this.rows.slice(first, first + rowsOfPage);
+    const last = Math.ceil(this.rows.length / rowsOfPage) - 1;
+    const range = { from: figure(first + 1), to: figure(first + shown.length), all: figure(this.rows.length) };
+    const button = (/** @type {'first' | 'previous' | 'next' | 'last'} */ name, /** @type {number} */ page) => html`
+      <button class=${name} ?disabled=${page < 0 || page > last || page === this.page}
+        @click=${() => this.turn(page)}>${tell(`pages.${name}`)}</button>`;
+    return html`
+      <p class="count small" role="status" tabindex="-1">${tell(shown.length ? 'pages.range' : 'pages.none', range)}</p>
+      <ul class="rows">${shown.map(item)}</ul>
+      ${last > 0 ? html`<p class="buttons turns">${button('first', 0)}${button('previous', this.page - 1)}
+        ${button('next', this.page + 1)}${button('last', last)}</p>` : nothing}`;
+  }
+}

@@ -1,0 +1,74 @@
+/** Joins the parts of an allocation's public record for the page, and searches them. */
+
+import { byName, plain } from '../words.js';
+import { readList } from './list.js';
+import { changePlaces } from './method.js';
+
+/** @typedef {import('./list.js').Draw} Draw */
+/** @typedef {import('./list.js').Schemas['LoanPlace']} Place */
+
+/**
+ * A ticket with its wishes and what became of it. Its rank is 0 before the draw.
+ *
+ * @typedef {Draw['tickets'][number] & import('./list.js').Listed & {rank: number}} Ticket
+ */
+
+/** A shorter text would be part of too many codes. */
+const codeDigitsMin = 4;
+
+/** @param {string} code */
+const digitsOf = (code) => code.normalize('NFKC').replace(/[\s\p{Pd}]/gu, '').toUpperCase();
+
+export class DrawRecord {
+  /** @param {Draw} draw */
+  constructor(draw) {
+    this.draw = draw;
+    this.allocation = draw.allocation;
+    this.isDrawn = Boolean(draw.allocation.draw_time);
+    this.list = readList(draw.list);
+    const listed = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
+    /** @type {Ticket[]} */
+    this.tickets = draw.tickets.map((ticket, at) => ({
+      weight: 0, wishes: [], anyOther: false, ...listed.get(ticket.code), ...ticket, rank: this.isDrawn ? at + 1 : 0,
+    }));
+    this.byCode = new Map(this.tickets.map((ticket) => [digitsOf(ticket.code), ticket]));
+    this.holders = new Map(this.tickets.filter((each) => each.place_id).map((each) => [each.place_id, each]));
+    this.places = [...draw.allocation.places]
+      .sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
+    this.byId = new Map(this.places.map((place) => [place.id, place]));
+    this.hasUniqueLabels = new Set(this.places.map((place) => place.label)).size === this.places.length;
+    /** Holds the places that staff have taken out. @type {Set<number>} */
+    this.out = new Set();
+    changePlaces(this.out, draw.changes);
+  }
+
+  /** @param {string} code may be written in lower case or without hyphens */
+  ticket(code) {
+    return this.byCode.get(digitsOf(code));
+  }
+
+  /** Returns the label of a place, with its area if the label alone could mean another one. @param {number} id */
+  nameOf(id) {
+    const place = this.byId.get(id);
+    return !place ? `#${id}` : this.hasUniqueLabels ? place.label : `${place.area} / ${place.label}`;
+  }
+
+  /** Finds tickets by a part of their code, or by a place that they have or wish for. @param {string} query */
+  findTickets(query) {
+    const [text, digits] = [plain(query), digitsOf(query)];
+    if (!text) {
+      return this.tickets;
+    }
+    const places = new Set(this.places
+      .filter(({ id, label }) => plain(label) === text || plain(this.nameOf(id)) === text).map(({ id }) => id));
+    const isCode = digits.length >= codeDigitsMin || !places.size;
+    return [...this.byCode].filter(([code, ticket]) => (isCode && code.includes(digits))
+      || places.has(ticket.place_id) || ticket.wishes.some((wish) => places.has(wish))).map(([, ticket]) => ticket);
+  }
+
+  /** @param {string} query */
+  findPlaces(query) {
+    const text = plain(query);
+    return text ? this.places.filter(({ area, label }) => plain(`${area} / ${label}`).includes(text)) : this.places;
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * Computes SHA-256. Browsers offer their own only to pages that come over HTTPS or from the same computer, so this file
+ * also has the method of FIPS 180-4 for all other pages.
+ */
+
+const encoder = new TextEncoder();
+
+/** Returns 64 hexadecimal digits in lower case, as `sha256sum` prints them. @param {string} text */
+export async function sha256(text) {
+  const bytes = encoder.encode(text);
+  const hash = new DataView(crypto.subtle ? await crypto.subtle.digest('SHA-256', bytes) : digest(bytes));
+  return Array.from({ length: 8 }, (_, at) => hash.getUint32(4 * at).toString(16).padStart(8, '0')).join('');
+}
+
+/** @type {number[]} */
+const primes = [];
+for (let number = 2; primes.length < 64; number++) {
+  if (primes.every((prime) => number % prime)) {
+    primes.push(number);
+  }
+}
+
+/** Returns the first 32 bits after the point. @param {number} root */
+const fraction = (root) => (root % 1) * 2 ** 32 | 0;
+
+const constants = primes.map((prime) => fraction(Math.cbrt(prime))); // §4.2.2
+const firstState = primes.slice(0, 8).map((prime) => fraction(Math.sqrt(prime))); // §5.3.3
+
+/** @param {number} word @param {number} bits */
+const turn = (word, bits) => (word >>> bits) | (word << (32 - bits));
+
+/** @param {Uint8Array} bytes */
+function digest(bytes) {
+  const padded = new Uint8Array(Math.ceil((bytes.length + 9) / 64) * 64); // §5.1.1
+  padded.set(bytes);
+  padded[bytes.length] = 0x80;
+  const message = new DataView(padded.buffer);
+  message.setBigUint64(padded.length - 8, BigInt(bytes.length * 8));
+  let state = firstState;
+  for (let block = 0; block < padded.length; block += 64) {
+    state = compress(state, message, block);
+  }
+  const hash = new DataView(new ArrayBuffer(32));
+  state.forEach((word, at) => hash.setInt32(4 * at, word));
+  return hash.buffer;
+}
+
+const words = new Int32Array(64);
+
+/** Adds one block of 64 bytes (§6.2.2). @param {number[]} state @param {DataView} message @param {number} block */
+function compress(state, message, block) {
+  let [a, b, c, d, e, f, g, h] = state;
+  for (let t = 0; t < 64; t++) {
+    if (t < 16) {
+      words[t] = message.getInt32(block + 4 * t);
+    } else {
+      const x = words[t - 15];
+      const y = words[t - 2];
+      words[t] = words[t - 16] + (turn(x, 7) ^ turn(x, 18) ^ (x >>> 3))
+        + words[t - 7] + (turn(y, 17) ^ turn(y, 19) ^ (y >>> 10));
+    }
+    const first = h + (turn(e, 6) ^ turn(e, 11) ^ turn(e, 25)) + ((e & f) ^ (~e & g)) + constants[t] + words[t];
+    const second = (turn(a, 2) ^ turn(a, 13) ^ turn(a, 22)) + ((a & b) ^ (a & c) ^ (b & c));
+    [a, b, c, d, e, f, g, h] = [(first + second) | 0, a, b, c, (d + first) | 0, e, f, g];
+  }
+  return [a, b, c, d, e, f, g, h].map((word, at) => (word + state[at]) | 0);
+}

@@ -1,0 +1,158 @@
+/** Shows the tickets, the places, and what staff have changed. */
+
+import { html, nothing } from '../lib/lit-html.js';
+import { time } from '../times.js';
+import { cancellation, reasonOf } from './announcement.js';
+import { Pager } from './pager.js';
+import { figure, moment, tell } from './words.js';
+
+/** @typedef {import('./record.js').Ticket} Ticket */
+/** @typedef {import('./words.js').Text} Text */
+
+/** Tickets that left for these causes did so by the hand of staff. A cancellation is listed once for all tickets. */
+const byStaff = ['REMOVED', 'ERASED', 'GAVE_BACK_AT_DESK'];
+
+/** @param {Ticket} ticket */
+const link = ({ code }) => html`<a class="code" href=${`#${code}`}>${code}</a>`;
+
+export class Tickets {
+  /** @param {import('./record.js').DrawRecord} record @param {() => void} show draws the page again */
+  constructor(record, show) {
+    this.record = record;
+    this.isRunning = record.allocation.stage === 'DRAWN';
+    this.tickets = new Pager('tickets', (query) => record.findTickets(query), show);
+    this.places = new Pager('places', (query) => record.findPlaces(query), show);
+    this.changes = new Pager('changes', () => this.allChanges(), show);
+    /** The code in the page's address. */
+    this.wanted = '';
+  }
+
+  /** @param {string} code */
+  choose(code) {
+    this.wanted = code;
+    const ticket = this.record.ticket(code);
+    if (ticket) {
+      this.tickets.turnTo(ticket);
+    }
+  }
+
+  /** Draws the ticket that the address names, with the tickets that have its wishes. */
+  chosen() {
+    const { record, wanted } = this;
+    const ticket = record.ticket(wanted);
+    const why = record.allocation.stage === 'ARCHIVED' ? 'stage.ARCHIVED'
+      : record.draw.list ? 'ticket.unknown' : 'ticket.not-public';
+    return wanted ? html`
+      <section class="card" id="ticket" aria-labelledby="ticket-title" tabindex="-1">
+        <h2 id="ticket-title">${tell('ticket.title', { code: ticket?.code ?? wanted })}</h2>
+        ${ticket ? this.details(ticket) : html`<p class="fate">${tell(why)}</p>`}
+      </section>` : nothing;
+  }
+
+  /** @param {Ticket} ticket */
+  details(ticket) {
+    const { record } = this;
+    const { leaving, rank } = ticket;
+    const ahead = record.tickets.slice(0, rank - 1).filter((each) => !each.place_id && !each.leaving).length;
+    return html`
+      <p class="fate">${this.fate(ticket)}</p>
+      ${leaving ? html`<p>${this.at(leaving.time)}${byStaff.includes(leaving.why)
+    ? html` · ${reasonOf(leaving.reason)}` : nothing}</p>` : nothing}
+      <p>${rank ? tell('ticket.rank', { rank: figure(rank), all: figure(record.tickets.length) }) : nothing}
+        ${tell('ticket.weighs', { weight: ticket.weight })}
+        ${this.isRunning && !ticket.place_id && !leaving ? tell('ticket.ahead', { count: figure(ahead) }) : nothing}</p>
+      <h3>${tell('ticket.wishes')}</h3>
+      <ol class="wishes">
+        ${ticket.wishes.map((wish) => html`<li><b>${record.nameOf(wish)}</b> ${this.holder(wish, ticket)}</li>`)}
+        ${ticket.anyOther ? html`<li>${tell('ticket.any')}</li>` : nothing}
+      </ol>`;
+  }
+
+  /** @param {Ticket} ticket */
+  fate({ leaving, place_id: id, offered }) {
+    if (leaving) {
+      return tell(/** @type {Text} */ (`left.${leaving.why}`));
+    }
+    if (id) {
+      return tell(offered ? 'fate.offered' : 'fate.accepted', { place: this.record.nameOf(id) });
+    }
+    const isUndecided = ['FROZEN', 'AWAITS_NUMBER'].includes(this.record.allocation.stage);
+    return tell(this.isRunning ? 'fate.waits' : isUndecided ? 'fate.listed' : 'fate.none');
+  }
+
+  /** Says which ticket has a place. @param {number} id @param {Ticket} [own] */
+  holder(id, own) {
+    const ticket = this.record.holders.get(id);
+    if (!ticket) {
+      return this.record.out.has(id) ? tell('place.out') : this.record.isDrawn ? tell('place.free') : nothing;
+    }
+    return ticket === own ? tell('place.own') : html`${tell(ticket.offered ? 'place.offered' : 'place.accepted')}
+      ${link(ticket)} <span class="small">${tell('tickets.rank', { rank: figure(ticket.rank) })}</span>`;
+  }
+
+  ticketList() {
+    const { record } = this;
+    const chosen = record.ticket(this.wanted);
+    const wish = (/** @type {Ticket} */ ticket, /** @type {number} */ id) =>
+      (id === ticket.place_id ? html`<b>${record.nameOf(id)}</b> ` : html`<span>${record.nameOf(id)}</span> `);
+    return record.tickets.length ? html`
+      <section class="card" id="tickets" aria-labelledby="tickets-title">
+        <h2 id="tickets-title">${tell(record.isDrawn ? 'tickets.drawn' : 'tickets.listed')}</h2>
+        ${this.tickets.field(tell('tickets.search'))}
+        ${this.tickets.list((ticket) => html`
+          <li aria-current=${ticket === chosen} data-code=${ticket.code}>
+            ${ticket.rank ? html`<b class="rank">${tell('tickets.rank', { rank: figure(ticket.rank) })}</b>` : nothing}
+            ${link(ticket)}
+            <span class=${ticket.place_id ? 'fate has' : 'fate'}>${this.fate(ticket)}</span>
+            <small class="wished">${tell('tickets.wishes', { weight: ticket.weight })}
+              ${ticket.wishes.map((id) => wish(ticket, id))}
+              ${ticket.anyOther ? html`<span>${tell('ticket.any')}</span>` : nothing}</small>
+          </li>`)}
+      </section>` : nothing;
+  }
+
+  placeList() {
+    return this.record.places.length ? html`
+      <section class="card" id="places" aria-labelledby="places-title">
+        <h2 id="places-title">${tell('terms.places')}</h2>
+        ${this.places.field(tell('places.search'))}
+        ${this.places.list(({ id, area, label, kind }) => html`
+          <li><b>${label}</b> <span class="small">${tell(/** @type {Text} */ (`kind.${kind}`))} · ${area}</span>
+            <span class="fate">${this.holder(id)}</span></li>`)}
+      </section>` : nothing;
+  }
+
+  changeList() {
+    return this.record.allocation.stage === 'ARCHIVED' ? nothing : html`
+      <section class="card" id="changes" aria-labelledby="changes-title">
+        <h2 id="changes-title">${tell('changes.title')}</h2>
+        ${this.changes.rows.length
+    ? this.changes.list(({ at, what }) => html`<li><p><small>${this.at(at)}</small>${what()}</p></li>`)
+    : html`<p>${tell('changes.none')}</p>`}
+      </section>`;
+  }
+
+  /** Returns what staff have done, the oldest first. */
+  allChanges() {
+    const { record } = this;
+    const { allocation } = record;
+    const places = record.draw.changes.map(({ kind, place_id: id, time: at, reason }) => ({
+      at,
+      what: () => html`${tell(/** @type {Text} */ (`changes.${kind}`), { place: record.nameOf(id) })}
+        ${reasonOf(reason)}`,
+    }));
+    const tickets = record.tickets.flatMap((ticket) => {
+      const { leaving } = ticket;
+      return leaving && byStaff.includes(leaving.why)
+        ? [{ at: leaving.time, what: () => html`${link(ticket)} ${this.fate(ticket)} ${reasonOf(leaving.reason)}` }]
+        : [];
+    });
+    const stop = allocation.cancel_time ? [{ at: allocation.cancel_time, what: () => cancellation(allocation) }] : [];
+    return [...places, ...tickets, ...stop].sort((one, other) => time(one.at).getTime() - time(other.at).getTime());
+  }
+
+  /** @param {string} at */
+  at(at) {
+    return moment(at, this.record.allocation.time_zone);
+  }
+}

@@ -1,0 +1,88 @@
+/** Compares the library's record of an allocation with what this browser computes from the frozen list. */
+
+import { time } from '../times.js';
+import { canonical, decidingSource, placeLines, termLines } from './list.js';
+import { orderOf, placesOf } from './method.js';
+import { sha256 } from './sha256.js';
+import { figure, tell } from './words.js';
+
+/** @typedef {import('./record.js').DrawRecord} DrawRecord */
+/** @typedef {'list' | 'terms' | 'places' | 'tickets' | 'number' | 'order' | 'rounds'} Step */
+
+/**
+ * The result of one step.
+ *
+ * @typedef {object} Finding
+ * @property {Step} step
+ * @property {string[]} differences has a sentence for each of the first differences, and is empty if all agrees
+ */
+
+/** A finding names so many differences, and counts the others. */
+const differencesMax = 5;
+
+/**
+ * @param {DrawRecord} record
+ * @param {import('./method.js').Progress} progress
+ * @returns {Promise<Finding[]>}
+ */
+export async function verify(record, progress) {
+  const { draw, list, allocation } = record;
+  const hash = await sha256(draw.list);
+  const codes = draw.tickets.map((ticket) => ticket.code);
+  const findings = [
+    finding('list', hash === allocation.list_sha256 ? [] : [tell('differs.list', { hash })]),
+    finding('terms', unmatched(list.termLines, termLines(allocation))),
+    finding('places', unmatched(list.placeLines, placeLines(allocation))),
+    finding('tickets', unmatched(list.tickets.map((ticket) => ticket.code), codes)),
+  ];
+  if (!allocation.draw_time) {
+    return findings;
+  }
+  const order = await orderOf(allocation.number, list.tickets, (share) => progress(share / 2));
+  const places = await placesOf(draw, order, list.places, (share) => progress((1 + share) / 2));
+  const placeName = (/** @type {number} */ id) => (id ? record.nameOf(id) : tell('differs.none'));
+  return [
+    ...findings,
+    finding('number', numberDifferences(allocation)),
+    finding('order', order.flatMap(({ code }, at) => (code === codes[at] ? []
+      : [tell('differs.order', { rank: at + 1, computed: code, shown: codes[at] ?? tell('differs.none') })]))),
+    finding('rounds', draw.tickets.flatMap(({ code, place_id: shown }) => {
+      const computed = places.get(code) ?? 0;
+      return computed === shown ? []
+        : [tell('differs.place', { code, computed: placeName(computed), shown: placeName(shown) })];
+    })),
+  ];
+}
+
+/** @param {Step} step @param {string[]} all @returns {Finding} */
+function finding(step, all) {
+  const more = all.length - differencesMax;
+  const rest = more > 0 ? [tell('differs.more', { count: figure(more) })] : [];
+  return { step, differences: [...all.slice(0, differencesMax), ...rest] };
+}
+
+/** Names the lines that one side has more often than the other. @param {string[]} listed @param {string[]} shown */
+function unmatched(listed, shown) {
+  /** @type {Map<string, number>} */
+  const surplus = new Map();
+  listed.forEach((line) => surplus.set(line, (surplus.get(line) ?? 0) + 1));
+  shown.forEach((line) => surplus.set(line, (surplus.get(line) ?? 0) - 1));
+  return [...surplus].filter(([, count]) => count)
+    .map(([line, count]) => tell(count > 0 ? 'differs.only-list' : 'differs.only-page', { line }));
+}
+
+/**
+ * Staff must have no choice of the number's spelling or source.
+ *
+ * @param {import('./list.js').Allocation} allocation
+ */
+function numberDifferences(allocation) {
+  const { number, terms, substituted } = allocation;
+  const drawn = time(allocation.draw_time);
+  const source = decidingSource(allocation);
+  const isLate = drawn >= time(terms.substitute.time);
+  return [
+    number && canonical(number, source) === number ? '' : tell('differs.spelling'),
+    drawn >= time(source.time) && isLate === substituted ? '' : tell('differs.source'),
+  ].filter(Boolean);
+}

@@ -1,0 +1,33 @@
+/** The texts of the public page, and its way to write figures and times. */
+
+import { html } from '../lib/lit-html.js';
+import { time } from '../times.js';
+import { language, locale } from '../words.js';
+
+/** @typedef {keyof typeof import('../texts/en-draw.js').texts} Text */
+
+/** @type {{texts: Record<Text, string>}} */
+const { texts } = await import(`../texts/${language}-draw.js`);
+
+/** @param {Text} text @param {import('../words.js').Values} [values] */
+export const tell = (text, values = {}) =>
+  texts[text].replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
+
+export const figure = new Intl.NumberFormat(locale).format;
+
+/** Writes a moment with its year. @param {string | undefined} at @param {string} zone */
+export const moment = (at, zone) =>
+  time(at).toLocaleString(locale, { timeZone: zone || undefined, dateStyle: 'medium', timeStyle: 'short' });
+
+/** @param {string} day such as `2027-04-01` */
+const dayOf = (day) => new Date(day).toLocaleDateString(locale, { timeZone: 'UTC', dateStyle: 'medium' });
+
+/** @param {import('./list.js').Allocation} allocation */
+export const periodOf = ({ terms }) => `${dayOf(terms.first_day)} – ${dayOf(terms.last_day)}`;
+
+/** @param {import('./list.js').Allocation} allocation */
+export const stageOf = ({ stage }) => tell(/** @type {Text} */ (`stage.${stage}`));
+
+/** Links to the page that publishes a number. @param {import('./list.js').NumberSource} source */
+export const sourceLink = ({ name, url }) => (/^https:\/\//i.test(url)
+  ? html`<a href=${url} rel="noopener noreferrer" target="_blank">${name}</a> (${url.split('/')[2]})` : name);

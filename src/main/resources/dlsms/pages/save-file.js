@@ -1,0 +1,10 @@
+/** Lets the browser save data as a file. */
+
+/** @param {string} name @param {Blob} content */
+export function saveFile(name, content) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(content);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}
