@@ -36,6 +36,7 @@ const others = {
   desk: async () => (await import('./student/desk.js')).deskPage,
   here: async () => (await import('./student/here.js')).herePage,
   digits: async () => (await import('./student/here.js')).digitsPage,
+  loans: async () => (await import('./student/loans.js')).loansPage,
 };
 
 /** @param {string} name */
@@ -119,7 +120,9 @@ async function prepare() {
   if (page.user) {
     loadLibrary(show); // whoever signs in has seen it already
   }
-  await Promise.all([loadParts(), ...Object.keys(others).filter((name) => !pages[name]).map(load)]);
+  page.isSettled = true;
+  const missing = Object.keys(others).filter((name) => !pages[name] && name !== 'loans'); // most libraries have none
+  await Promise.all([loadParts(), ...missing.map(load)]);
   await keepPages().catch(() => {}); // a browser may refuse this: the pages then need a network
   lookAfterPhone();
 }
@@ -165,7 +168,7 @@ document.addEventListener('keydown', (event) => {
 
 /** Shows the data of the last visit, or says that nothing is known yet. */
 function wait() {
-  if (!page.user && showKept() && page.tab !== 'here') {
+  if (!page.user && showKept() && page.tab !== 'here' && page.tab !== 'loans') {
     page.tab = 'mine';
     page.desk = undefined;
   }

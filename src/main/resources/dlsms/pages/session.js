@@ -12,6 +12,12 @@ const key = 'dlsms.signed-in';
 /** Says that a sign-in service of the university has sent somebody here, who may still be signed in there. */
 const fromUniversity = 'dlsms.from-university';
 
+/** This tab keeps the part of the address after `#` while the user signs in at another site. */
+const wantedPart = 'dlsms.wanted-part';
+
+/** Notes where the user goes on after signing in at the university. @param {string} part such as `#loans`, or empty */
+export const comeBackTo = (part) => sessionStorage.setItem(wantedPart, part);
+
 export const mayHaveSession = () => localStorage.getItem(key) !== null;
 
 /** Whether the university has confirmed somebody who must still show that the account with their ID is theirs. */
@@ -42,7 +48,8 @@ export function comeBack() {
   }
   isUnlinked = refused === 'LINK_NEEDS_PASSWORD';
   if (told.has('signed-in') || refused) {
-    history.replaceState(null, '', location.pathname + location.hash);
+    history.replaceState(null, '', location.pathname + (sessionStorage.getItem(wantedPart) || location.hash));
+    sessionStorage.removeItem(wantedPart);
   }
   return reason ? sentence({ reason }) : '';
 }

@@ -45,6 +45,9 @@ export function speak(next) {
   location.reload();
 }
 
+/** Replaces the names in braces by their values. @param {string} text @param {Values} [values] */
+export const fillIn = (text, values = {}) => text.replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
+
 /**
  * Returns a text in which the names in braces are replaced by their values.
  *
@@ -52,7 +55,7 @@ export function speak(next) {
  * @param {Values} [values]
  */
 export function say(text, values = {}) {
-  return (texts[text] ?? text).replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
+  return fillIn(texts[text] ?? text, values);
 }
 
 /** Compares names: floor 2 comes before floor 10, and case and accents don't matter. */

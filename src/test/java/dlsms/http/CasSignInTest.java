@@ -232,8 +232,9 @@ class CasSignInTest {
                 browser.picture(
                         StaffPagesTest.PICTURES.resolve("sign-in-ways-" + page.replaceAll("\\W.*", "") + ".png"));
             }
+            browser.open(node.uri("/#loans")); // a mail leads there
             browser.press("a[href^='/sign-in/cas']");
-            browser.find("nav a[aria-current=page]");
+            browser.await(".loans", "You have no long loan");
             assertThat(campus.visits).hasSize(2); // the second one names the session
         }
     }

@@ -7,6 +7,7 @@ import { say } from '../words.js';
 import { asOf, cardsOf } from './card.js';
 import { noticesMax, refreshPast } from './data.js';
 import { invitations } from './invitations.js';
+import { loanEntry } from './loan-data.js';
 import { go, page, seatAndArea, seatName, whereIs } from './page.js';
 import { waits } from './waits.js';
 
@@ -42,6 +43,7 @@ export function mineTab() {
       ${page.mine.length || page.waiting.length || invited.length ? nothing : html`
         <p>${say('mine.none')}</p>
         <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
+      ${loanEntry()}
       ${page.told.length ? html`
         <h2>${say('news.title')}</h2>
         <ul class="plain">${page.told.slice(0, noticesMax).map((each) => html`

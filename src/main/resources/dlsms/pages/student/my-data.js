@@ -5,7 +5,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { sentence } from '../notices.js';
 import { personalData, saveData } from '../personal-file.js';
 import { clock, span, time, zoneNow } from '../times.js';
-import { language, languages, locale, say } from '../words.js';
+import { fillIn, language, languages, locale, say } from '../words.js';
 import { page, seatName, show } from './page.js';
 
 /** @typedef {import('../personal-file.js').PersonalData} PersonalData */
@@ -17,7 +17,7 @@ import { page, seatName, show } from './page.js';
 const { texts } = await import(`../texts/${language}-data.js`);
 
 /** @param {Text} text @param {import('../words.js').Values} [values] */
-const tell = (text, values = {}) => texts[text].replace(/\{(\w+)\}/g, (all, name) => String(values[name] ?? all));
+const tell = (text, values = {}) => fillIn(texts[text], values);
 
 /** Further entries of a list are only in the file. */
 const shownMax = 20;

@@ -12,12 +12,14 @@ import { rememberSeat } from './choice.js';
 /** @typedef {import('dlsms/api').components['schemas']['Notice']} Notice */
 /** @typedef {Partial<import('dlsms/api').components['schemas']['BookingRules']>} BookingRules */
 /** @typedef {import('dlsms/api').components['schemas']['Area'] & {plan?: import('../room.js').Plan}} Area */
-/** @typedef {'seats' | 'mine' | 'scan' | 'me' | 'here'} Tab */
+/** @typedef {'seats' | 'mine' | 'scan' | 'me' | 'here' | 'loans'} Tab */
 
 const usualMinutes = 120;
 
 export const page = {
   isKnown: false,
+  /** Whether the first view is complete, so that further requests don't delay it. */
+  isSettled: false,
   /** @type {import('dlsms/api').components['schemas']['User'] | undefined} */
   user: undefined,
   /** @type {Tab} */
@@ -240,6 +242,6 @@ export function arrive() {
   const desk = location.pathname.match(/^\/s\/(\d+)$/);
   const tab = location.hash.slice(1);
   page.desk = desk ? Number(desk[1]) : undefined;
-  page.tab = tab === 'mine' || tab === 'scan' || tab === 'me' || tab === 'here' ? tab : 'seats';
+  page.tab = tab === 'mine' || tab === 'scan' || tab === 'me' || tab === 'here' || tab === 'loans' ? tab : 'seats';
   show();
 }

@@ -21,6 +21,7 @@ import { fitStart, wanted } from './wish.js';
 
 const listed = lazily(() => import('./list.js'));
 const waiting = lazily(() => import('./waits.js'));
+const loans = lazily(() => import('./loan-data.js'));
 
 /** The user's reservations without the one that they are changing. */
 const kept = () => page.mine.filter((each) => each !== page.changing);
@@ -144,7 +145,8 @@ function cards() {
   return html`
     ${page.waiting.length ? waiting()?.waits() : nothing}
     ${cardsOf(page.mine.filter((each) => overlaps(each, libraryNow(), soon)))}
-    ${news.length ? noticeCard(news, seatAndArea, show) : nothing}`;
+    ${news.length ? noticeCard(news, seatAndArea, show) : nothing}
+    ${page.isSettled ? loans()?.loanHint() : nothing}`;
 }
 
 /** @param {import('./page.js').Reservation} old */

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { brand, links } from '../library.js';
-import { linkForm, needsLink, signInWays, signInWith, universityLinks } from '../session.js';
+import { comeBackTo, linkForm, needsLink, signInWays, signInWith, universityLinks } from '../session.js';
 import { language, languages, say, speak } from '../words.js';
 import { enter } from './data.js';
 import { attempt, lazily, page, show } from './page.js';
@@ -48,7 +48,8 @@ export function signIn(notice) {
     ${notice}
     ${needsLink() ? linkForm(submit) : nothing}
     ${here?.university ? html`
-      <p class="university">${universityLinks(here)}</p>
+      <p class="university" @click=${() => comeBackTo(page.tab === 'loans' ? '#loans' : '')}>
+        ${universityLinks(here)}</p>
       ${here.passwords && !isOther ? html`
         <button class="quiet" @click=${() => { isOther = true; show(); }}>${say('enter.back')}</button>` : nothing}`
       : nothing}

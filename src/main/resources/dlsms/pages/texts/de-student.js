@@ -35,6 +35,7 @@ export const texts = {
   'nav.seats': 'Plätze',
   'nav.mine': 'Meine Plätze',
   'nav.scan': 'Scannen',
+  'nav.loans': 'Dauerleihen',
   'nav.me': 'Ich',
 
   // How long something lasts.

@@ -33,6 +33,7 @@ export const texts = {
   'nav.seats': 'Seats',
   'nav.mine': 'My seats',
   'nav.scan': 'Scan desk',
+  'nav.loans': 'Long loans',
   'nav.me': 'Me',
 
   // How long something lasts.

@@ -33,6 +33,7 @@ export const texts = {
   'nav.seats': '座位',
   'nav.mine': '我的座位',
   'nav.scan': '扫描桌码',
+  'nav.loans': '长期借用',
   'nav.me': '我',
 
   // How long something lasts.
