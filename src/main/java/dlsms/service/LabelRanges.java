@@ -20,6 +20,9 @@ final class LabelRanges {
     private static final Pattern RANGE =
             Pattern.compile("(.*?)([0-9]{1,6})(\\D*?) ?(?:[\\p{Pd}~]|\\.\\.) ?(?:\\1)?([0-9]{1,6})\\3");
 
+    /** Nobody means one label by {@code A1-B20}. */
+    private static final Pattern UNEVEN_RANGE = Pattern.compile("\\p{L}+[0-9]+ ?[\\p{Pd}~] ?\\p{L}+[0-9]+");
+
     private static final int TYPED_CHARS_MAX = 50;
 
     private LabelRanges() {}
@@ -34,6 +37,10 @@ final class LabelRanges {
                     return Result.failed(Inputs.bad("labels", "'" + clean + "' runs backwards"));
                 }
                 labels(range).limit(LoanLimits.ALLOCATION_PLACES_MAX + 1L).forEach(labels::add);
+            } else if (clean.length() <= TYPED_CHARS_MAX
+                    && UNEVEN_RANGE.matcher(clean).matches()) {
+                return Result.failed(Inputs.bad(
+                        "labels", "'" + clean + "' is no range: its ends must differ only in their numbers"));
             } else if (!clean.isEmpty()) {
                 labels.add(clean);
             }

@@ -99,7 +99,9 @@ class AllocationsOverHttpTest extends OnOneNode {
         assertThat(said(term.staffReads(allocation + "/applications"))).isEqualTo("NOT_DRAWN_YET");
         assertThat(objects(term.staffReads("/v1/users/1/applications"), "applications"))
                 .isEmpty();
-        assertThat(term.staffReads("/v1/audit").toString()).doesNotContain(ticket);
+        assertThat(term.staffReads("/v1/auditEntries").toString())
+                .contains("ApplicationListed")
+                .doesNotContain(ticket);
         assertThat(said(term.byDesk(1, allocation + ":removeTicket", "{'ticket':'%s','reason':'x'}".formatted(ticket))))
                 .isEqualTo("NOT_DRAWN_YET");
 

@@ -22,6 +22,10 @@ import dlsms.wire.library.ReservationServiceGrpc.ReservationServiceBlockingStub;
 import dlsms.wire.library.SeatServiceGrpc;
 import dlsms.wire.library.SeatServiceGrpc.SeatServiceBlockingStub;
 import dlsms.wire.library.TailLogRequest;
+import dlsms.wire.v1.AllocationServiceGrpc;
+import dlsms.wire.v1.AllocationServiceGrpc.AllocationServiceBlockingStub;
+import dlsms.wire.v1.AuditServiceGrpc;
+import dlsms.wire.v1.AuditServiceGrpc.AuditServiceBlockingStub;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -97,6 +101,14 @@ public final class NodeClient implements AutoCloseable {
         return dlsms.wire.v1.ReservationServiceGrpc.newBlockingStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .withDeadlineAfter(deadline);
+    }
+
+    public AllocationServiceBlockingStub allocations() {
+        return AllocationServiceGrpc.newBlockingStub(channel).withDeadlineAfter(deadline);
+    }
+
+    public AuditServiceBlockingStub audit() {
+        return AuditServiceGrpc.newBlockingStub(channel).withDeadlineAfter(deadline);
     }
 
     public NotifyServiceBlockingStub waitlist() {

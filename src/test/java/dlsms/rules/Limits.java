@@ -27,6 +27,22 @@ public final class Limits {
         return of(MANY, MANY, MANY, max);
     }
 
+    static Policy duePerTick(int max) {
+        return new Policy(
+                Duration.ofHours(24),
+                Duration.ofDays(366),
+                Duration.ofMinutes(15),
+                MANY,
+                MANY,
+                MANY,
+                MANY,
+                MANY,
+                max,
+                MANY,
+                MANY,
+                MANY);
+    }
+
     /** Small where it makes a difference to random commands. */
     static Policy forProperties() {
         return new Policy(

@@ -143,7 +143,7 @@ class SeatProperties {
                 .flatMap(SeatProperties::permitted)
                 .toList();
         var seen = new TreeSet<>(List.of("ClusterInitialized")); // No command of this test founds a cluster.
-        var causes = EnumSet.noneOf(Cause.class);
+        var causes = EnumSet.copyOf(LendingProperties.CAUSES);
         // Some are rare, so a fixed number of samples would miss one of them in some runs.
         steps().sampleStream()
                 .limit(RARE_SAMPLES_MAX)

@@ -1,0 +1,187 @@
+package dlsms.process;
+
+import dlsms.auth.QuickPasswords;
+import dlsms.codec.CommandCodec;
+import dlsms.codec.Request;
+import dlsms.lot.PublicNumber;
+import dlsms.lot.RandomTickets;
+import dlsms.lot.Sha256;
+import dlsms.raft.HardState;
+import dlsms.raft.LogEntry;
+import dlsms.raft.LogPosition;
+import dlsms.raft.Member;
+import dlsms.raft.Membership;
+import dlsms.raft.NodeId;
+import dlsms.seat.Actor;
+import dlsms.seat.AllocationCommand;
+import dlsms.seat.AllocationTerms;
+import dlsms.seat.Cluster;
+import dlsms.seat.Level;
+import dlsms.seat.LoanCommand;
+import dlsms.seat.LoanPlace;
+import dlsms.seat.Micros;
+import dlsms.seat.Role;
+import dlsms.seat.RuleTerms;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.UserChange;
+import dlsms.seat.UserId;
+import dlsms.storage.RocksDatabase;
+import dlsms.storage.RocksLogStore;
+import dlsms.wire.library.LoginRequest;
+import dlsms.wire.v1.Draw;
+import dlsms.wire.v1.EnterNumberRequest;
+import dlsms.wire.v1.GetAllocationRequest;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Five real nodes in which 5,200 people have applied with ten wishes each for 900 lockers. An allocation takes days
+ * and the nodes use the real clock, so their logs are written beforehand with earlier stamps.
+ */
+final class LargeDraw implements AutoCloseable {
+
+    static final int APPLICANTS = 5_200;
+    static final int LOCKERS = 900;
+
+    private static final int WISHES = 10;
+    private static final int SEATS = 50;
+    private static final String BRANCH = "Main Library";
+    private static final String NUMBER = new Sha256().hex("a public number");
+
+    final RealCluster cluster = RealCluster.prepare("draw", 5, List.of());
+    final Instant applyUntil;
+
+    private final List<LogEntry> entries = new ArrayList<>();
+    private final Instant earlier = Instant.now().minus(Duration.ofHours(1));
+    private final Random dice = new Random(1);
+
+    /** The public number exists from the moment at which the list is frozen. */
+    LargeDraw(Duration untilFreeze) {
+        applyUntil = Instant.now().plus(untilFreeze);
+        furnish();
+        add(Actor.SYSTEM, new AllocationCommand.Announce(terms(), false));
+        for (int user = 1; user <= APPLICANTS; user++) {
+            // Low numbers are more popular, as lockers near the door are.
+            List<Integer> wishes = dice.doubles()
+                    .mapToObj(share -> 1 + (int) (LOCKERS * share * share))
+                    .distinct()
+                    .limit(WISHES)
+                    .toList();
+            add(
+                    new Actor(new UserId(user), Role.STUDENT, ""),
+                    new AllocationCommand.Apply(1, RandomTickets.code(dice), wishes, user % 4 == 0));
+        }
+        writeLogs();
+        cluster.started();
+    }
+
+    private void furnish() {
+        byte[] secret = new byte[32];
+        new SecureRandom().nextBytes(secret);
+        add(Actor.SYSTEM, new SeatCommand.InitializeCluster(new Cluster("00000000000000aa", secret)));
+        add(Actor.SYSTEM, new SeatCommand.RaiseLevel(Level.NEWEST, entries.size()));
+        for (int user = 1; user <= APPLICANTS; user++) {
+            add(Actor.SYSTEM, new SeatCommand.Register("S" + user, "Student " + user, "", Role.STUDENT));
+            if (user % 10 == 0) {
+                add(
+                        Actor.SYSTEM,
+                        new SeatCommand.ChangeUser(
+                                new UserId(user),
+                                UserChange.described(Optional.empty(), Optional.empty(), Optional.of("PhD"))));
+            }
+        }
+        Stream.of("desk1", "desk2")
+                .forEach(id ->
+                        add(Actor.SYSTEM, new SeatCommand.Register(id, id, QuickPasswords.SAMPLE_HASH, Role.STAFF)));
+        IntStream.range(0, SEATS)
+                .forEach(seat -> add(Actor.SYSTEM, new SeatCommand.AddSeat(BRANCH, "Hall", true, false, false)));
+        List<String> labels =
+                IntStream.rangeClosed(1, LOCKERS).mapToObj(label -> "L" + label).toList();
+        add(Actor.SYSTEM, new LoanCommand.AddLoanPlaces(BRANCH, "Basement", LoanPlace.Kind.LOCKER, labels, List.of()));
+    }
+
+    private AllocationTerms terms() {
+        LocalDate today = LocalDate.ofInstant(earlier, ZoneOffset.UTC);
+        return new AllocationTerms(
+                "Lockers",
+                "",
+                BRANCH,
+                IntStream.rangeClosed(1, LOCKERS).boxed().toList(),
+                new RuleTerms.Days(today.plusDays(30), today.plusDays(150)),
+                applyUntil,
+                new AllocationTerms.Applicants(List.of(), true, new TreeMap<>(Map.of("PhD", 3))),
+                new PublicNumber("Round 7", "https://beacon.example.org/7", applyUntil, 0),
+                new PublicNumber("Round 8", "https://beacon.example.org/8", applyUntil.plus(Duration.ofDays(1)), 0),
+                72,
+                0);
+    }
+
+    private void add(Actor actor, SeatCommand command) {
+        long chain = entries.isEmpty() ? 0 : entries.getLast().chain();
+        byte[] bytes = CommandCodec.encode(new Request("", actor, command));
+        entries.add(LogEntry.chained(
+                chain, new LogPosition(1, entries.size() + 1), LogEntry.Kind.COMMAND, Micros.of(earlier), bytes));
+    }
+
+    private void writeLogs() {
+        List<Member> members = new ArrayList<>();
+        List<RocksDatabase> databases = new ArrayList<>();
+        for (RealNode node : cluster.nodes()) {
+            databases.add(new RocksDatabase(node.data(), new NodeId(node.id())));
+            members.add(new Member(
+                    new NodeId(node.id()),
+                    node.peerAddress(),
+                    Member.Role.VOTER,
+                    databases.getLast().disk()));
+        }
+        for (RocksDatabase database : databases) {
+            try (database) {
+                var log = new RocksLogStore(database);
+                log.found(new Membership(members));
+                log.append(Optional.of(new HardState(1, Optional.empty())), entries);
+            }
+        }
+    }
+
+    /** Returns a client of the first or the second member of staff. */
+    NodeClient desk(int which, RealNode node) {
+        var login = LoginRequest.newBuilder()
+                .setStudentId("desk" + which)
+                .setPassword("password123")
+                .build();
+        return cluster.client(
+                node, Optional.of(cluster.operator(node).accounts().login(login).getToken()));
+    }
+
+    /** Returns whether the allocation is drawn by it. */
+    static boolean enterNumber(NodeClient desk) {
+        return desk.allocations()
+                .enterNumber(EnterNumberRequest.newBuilder()
+                        .setAllocationId(1)
+                        .setNumber(NUMBER)
+                        .build())
+                .getDrawn();
+    }
+
+    Draw draw(RealNode node) {
+        return cluster.operator(node)
+                .allocations()
+                .getDraw(GetAllocationRequest.newBuilder().setAllocationId(1).build());
+    }
+
+    @Override
+    public void close() {
+        cluster.close();
+    }
+}

@@ -1,0 +1,71 @@
+package dlsms.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.lot.DrawProgram;
+import dlsms.seat.Cause;
+import dlsms.wire.library.GetStatusResponse;
+import dlsms.wire.v1.Draw;
+import dlsms.wire.v1.ListAuditEntriesRequest;
+import dlsms.wire.v1.ListAuditEntriesResponse;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A large allocation is drawn while people reserve and two leaders die. */
+class LargeDrawIT {
+
+    @Test
+    void allNodesAndThePythonProgramComeToTheSamePlaces(@TempDir Path folder) throws Exception {
+        try (var large = new LargeDraw(Duration.ZERO);
+                var load = ReservationLoad.start(large.cluster, 2)) {
+            RealCluster cluster = large.cluster;
+            await("the list is frozen")
+                    .atMost(Duration.ofMinutes(1))
+                    .ignoreException(StatusRuntimeException.class)
+                    .until(() -> !large.draw(cluster.node(0)).getList().isEmpty());
+            RealNode first = cluster.awaitLeader();
+            assertThat(LargeDraw.enterNumber(large.desk(1, first))).isFalse();
+            first.kill();
+            RealNode second = cluster.awaitLeader();
+            assertThat(LargeDraw.enterNumber(large.desk(2, second))).isTrue();
+            second.kill(); // it has not told all who wait yet
+            load.untilNextWrite();
+            load.stop();
+            cluster.launchMissing();
+            cluster.awaitLeader();
+
+            await("all who wait are told")
+                    .atMost(Duration.ofMinutes(1))
+                    .pollInterval(Duration.ofMillis(500))
+                    .until(() -> told(cluster.operator(first)) == LargeDraw.APPLICANTS - LargeDraw.LOCKERS);
+            assertThat(cluster.awaitSameState().stream()
+                            .map(GetStatusResponse::getStateHash)
+                            .distinct())
+                    .hasSize(1);
+            Draw draw = large.draw(first);
+            assertThat(cluster.nodes()).allMatch(node -> large.draw(node).equals(draw));
+            assertThat(draw.getAllocation().getOfferedCount()).isEqualTo(LargeDraw.LOCKERS);
+            assertThat(DrawProgram.run(folder, DrawProgram.json(draw)))
+                    .contains(LargeDraw.APPLICANTS + " tickets agree");
+            load.assertEachIsThereOnce();
+        }
+    }
+
+    /** Counts the events that tell somebody that they wait. */
+    private static int told(NodeClient operator) {
+        var request = ListAuditEntriesRequest.newBuilder()
+                .setQuery(Cause.APPLICATION_WAITS.label())
+                .setPageSize(1_000);
+        int count = 0;
+        do {
+            ListAuditEntriesResponse page = operator.audit().listAuditEntries(request.build());
+            count += page.getEntriesCount();
+            request.setPageToken(page.getNextPageToken());
+        } while (!request.getPageToken().isEmpty());
+        return count;
+    }
+}

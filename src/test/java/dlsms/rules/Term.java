@@ -1,0 +1,188 @@
+package dlsms.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.lot.DrawOrder;
+import dlsms.lot.PublicNumber;
+import dlsms.lot.Sha256;
+import dlsms.seat.Actor;
+import dlsms.seat.Allocation;
+import dlsms.seat.AllocationCommand;
+import dlsms.seat.AllocationTerms;
+import dlsms.seat.Application;
+import dlsms.seat.Cause;
+import dlsms.seat.Loan;
+import dlsms.seat.LoanBook;
+import dlsms.seat.LoanCommand;
+import dlsms.seat.LoanPlace;
+import dlsms.seat.Outcome;
+import dlsms.seat.Policy;
+import dlsms.seat.Role;
+import dlsms.seat.RuleTerms;
+import dlsms.seat.SeatCommand;
+import dlsms.seat.SeatId;
+import dlsms.seat.UserChange;
+import dlsms.seat.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A library with four lockers (places 1 to 4), its two seats as places 5 and 6, students 1 to 8, and two members of
+ * staff. Clocks show UTC.
+ */
+public final class Term {
+
+    static final int STUDENTS = 8;
+    static final Actor DANA = new Actor(new UserId(STUDENTS + 1), Role.STAFF, "Dana");
+    static final Actor ELI = new Actor(new UserId(STUDENTS + 2), Role.STAFF, "Eli");
+    static final Duration DAY = Duration.ofDays(1);
+    static final int SEAT_PLACE = 5;
+
+    public final Library library;
+
+    Term() {
+        this(Policy.DEFAULT);
+    }
+
+    Term(Policy policy) {
+        library = Library.open(policy);
+        library.raiseLevel();
+        for (int user = 3; user <= STUDENTS + 2; user++) {
+            library.does(new SeatCommand.Register(
+                    "S" + user, "User " + user, "hash", user > STUDENTS ? Role.STAFF : Role.STUDENT));
+        }
+        library.does(new LoanCommand.AddLoanPlaces(
+                "Main", "Basement", LoanPlace.Kind.LOCKER, List.of("L1", "L2", "L3", "L4"), List.of()));
+        library.does(new LoanCommand.AddLoanPlaces(
+                "Main", "", LoanPlace.Kind.SEAT, List.of(), List.of(new SeatId(1), new SeatId(2))));
+    }
+
+    LoanBook book() {
+        return library.state.loans();
+    }
+
+    /** Counts the days from today. */
+    RuleTerms.Days days(int first, int last) {
+        LocalDate today = LocalDate.ofInstant(library.now(), ZoneOffset.UTC);
+        return new RuleTerms.Days(today.plusDays(first), today.plusDays(last));
+    }
+
+    /** People apply for a day. The number comes on day 2, its substitute on day 4. Loans last from day 30 to 150. */
+    AllocationTerms terms(List<Integer> places, AllocationTerms.Applicants applicants) {
+        Instant now = library.now();
+        return new AllocationTerms(
+                "Summer",
+                "Keys are\nat the desk.",
+                "Main",
+                places,
+                days(30, 150),
+                now.plus(DAY),
+                applicants,
+                new PublicNumber("Round 7", "https://beacon.example.org/7", now.plus(DAY.multipliedBy(2)), 0),
+                new PublicNumber("Lotto", "https://lotto.example.org/", now.plus(DAY.multipliedBy(4)), 5),
+                72,
+                30);
+    }
+
+    /** Everybody may apply, and the group "PhD" has the weight 3. */
+    Outcome announce(Integer... places) {
+        var applicants = new AllocationTerms.Applicants(List.of(), true, new TreeMap<>(Map.of("PhD", 3)));
+        return library.does(new AllocationCommand.Announce(terms(List.of(places), applicants), false));
+    }
+
+    /** Applies in allocation 1. Without wishes any place is welcome. */
+    Outcome apply(int student, Integer... wishes) {
+        return by(student, new AllocationCommand.Apply(1, "T" + student, List.of(wishes), wishes.length == 0));
+    }
+
+    Outcome by(int student, SeatCommand command) {
+        return library.does(Library.student(student), command);
+    }
+
+    Outcome because(String reason, SeatCommand command) {
+        return library.does(DANA.because(reason), command);
+    }
+
+    void setGroup(int student, String group) {
+        library.does(new SeatCommand.ChangeUser(
+                new UserId(student), UserChange.described(Optional.empty(), Optional.empty(), Optional.of(group))));
+    }
+
+    /** Lets time pass, and ticks until nothing is due. */
+    void later(Duration time) {
+        library.later(time);
+        for (int ticks = 0;
+                library.state
+                        .nextDue()
+                        .filter(due -> !due.isAfter(library.now()))
+                        .isPresent();
+                ticks++) {
+            assertThat(ticks).as("ticks come to an end").isLessThan(1_000);
+            library.tick();
+        }
+    }
+
+    /** Goes on to day 2, and draws allocation 1 with a number that orders the tickets by their students' numbers. */
+    void draw() {
+        later(DAY.multipliedBy(2));
+        List<Application> wanted = book().applications(1)
+                .all()
+                .sorted(Comparator.comparing(Application::user))
+                .toList();
+        String number = IntStream.iterate(0, attempt -> attempt + 1)
+                .mapToObj(attempt -> new Sha256().hex("attempt " + attempt))
+                .filter(each -> DrawOrder.of(each, wanted, Application::ticket).equals(wanted))
+                .findFirst()
+                .orElseThrow();
+        Stream.of(DANA, ELI).forEach(staff -> library.does(staff, new AllocationCommand.EnterNumber(1, number, false)));
+        later(Duration.ZERO);
+    }
+
+    Outcome accept(int student, boolean keep) {
+        return by(student, new AllocationCommand.Accept(1, new UserId(student), 0, keep));
+    }
+
+    Allocation allocation() {
+        return book().allocation(1).orElseThrow();
+    }
+
+    Application application(int student) {
+        return book().applications(1).of(new UserId(student)).orElseThrow();
+    }
+
+    Loan loan(int student) {
+        return book().loansOf(new UserId(student)).toList().getLast();
+    }
+
+    /** Says, by student, where each ticket of allocation 1 stands. */
+    List<String> line() {
+        return book().applications(1)
+                .named()
+                .map(each -> each.leaving()
+                        .map(left -> left.why().name())
+                        .orElse(each.status()
+                                + (each.hasPlace() ? " " + each.award().place() : "")))
+                .toList();
+    }
+
+    /** Returns the name of the refusal, or "done". */
+    static String said(Outcome outcome) {
+        return outcome instanceof Outcome.Rejected why ? why.refusal().name() : "done";
+    }
+
+    long count(Cause cause) {
+        return library.events.stream()
+                .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() == cause)
+                .count();
+    }
+}
