@@ -77,6 +77,7 @@ final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
         to.onNext(SignInWays.newBuilder()
                 .setUniversity(!universityPages.isEmpty())
                 .addAllUniversityPages(universityPages)
+                .setDirectory(logIns.ways().directory().isPresent())
                 .setPasswords(passwords != PasswordUse.NOBODY)
                 .setRegistration(passwords == PasswordUse.EVERYBODY)
                 .build());

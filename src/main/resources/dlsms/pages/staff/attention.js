@@ -1,6 +1,11 @@
-/** Keeps track of what needs staff on every page: reservations that wait for approval, and screens that are off. */
+/**
+ * Keeps track of what needs staff on every page: reservations that wait for approval, screens that are off, public
+ * numbers that must be entered, and overdue keys.
+ */
 
+import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
+import { count, say } from '../words.js';
 import { desk, glance, isStaff, path } from './desk.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
@@ -47,6 +52,36 @@ export async function loadAttention() {
   }
 }
 
-export const refreshAttention = () => glance(loadAttention);
+/** More overdue keys than this are not counted, because each comes with its whole loan. */
+const overdueMax = 20;
+
+/** What long loans need. It is loaded apart, because a node of an earlier version knows no loans. */
+const lending = { branch: '', asked: 0, awaited: /** @type {Schemas['Allocation'][]} */ ([]), overdue: 0 };
+
+async function loadLending() {
+  const { branch } = desk;
+  if (!branch || !isStaff(desk.user)) {
+    return;
+  }
+  const number = ++lending.asked;
+  /** @type {[{allocations: Schemas['Allocation'][]}, {loans: Schemas['Loan'][]}]} */
+  const [{ allocations }, { loans }] = await Promise.all([
+    ask('/v1/allocations'), ask(`${path(branch)}/loans?filter=OVERDUE&page_size=${overdueMax + 1}`)]);
+  if (number === lending.asked) {
+    const awaited = allocations.filter((each) => each.stage === 'AWAITS_NUMBER' && each.terms.branch === branch);
+    Object.assign(lending, { branch, awaited, overdue: loans.length });
+  }
+}
+
+export const lendingNotices = () => (lending.branch === desk.branch ? html`
+  ${lending.awaited.map((each) => html`<p class="alert needs-staff" role="status">
+    ${say('lending.number-waits', { title: each.terms.title })}
+    <a href="#loans/allocations/${each.id}">${say('lending.enter-number')}</a></p>`)}
+  ${lending.overdue ? html`<p class="alert needs-staff" role="status">
+    ${lending.overdue > overdueMax ? say('lending.overdue-more', { count: overdueMax })
+      : count('lending.overdue-one', 'lending.overdue-many', lending.overdue)}
+    <a href="#loans/overdue">${say('lending.show-overdue')}</a></p>` : nothing}` : nothing);
+
+export const refreshAttention = () => Promise.all([glance(loadAttention), glance(loadLending)]);
 
 setInterval(() => !document.hidden && refreshAttention(), everyMillis);

@@ -5,7 +5,8 @@ import { ask } from '../api.js';
 import { clock, date, libraryNow, moment, time, timeOfDay } from '../times.js';
 import { say } from '../words.js';
 import { areaName, close, desk, open, seatName, seats, show } from './desk.js';
-import { box, field, findPeople, form, reason, select, value } from './parts.js';
+import { box, field, form, reason, select, value } from './parts.js';
+import { choosePerson, chosenPerson, who } from './who.js';
 
 /** @typedef {import('./desk.js').User} User */
 /** @typedef {import('./desk.js').Seat} Seat */
@@ -20,21 +21,14 @@ import { box, field, findPeople, form, reason, select, value } from './parts.js'
  */
 
 const hour = 3_600_000;
-const restMillis = 120;
 const weeksMax = 20;
 
 const state = {
-  /** @type {User | undefined} */
-  user: undefined,
-  /** @type {User[]} */
-  people: [],
   seat: 0,
   date: '',
   from: '',
   until: '',
   isNow: true,
-  /** @type {ReturnType<typeof setTimeout> | undefined} */
-  next: undefined,
 };
 
 /** @param {Wish} wish */
@@ -43,10 +37,11 @@ export function bookFor(wish) {
   const isToday = !wish.date || wish.date === date(libraryNow());
   const until = wish.until ? time(wish.until) : new Date(from.getTime() + 2 * hour);
   Object.assign(state, {
-    user: wish.user, people: [], seat: wish.seat ?? 0, date: isToday ? date(from) : wish.date,
+    seat: wish.seat ?? 0, date: isToday ? date(from) : wish.date,
     from: timeOfDay(from), until: timeOfDay(until), isNow: isToday && !wish.from,
   });
   state.seat ||= free()[0]?.id ?? 0;
+  choosePerson(wish.user);
   open(view);
 }
 
@@ -64,38 +59,6 @@ function free() {
   return seats().filter((seat) => seat.state !== 'CLOSED'
     && !seat.taken?.some((each) => time(each.start_time) < until && time(each.end_time) > from));
 }
-
-/** @param {Event} event */
-function typed(event) {
-  const text = value(event).trim();
-  clearTimeout(state.next);
-  state.next = setTimeout(async () => {
-    state.people = text.length > 1 ? await findPeople(text) : [];
-    show();
-  }, restMillis);
-}
-
-/** @param {User | undefined} user */
-function choose(user) {
-  state.user = user;
-  state.people = [];
-  show();
-}
-
-const who = () => (state.user ? html`
-  <p class="chosen row"><b class="grow">${state.user.name} <small>${state.user.student_id}</small></b>
-    <button type="button" class="quiet" @click=${() => choose(undefined)}>${say('staff.somebody-else')}</button></p>`
-  : html`<div>
-    <label class="field">${say('staff.for-whom')}
-      <input name="who" type="search" autocomplete="off" autofocus placeholder=${say('staff.who-hint')} @input=${typed}
-        @keydown=${(/** @type {KeyboardEvent} */ event) => {
-          if (event.key === 'Enter' && state.people.length) {
-            event.preventDefault();
-            choose(state.people[0]);
-          }
-        }}></label>
-    <ul class="people">${state.people.map((each) => html`<li><button type="button" @click=${() => choose(each)}>
-      ${each.name} <small>${each.student_id}</small></button></li>`)}</ul></div>`);
 
 /** @param {'date' | 'from' | 'until'} name */
 const set = (name) => (/** @type {Event} */ event) => {
@@ -132,8 +95,7 @@ function view() {
 
 /** @param {Record<string, string>} values */
 async function send(values) {
-  // If several people match the name, staff must choose one.
-  const user = state.user ?? (state.people.length === 1 ? state.people[0] : undefined);
+  const user = chosenPerson();
   if (!user) {
     desk.problem = say('staff.whom-missing');
     return;

@@ -55,6 +55,8 @@ const pages = {
     isOfLibrary: true, count: () => desk.waiting },
   approvals: { title: 'staff.approvals', page: async () => (await import('./approvals.js')).approvals, isForAll: true,
     isOfLibrary: true, isNeeded: () => attention().needsApproval, count: () => attention().approvals?.length },
+  loans: { title: 'lending.title', page: async () => (await import('./lending.js')).lending, isForAll: true,
+    isOfLibrary: true },
   reports: { title: 'staff.reports', page: async () => (await import('./reports.js')).reports, isForAll: true,
     isOfLibrary: true },
   library: { title: 'staff.library', page: async () => (await import('./library.js')).library },

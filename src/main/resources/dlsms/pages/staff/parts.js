@@ -15,13 +15,16 @@ export const value = (event) => /** @type {HTMLInputElement} */ (event.target).v
 /**
  * Returns the values of a form by the names of its fields. A ticked box has the value `on`.
  *
- * @param {Event} event
+ * @param {HTMLFormElement} filled
  * @returns {Record<string, string>}
  */
+export const valuesOf = (filled) => Object.fromEntries([...new FormData(filled)]
+  .map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']));
+
+/** Returns the values of a form that is submitted, and keeps the browser from sending it. @param {Event} event */
 export function fields(event) {
   event.preventDefault();
-  const form = new FormData(/** @type {HTMLFormElement} */ (event.target));
-  return Object.fromEntries([...form].map(([name, text]) => [name, typeof text === 'string' ? text.trim() : '']));
+  return valuesOf(/** @type {HTMLFormElement} */ (event.target));
 }
 
 export const problem = () => (desk.problem ? html`<p class="alert" role="alert">${desk.problem}</p>` : nothing);

@@ -1,4 +1,4 @@
-/** Shows one person with their reservations, and all that staff can do for them. */
+/** Shows one person with their reservations and long loans, and all that staff can do for them. */
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
@@ -6,8 +6,9 @@ import { personalData, saveData } from '../personal-file.js';
 import { day, time } from '../times.js';
 import { count, languages, say } from '../words.js';
 import { bookFor } from './booking.js';
-import { attempt, close, desk, look, open, seatNameOf } from './desk.js';
+import { attempt, close, desk, glance, look, open, seatNameOf } from './desk.js';
 import { box, field, form, reason, select } from './parts.js';
+import { lentLists, loadLent } from './person-loans.js';
 import { checkIn, isOpen, openReservation, span, standing } from './reservation.js';
 
 /** @typedef {import('./desk.js').User} User */
@@ -23,6 +24,8 @@ const post = (user, /** @type {string} */ what, body = {}) =>
 export function openPerson(user) {
   /** @type {Reservation[] | undefined} */
   let reservations;
+  /** @type {import('./person-loans.js').Lent | undefined} */
+  let lent;
   const isAdministrator = desk.user?.role === 'STAFF';
   open(() => form(user.name ?? '', html`
     <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${user.group
@@ -40,13 +43,15 @@ export function openPerson(user) {
             ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>` : nothing}
           <button type="button" class="quiet" aria-describedby="seat-${each.id} when-${each.id}"
             @click=${() => openReservation(each)}>${say('staff.change')}</button>`
-          : nothing}</li>`)}</ul>` : html`<p class="small">${say('staff.no-seats-of')}</p>`}`,
+          : nothing}</li>`)}</ul>` : html`<p class="small">${say('staff.no-seats-of')}</p>`}
+    ${lentLists(lent)}`,
   undefined, html`
     <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>
     ${isAdministrator ? html`
       <button type="button" @click=${() => edit(user)}>${say('staff.edit')}</button>
       <button type="button" @click=${() => code(user)}>${say('staff.code')}</button>
       <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>` : nothing}`));
+  glance(async () => { lent = await loadLent(user); });
   look(async () => {
     ({ reservations } = await ask(`/v1/users/${user.id}/reservations?page_size=${shownMax}`));
   }).then(() => {

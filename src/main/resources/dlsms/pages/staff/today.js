@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { clock, date, libraryNow, moment, shortDay, time } from '../times.js';
 import { count, say } from '../words.js';
-import { attention } from './attention.js';
+import { attention, lendingNotices } from './attention.js';
 import { bookFor } from './booking.js';
 import { dayGrid, keepNearNow, returnToNow } from './day.js';
 import { all, areaName, desk, look, path, seatNameOf, seats } from './desk.js';
@@ -105,6 +105,7 @@ export const today = {
     <h1 class="unseen">${say('staff.today')}</h1>
     ${attention().screensOff.map((each) => html`<p class="alert screens-off" role="status">
       ${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p>`)}
+    ${lendingNotices()}
     <div class="top">
       ${finder()}
       <p class="small grow">${summary()}</p>

@@ -1,5 +1,6 @@
 import { texts as desk } from './de-desk-staff.js';
 import { texts as ends } from './de-ends-staff.js';
+import { texts as lending } from './de-lending-staff.js';
 import { texts as manage } from './de-manage-staff.js';
 import { texts as rules } from './de-rules-staff.js';
 
@@ -7,6 +8,7 @@ import { texts as rules } from './de-rules-staff.js';
 export const texts = {
   ...desk,
   ...ends,
+  ...lending,
   ...manage,
   ...rules,
   'staff.desk': 'Bibliothek – Theke',

@@ -1,11 +1,13 @@
 import { texts as desk } from './en-desk-staff.js';
 import { texts as ends } from './en-ends-staff.js';
+import { texts as lending } from './en-lending-staff.js';
 import { texts as manage } from './en-manage-staff.js';
 import { texts as rules } from './en-rules-staff.js';
 
 export const texts = {
   ...desk,
   ...ends,
+  ...lending,
   ...manage,
   ...rules,
   'staff.desk': 'Library desk',

@@ -1,5 +1,6 @@
 import { texts as desk } from './zh-desk-staff.js';
 import { texts as ends } from './zh-ends-staff.js';
+import { texts as lending } from './zh-lending-staff.js';
 import { texts as manage } from './zh-manage-staff.js';
 import { texts as rules } from './zh-rules-staff.js';
 
@@ -7,6 +8,7 @@ import { texts as rules } from './zh-rules-staff.js';
 export const texts = {
   ...desk,
   ...ends,
+  ...lending,
   ...manage,
   ...rules,
   'staff.desk': '图书馆服务台',

@@ -1,0 +1,55 @@
+/** Lets staff choose the person for whom they do something. Only one dialog is open at a time, so all share it. */
+
+import { html } from '../lib/lit-html.js';
+import { say } from '../words.js';
+import { show } from './desk.js';
+import { findPeople, value } from './parts.js';
+
+/** @typedef {import('./desk.js').User} User */
+
+const restMillis = 120;
+
+const state = {
+  /** @type {User | undefined} */
+  user: undefined,
+  /** @type {User[]} */
+  people: [],
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  next: undefined,
+};
+
+/** If several people match the name, staff must choose one. */
+export const chosenPerson = () => state.user ?? (state.people.length === 1 ? state.people[0] : undefined);
+
+/** @param {User | undefined} user */
+export function choosePerson(user) {
+  state.user = user;
+  state.people = [];
+  show();
+}
+
+/** @param {Event} event */
+function typed(event) {
+  const text = value(event).trim();
+  clearTimeout(state.next);
+  state.next = setTimeout(async () => {
+    state.people = text.length > 1 ? await findPeople(text) : [];
+    show();
+  }, restMillis);
+}
+
+export const who = () => (state.user ? html`
+  <p class="chosen row"><b class="grow">${state.user.name} <small>${state.user.student_id}</small></b>
+    <button type="button" class="quiet" @click=${() => choosePerson(undefined)}>${
+      say('staff.somebody-else')}</button></p>`
+  : html`<div>
+    <label class="field">${say('staff.for-whom')}
+      <input name="who" type="search" autocomplete="off" autofocus placeholder=${say('staff.who-hint')} @input=${typed}
+        @keydown=${(/** @type {KeyboardEvent} */ event) => {
+          if (event.key === 'Enter' && state.people.length) {
+            event.preventDefault();
+            choosePerson(state.people[0]);
+          }
+        }}></label>
+    <ul class="people">${state.people.map((each) => html`<li><button type="button" @click=${() => choosePerson(each)}>
+      ${each.name} <small>${each.student_id}</small></button></li>`)}</ul></div>`);
