@@ -2,6 +2,7 @@ package dlsms.codec;
 
 import com.google.protobuf.ByteString;
 import dlsms.seat.Announcement;
+import dlsms.seat.LoanNews;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.MessageProgress;
 import dlsms.seat.MessagingCommand;
@@ -16,6 +17,7 @@ import dlsms.seat.UserSet;
 import dlsms.seat.Webhook;
 import dlsms.wire.command.AffectedPeople;
 import dlsms.wire.command.AnnouncementRecord;
+import dlsms.wire.command.LoanNewsRecord;
 import dlsms.wire.command.MessageProgressRecord;
 import dlsms.wire.command.MessageRecord;
 import dlsms.wire.command.NoticePosition;
@@ -71,7 +73,23 @@ public final class MessageCodec {
         notice.until().map(Micros::of).ifPresent(record::setUntil);
         notice.since().map(Micros::of).ifPresent(record::setSince);
         notice.wanted().map(ValueCodec::encode).ifPresent(record::setWanted);
+        notice.loan().map(MessageCodec::encode).ifPresent(record::setLoan);
         return record.build();
+    }
+
+    private static LoanNewsRecord encode(LoanNews news) {
+        var record = LoanNewsRecord.newBuilder().setStep(news.step().name()).setPlace(news.place());
+        news.application().map(AllocationCodec::encode).ifPresent(record::setApplication);
+        news.loan().map(LoanCodec::encode).ifPresent(record::setLoan);
+        return record.build();
+    }
+
+    private static LoanNews decode(LoanNewsRecord news) {
+        return new LoanNews(
+                constant(LoanNews.Step.class, news.getStep()),
+                news.hasApplication() ? Optional.of(AllocationCodec.decode(news.getApplication())) : Optional.empty(),
+                news.hasLoan() ? Optional.of(LoanCodec.decode(news.getLoan())) : Optional.empty(),
+                news.getPlace());
     }
 
     private static PersonalNotice decode(NoticeRecord notice) {
@@ -87,7 +105,8 @@ public final class MessageCodec {
                 ValueCodec.optional(notice.hasUntil(), notice.getUntil()),
                 ValueCodec.optional(notice.hasSince(), notice.getSince()),
                 notice.getReason(),
-                notice.hasWanted() ? Optional.of(ValueCodec.decode(notice.getWanted())) : Optional.empty());
+                notice.hasWanted() ? Optional.of(ValueCodec.decode(notice.getWanted())) : Optional.empty(),
+                notice.hasLoan() ? Optional.of(decode(notice.getLoan())) : Optional.empty());
     }
 
     private static <E extends Enum<E>> E constant(Class<E> type, String name) {

@@ -1,11 +1,13 @@
 package dlsms.messages;
 
+import dlsms.seat.MessagePriority;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
  * Limits how many mails go out in any hour. The last tenth is kept for urgent ones, so that somebody hears of a free
- * seat although thousands are being told of a closed day. Thread-safe.
+ * seat although thousands are being told of a closed day. Bulk mails leave two more tenths, so that the
+ * offers of an allocation pass them. Thread-safe.
  */
 final class HourlyLimit {
 
@@ -22,9 +24,15 @@ final class HourlyLimit {
     }
 
     /** Takes the place of one mail and returns zero, or returns how long it takes until there is one. */
-    synchronized Duration take(boolean isUrgent) {
+    synchronized Duration take(MessagePriority priority) {
         long now = nanoClock.getAsLong();
-        int kept = isUrgent ? 0 : times.length / 10;
+        int kept = times.length
+                / 10
+                * switch (priority) {
+                    case URGENT -> 0;
+                    case DEADLINE, USUAL -> 1;
+                    case BULK -> 3;
+                };
         if (sent >= times.length - kept) {
             long wait = times[(int) ((sent + kept) % times.length)] + HOUR_NANOS - now;
             if (wait > 0) {

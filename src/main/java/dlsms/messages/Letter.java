@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param id stays the same when the message is sent again, so that receivers can drop the repetition
  * @param place absent if the notice is about no seat
  * @param links the first one becomes the button
+ * @param loan is present if the notice is about a loan or an application
  */
 public record Letter(
         String id,
@@ -20,7 +21,8 @@ public record Letter(
         User reader,
         Optional<SeatLocation> place,
         Library library,
-        List<Link> links) {
+        List<Link> links,
+        Optional<LoanFacts> loan) {
 
     /** The names that people know. Empty: there is none. */
     public record SeatLocation(String seat, String area, String floor, String branch) {}

@@ -59,17 +59,19 @@ final class Letters {
 
     private Addressed addressed(QueuedMessage message, User user, PersonalNotice notice) {
         Optional<Seat> seat = notice.seat().flatMap(state::seat);
+        Optional<LoanFacts> loan = notice.loan().map(news -> LoanFacts.of(state, news, user, notice.time()));
         var library = new Letter.Library(
                 details(Scope.ALL).map(PlaceDetails::name).orElse(""),
                 site.map(URI::toString).orElse(""),
-                zone(seat));
+                zone(seat.map(Scope::of).or(() -> loan.map(LoanFacts::scope)).orElse(Scope.ALL)));
         var letter = new Letter(
                 message.id(),
                 notice,
                 user.withPassword(""),
                 seat.map(each -> place(each, user)),
                 library,
-                site.isEmpty() ? List.of() : links.apply(user, notice));
+                site.isEmpty() ? List.of() : links.apply(user, notice),
+                loan);
         return new Addressed(message, letter, Addresses.of(user, message));
     }
 
@@ -87,8 +89,7 @@ final class Letters {
         return state.places().details().get(place);
     }
 
-    private ZoneId zone(Optional<Seat> seat) {
-        Scope place = seat.map(Scope::of).orElse(Scope.ALL);
+    private ZoneId zone(Scope place) {
         try {
             return ZoneId.of(state.calendars().at(place).zone().zone());
         } catch (DateTimeException e) {

@@ -107,7 +107,7 @@ public final class MailSender implements Sender, AutoCloseable {
     }
 
     private Delivery begin(Letter letter, String target) {
-        Duration wait = limit.take(letter.notice().kind().isUrgent());
+        Duration wait = limit.take(letter.notice().priority());
         return wait.isZero()
                 ? start(letter.id(), () -> write(letter, target))
                 : new Later(

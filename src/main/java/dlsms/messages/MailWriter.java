@@ -40,7 +40,7 @@ final class MailWriter {
         List<Letter.Link> footer = footer(letter);
         MimeMessage mail = envelope(letter.id(), target, text.subject());
         mail.setFrom(sender(letter.library().name()));
-        if (!letter.library().address().isEmpty()) {
+        if (offersChoices(letter)) {
             mail.setHeader("List-Unsubscribe", "<" + choices(letter.library()) + ">");
         }
         var parts = new MimeMultipart("alternative");
@@ -102,10 +102,15 @@ final class MailWriter {
                 .filter(each -> !each.isEmpty())
                 .map(each -> new Letter.Link(each, URI.create("")));
         Stream<Letter.Link> choices = Stream.of(library.address())
-                .filter(each -> !each.isEmpty())
+                .filter(any -> offersChoices(letter))
                 .map(any -> new Letter.Link(
                         MessageText.words(letter).say("choose", Map.of()).orElseThrow(), choices(library)));
         return Stream.concat(name, choices).toList();
+    }
+
+    /** Mails about loans can't be turned off. */
+    private static boolean offersChoices(Letter letter) {
+        return !letter.library().address().isEmpty() && letter.loan().isEmpty();
     }
 
     /** The page on which people choose their messages. */

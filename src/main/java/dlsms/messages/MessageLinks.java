@@ -2,13 +2,16 @@ package dlsms.messages;
 
 import dlsms.auth.ActionLink;
 import dlsms.auth.ActionLinks;
+import dlsms.seat.LoanNews;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.ProfileField;
 import dlsms.seat.User;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /** Makes the links of messages: what the reader can do now, or the page that shows more. */
 public final class MessageLinks implements BiFunction<User, PersonalNotice, List<Letter.Link>> {
@@ -27,7 +30,10 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
         MessageWords words = MessageWords.in(reader.standing().profile().get(ProfileField.LANGUAGE));
         List<ActionLink> possible = ActionLinks.of(notice);
         return possible.isEmpty()
-                ? List.of(page(words, notice.kind()))
+                ? Stream.concat(
+                                Stream.of(page(words, notice.kind())),
+                                notice.loan().flatMap(news -> draw(words, news)).stream())
+                        .toList()
                 : possible.stream()
                         .map(link -> link(words, link.action().name(), actions.path(link, reader)))
                         .toList();
@@ -53,7 +59,18 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
             case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
             case PAUSED, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
             case ACCOUNT_ENDS -> link(words, "keep", "/#me");
+            case LOAN -> link(words, "loans", "/#loans");
         };
+    }
+
+    /** The ticket stands in the fragment, which browsers don't send to any server. */
+    private Optional<Letter.Link> draw(MessageWords words, LoanNews news) {
+        return news.application()
+                .filter(any -> news.step() != LoanNews.Step.APPLICATION_WITHDRAWN)
+                .map(own -> link(
+                        words,
+                        "draw",
+                        "/draw/" + own.allocation() + "#" + own.ticket().code()));
     }
 
     private Letter.Link link(MessageWords words, String label, String path) {

@@ -72,7 +72,7 @@ final class MessageMaker {
     }
 
     private Stream<QueuedMessage> toWebhooks(PersonalNotice notice, String id) {
-        if (!channels.contains(MessageChannel.WEBHOOK) || notice.kind().isOwn()) {
+        if (!channels.contains(MessageChannel.WEBHOOK) || !notice.isForWebhooks()) {
             return Stream.empty();
         }
         List<QueuedMessage> made = new ArrayList<>();
@@ -104,7 +104,7 @@ final class MessageMaker {
     }
 
     private Stream<QueuedMessage> of(User user, PersonalNotice notice, String id) {
-        return MessageChoices.of(user, notice.kind()).stream()
+        return MessageChoices.of(user, notice).stream()
                 .filter(channels::contains)
                 .flatMap(channel -> Addresses.targets(user, channel).stream()
                         .map(target -> new QueuedMessage(
@@ -119,6 +119,7 @@ final class MessageMaker {
         return switch (notice.kind()) {
             case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON, ACCOUNT_ENDS ->
                 notice.until().orElse(notice.time().plus(SEAT_FREE));
+            case LOAN -> notice.until().orElse(notice.time().plus(USEFUL));
             default ->
                 notice.reservation()
                         .map(reservation -> reservation.slot().end())
@@ -149,6 +150,7 @@ final class MessageMaker {
                 state.user(notice.user())
                         .filter(user -> user.life().ends().equals(notice.until()))
                         .map(same -> notice);
+            case LOAN -> notice.loan().filter(news -> news.holds(state.loans())).map(same -> notice);
             case REPORTED_EMPTY -> holds(notice, Reservation::isReportedEmpty);
             default -> Optional.of(notice);
         };

@@ -187,7 +187,7 @@ public final class MessageQueues {
         while (index < applied && found.size() <= REPLAYED_MAX) {
             PersonalNotices.Batch batch = notices.forMessages(index, user -> false);
             batch.notices().stream()
-                    .filter(notice -> !notice.time().isBefore(from))
+                    .filter(notice -> notice.isForWebhooks() && !notice.time().isBefore(from))
                     .forEach(found::add);
             index = Math.max(index + 1, batch.through());
         }

@@ -26,6 +26,9 @@ public record MessageText(String language, String subject, String advice, List<S
     private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
 
     public static MessageText of(Letter letter) {
+        if (letter.loan().isPresent()) {
+            return LoanText.of(letter);
+        }
         MessageWords words = words(letter);
         Map<String, String> values = values(letter, words);
         MessageText text = of(words, letter.notice().kind().name(), values);
@@ -99,7 +102,7 @@ public record MessageText(String language, String subject, String advice, List<S
         return values;
     }
 
-    private static void put(Map<String, String> values, String name, String text) {
+    static void put(Map<String, String> values, String name, String text) {
         String clean = PlainLine.of(text);
         if (!clean.isEmpty()) {
             values.put(name, clean);
@@ -119,7 +122,7 @@ public record MessageText(String language, String subject, String advice, List<S
         return isToday ? words.clock(moment, zone) : moment(moment, zone, words);
     }
 
-    private static String moment(Instant moment, ZoneId zone, MessageWords words) {
+    static String moment(Instant moment, ZoneId zone, MessageWords words) {
         return words.say("moment", Map.of("day", words.day(moment, zone), "time", words.clock(moment, zone)))
                 .orElseThrow();
     }

@@ -6,6 +6,7 @@ import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
@@ -29,6 +30,7 @@ final class MessageWords {
     private final String language;
     private final Properties texts = new Properties();
     private final DateTimeFormatter day;
+    private final DateTimeFormatter date;
 
     private MessageWords(String language) {
         this.language = language;
@@ -40,6 +42,7 @@ final class MessageWords {
             throw new UncheckedIOException(file + " can't be read", e);
         }
         day = DateTimeFormatter.ofPattern(texts.getProperty("day"), Locale.forLanguageTag(language));
+        date = DateTimeFormatter.ofPattern(texts.getProperty("date"), Locale.forLanguageTag(language));
     }
 
     /** @param language such as {@code de-AT}. English if there are no texts in it */
@@ -66,6 +69,11 @@ final class MessageWords {
 
     String day(Instant moment, ZoneId zone) {
         return day.format(moment.atZone(zone));
+    }
+
+    /** Writes a day with its year, because loans last for months. */
+    String date(LocalDate named) {
+        return date.format(named);
     }
 
     String clock(Instant moment, ZoneId zone) {

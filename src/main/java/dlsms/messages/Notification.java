@@ -1,6 +1,7 @@
 package dlsms.messages;
 
 import com.google.gson.JsonObject;
+import dlsms.seat.LoanNews;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.ProfileField;
 import dlsms.seat.User;
@@ -53,7 +54,14 @@ record Notification(String id, Text text, String topic, String page, Instant use
         return notice.reservation()
                 .map(reservation -> "reservation-" + reservation.id())
                 .or(() -> notice.seat().map(seat -> "seat-" + seat))
+                .or(() -> notice.loan().map(Notification::topic))
                 .orElse("account");
+    }
+
+    private static String topic(LoanNews news) {
+        return news.allocation() == 0
+                ? "loan-" + news.loan().orElseThrow().number()
+                : "allocation-" + news.allocation();
     }
 
     static Notification test(User reader, Instant now) {

@@ -76,6 +76,7 @@ final class Reminders {
                 Optional.of(moment),
                 Optional.empty(),
                 "",
+                Optional.empty(),
                 Optional.empty());
         return Optional.of(new Reminder(
                 notice,

@@ -23,6 +23,7 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                     GUEST_DECLINED,
                     GUESTS_CONFIRMED,
                     APPROVED,
+                    LOAN,
                     REPORTED_EMPTY -> Optional.empty();
             case SEAT_FREE,
                     WAITS_ON,

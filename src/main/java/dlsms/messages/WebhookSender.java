@@ -2,6 +2,7 @@ package dlsms.messages;
 
 import com.google.gson.JsonObject;
 import dlsms.auth.Hmac;
+import dlsms.seat.LoanNews;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.ProfileField;
 import dlsms.seat.Reservation;
@@ -135,6 +136,7 @@ public final class WebhookSender implements Sender, AutoCloseable {
             data.addProperty("branch", place.branch());
         });
         notice.reservation().ifPresent(reservation -> data.add("reservation", reservation(reservation)));
+        notice.loan().ifPresent(news -> addLoan(data, news, letter.loan().orElseThrow()));
         notice.until().ifPresent(until -> data.addProperty("until", until.toString()));
         notice.wanted().ifPresent(wanted -> {
             data.addProperty("wanted_from", wanted.start().toString());
@@ -144,10 +146,29 @@ public final class WebhookSender implements Sender, AutoCloseable {
             data.addProperty("reason", notice.reason());
         }
         var body = new JsonObject();
-        body.addProperty("type", "notice." + notice.kind().name().toLowerCase(Locale.ROOT));
+        body.addProperty("type", "notice." + notice.name().toLowerCase(Locale.ROOT));
         body.addProperty("timestamp", notice.time().toString());
         body.add("data", data);
         return body.toString();
+    }
+
+    /** Webhooks never get a ticket, its wishes or its rank. */
+    private static void addLoan(JsonObject data, LoanNews news, LoanFacts facts) {
+        data.addProperty("branch", facts.branch());
+        facts.allocation().ifPresent(allocation -> data.addProperty("allocation_id", allocation.number()));
+        facts.place().ifPresent(place -> {
+            data.addProperty("place_id", place.number());
+            data.addProperty("place", place.label());
+            data.addProperty("area", place.area());
+        });
+        news.loan().ifPresent(loan -> {
+            var json = new JsonObject();
+            json.addProperty("id", loan.number());
+            json.addProperty("first_day", loan.term().days().first().toString());
+            json.addProperty("last_day", loan.term().days().last().toString());
+            loan.term().ended().ifPresent(ended -> json.addProperty("ended_time", ended.toString()));
+            data.add("loan", json);
+        });
     }
 
     private static JsonObject user(User user) {

@@ -3,6 +3,7 @@ package dlsms.projection;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dlsms.seat.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ public record AuditEntry(
         return number(latest(), "id");
     }
 
-    /** Returns the number of the user whose account, reservation or waitlist entry has changed. */
+    /** Returns the number of the user whose record has changed. */
     public Optional<Integer> person() {
         JsonObject record = latest();
         return number(record, isAccount(record) ? "id" : "user_id");
@@ -53,6 +54,23 @@ public record AuditEntry(
                 .or(() -> number(record, "offered_seat_id"))
                 .or(() -> before.flatMap(old -> number(json(old), "offered_seat_id")))
                 .or(() -> number(record, "seat_id"));
+    }
+
+    /** Returns the place for loans that the event is about, or that an applicant had before it. */
+    public Optional<Integer> loanPlace() {
+        JsonObject record = latest();
+        return number(record, record.has("out_of_order") ? "id" : "place_id")
+                .or(() -> before.flatMap(old -> number(json(old), "place_id")))
+                .or(() -> Optional.ofNullable(record.get("last_change"))
+                        .filter(JsonElement::isJsonPrimitive)
+                        .filter(any -> event.equals(Cause.ALLOCATION_CHANGED.label()))
+                        .map(change -> Integer.valueOf(change.getAsString().split(" ")[1])));
+    }
+
+    /** Returns the allocation that the event is about. */
+    public Optional<Integer> allocation() {
+        JsonObject record = latest();
+        return number(record, record.has("apply_until_at") ? "id" : "allocation_id");
     }
 
     /** Returns the seat that somebody had before a move. */

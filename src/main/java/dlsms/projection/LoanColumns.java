@@ -90,7 +90,11 @@ final class LoanColumns {
     private static Optional<Ticket> drawn(Application application) {
         return Optional.of(application.ticket())
                 .filter(any -> application.status() != Application.Status.APPLIED
-                        && application.status() != Application.Status.LISTED);
+                        && application.status() != Application.Status.LISTED)
+                .filter(any -> application
+                        .leaving()
+                        .filter(left -> left.afterRound() == 0)
+                        .isEmpty());
     }
 
     private static String wishes(Ticket ticket) {

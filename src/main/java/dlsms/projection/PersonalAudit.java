@@ -57,7 +57,13 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
                     Cause.ENDED,
                     Cause.APPROVED,
                     Cause.APPROVAL_REFUSED,
-                    Cause.WAITLIST_LEFT)
+                    Cause.WAITLIST_LEFT,
+                    Cause.LOAN_MADE,
+                    Cause.LOAN_EXTENDED,
+                    Cause.LOAN_ENDED,
+                    Cause.KEY_LOST,
+                    Cause.PLACE_LOST,
+                    Cause.APPLICATION_LEFT)
             .map(Cause::label)
             .collect(Collectors.toUnmodifiableSet());
 

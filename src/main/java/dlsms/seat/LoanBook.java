@@ -4,8 +4,10 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedCollection;
 import java.util.SortedMap;
@@ -150,6 +152,14 @@ public final class LoanBook {
     /** Returns the loans by number. */
     public SequencedCollection<Loan> loans() {
         return loans.sequencedValues();
+    }
+
+    /** Returns the next loans after that number. A stream of the tail would first walk all of it to count it. */
+    public List<Loan> loansAfter(int number, int max) {
+        return Stream.iterate(loans.higherEntry(number), Objects::nonNull, last -> loans.higherEntry(last.getKey()))
+                .limit(max)
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     public Stream<Loan> loansAt(int place) {

@@ -54,10 +54,24 @@ public final class MessageChoices {
                 case OWN_RESERVED, OWN_CHANGED, OWN_CANCELLED -> RESERVATIONS;
                 case RESERVED, CANCELLED, MOVED, CHANGED, NO_SHOW, STAYED_AWAY -> CHANGES;
                 case INVITED, MEETING_MOVED, MEETING_CANCELLED, GUEST_DECLINED, GUESTS_CONFIRMED -> CHANGES;
-                case NOT_CONFIRMED, APPROVED, APPROVAL_REFUSED, NOT_APPROVED, REPORTED_EMPTY -> CHANGES;
+                case NOT_CONFIRMED, APPROVED, APPROVAL_REFUSED, NOT_APPROVED, REPORTED_EMPTY, LOAN -> CHANGES;
                 case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET, ACCOUNT_ENDS -> ACCOUNT;
             };
         }
+    }
+
+    /**
+     * Returns the channels for a notice. Mails about loans can't be turned off, because they are receipts or set
+     * deadlines. A receipt needs no notification.
+     */
+    public static Set<MessageChannel> of(User user, PersonalNotice notice) {
+        Set<MessageChannel> chosen = of(user, notice.kind());
+        return notice.loan()
+                .<Set<MessageChannel>>map(news ->
+                        chosen.contains(MessageChannel.PHONE) && !news.step().isReceipt()
+                                ? EnumSet.of(MessageChannel.MAIL, MessageChannel.PHONE)
+                                : EnumSet.of(MessageChannel.MAIL))
+                .orElse(chosen);
     }
 
     /** The channels that the user has chosen for such a notice. Empty: they see it on the page only. */

@@ -20,20 +20,21 @@ public final class MessageQueue {
             Comparator.comparing(QueuedMessage::nextAttempt).thenComparing(QueuedMessage::id);
 
     private final SortedMap<String, QueuedMessage> byId = new TreeMap<>();
-    // By time. A thousand others don't hold up an urgent one.
-    private final Map<MessageChannel, NavigableSet<QueuedMessage>> urgent = new EnumMap<>(MessageChannel.class);
-    private final Map<MessageChannel, NavigableSet<QueuedMessage>> others = new EnumMap<>(MessageChannel.class);
+    // Each lane is ordered by time. Thousands of messages don't hold up one of a higher priority.
+    private final Map<MessageChannel, Map<MessagePriority, NavigableSet<QueuedMessage>>> lanes =
+            new EnumMap<>(MessageChannel.class);
     private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
     private final SortedMap<Integer, Announcement> announcements = new TreeMap<>();
     private Optional<MessageProgress> progress = Optional.empty();
     private List<Webhook> webhooks = List.of();
 
     private NavigableSet<QueuedMessage> lane(QueuedMessage message) {
-        return lane(message.channel(), message.notice().kind().isUrgent());
+        return lane(message.channel(), message.notice().priority());
     }
 
-    private NavigableSet<QueuedMessage> lane(MessageChannel channel, boolean isUrgent) {
-        return (isUrgent ? urgent : others).computeIfAbsent(channel, any -> new TreeSet<>(BY_TIME));
+    private NavigableSet<QueuedMessage> lane(MessageChannel channel, MessagePriority priority) {
+        return lanes.computeIfAbsent(channel, any -> new EnumMap<>(MessagePriority.class))
+                .computeIfAbsent(priority, any -> new TreeSet<>(BY_TIME));
     }
 
     public void apply(SeatEvent.MessagesChanged event) {
@@ -128,17 +129,19 @@ public final class MessageQueue {
     }
 
     public int size(MessageChannel channel) {
-        return lane(channel, true).size() + lane(channel, false).size();
+        return Stream.of(MessagePriority.values())
+                .mapToInt(priority -> lane(channel, priority).size())
+                .sum();
     }
 
     /**
-     * At most {@code max} messages of a channel whose next attempt is due: the urgent ones first, then those that wait
+     * At most {@code max} messages of a channel whose next attempt is due: by priority, and then those that wait
      * longest. No pause is longer than {@link QueuedMessage#PAUSE_MAX}, so attempts that are planned for later
      * were planned by a clock that was wrong.
      */
     public List<QueuedMessage> due(MessageChannel channel, Instant now, int max) {
-        return Stream.of(true, false)
-                .flatMap(isUrgent -> due(lane(channel, isUrgent), now))
+        return Stream.of(MessagePriority.values())
+                .flatMap(priority -> due(lane(channel, priority), now))
                 .limit(max)
                 .toList();
     }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param since when the user began to wait for a seat; absent: it is about something else
  * @param reason that staff have given, or what was said to who waits; empty: none
  * @param wanted the time for which the user waited, or only its start; absent: any time, or it is about something else
+ * @param loan is present if the kind is {@link Kind#LOAN}
  */
 public record PersonalNotice(
         NoticeId id,
@@ -23,19 +24,53 @@ public record PersonalNotice(
         Optional<Instant> until,
         Optional<Instant> since,
         String reason,
-        Optional<Slot> wanted) {
+        Optional<Slot> wanted,
+        Optional<LoanNews> loan) {
+
+    /** Creates a notice about a loan or an application. */
+    public static PersonalNotice of(NoticeId id, Instant time, LoanNews news, String reason) {
+        return new PersonalNotice(
+                id,
+                news.user(),
+                Kind.LOAN,
+                time,
+                Optional.empty(),
+                Optional.empty(),
+                news.until(),
+                Optional.empty(),
+                reason,
+                Optional.empty(),
+                Optional.of(news));
+    }
+
+    /** Returns the name of what happened, as the API, webhooks and the texts of messages have it. */
+    public String name() {
+        return loan.map(news -> news.step().name()).orElse(kind.name());
+    }
+
+    public MessagePriority priority() {
+        return loan.map(news -> news.step().priority())
+                .orElse(kind.isUrgent() ? MessagePriority.URGENT : MessagePriority.USUAL);
+    }
+
+    /** Whether other systems are told of it. They don't learn who applies for a place before the draw. */
+    public boolean isForWebhooks() {
+        return !kind.isOwn() && loan.filter(news -> news.step().isBeforeDraw()).isEmpty();
+    }
 
     /** The same, with another time until which it holds. */
     public PersonalNotice until(Instant moment) {
-        return new PersonalNotice(id, user, kind, time, reservation, seat, Optional.of(moment), since, reason, wanted);
+        return new PersonalNotice(
+                id, user, kind, time, reservation, seat, Optional.of(moment), since, reason, wanted, loan);
     }
 
     public PersonalNotice as(Kind other) {
-        return new PersonalNotice(id, user, other, time, reservation, seat, until, since, reason, wanted);
+        return new PersonalNotice(id, user, other, time, reservation, seat, until, since, reason, wanted, loan);
     }
 
     public PersonalNotice wanted(Slot slot) {
-        return new PersonalNotice(id, user, kind, time, reservation, seat, until, since, reason, Optional.of(slot));
+        return new PersonalNotice(
+                id, user, kind, time, reservation, seat, until, since, reason, Optional.of(slot), loan);
     }
 
     /** What happened. The names stand in the API. */
@@ -92,6 +127,8 @@ public record PersonalNotice(
         NOT_APPROVED,
         /** Somebody has reported that the user's seat is empty. */
         REPORTED_EMPTY,
+        /** Something happened to a loan or an application. {@link LoanNews} says what. */
+        LOAN,
         /** The user has to check in soon. Only messages say so, as all that follows. */
         CHECK_IN_SOON,
         /** The user's reservation ends soon. */

@@ -3,24 +3,30 @@ package dlsms.server;
 import dlsms.seat.Capacity;
 import dlsms.service.Gateway;
 import dlsms.upkeep.AccountUpkeep;
+import dlsms.upkeep.LoanBacklog;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.List;
 import java.util.function.Function;
 
-/** Reports how full the cluster is. */
+/** Reports how full the cluster is, and what waits for staff. */
 final class CapacityMetrics {
 
     private CapacityMetrics() {}
 
-    /** Returns the upkeep that measures it. The caller makes it look. */
-    static AccountUpkeep watch(MeterRegistry registry, Gateway gateway) {
+    /** Returns the looks that measure it. The caller runs them. */
+    static List<Runnable> watch(MeterRegistry registry, Gateway gateway) {
         var upkeep = new AccountUpkeep(gateway);
         gauge(registry, "dlsms.accounts", upkeep, Capacity::users);
         gauge(registry, "dlsms.accounts.expected", upkeep, Capacity::usersExpected);
         gauge(registry, "dlsms.accounts.limit", upkeep, Capacity::usersMax);
         gauge(registry, "dlsms.seats", upkeep, Capacity::seats);
         gauge(registry, "dlsms.seats.limit", upkeep, Capacity::seatsMax);
-        return upkeep;
+        var loans = new LoanBacklog(gateway);
+        Gauge.builder("dlsms.keys.overdue", loans::overdueKeys).register(registry);
+        Gauge.builder("dlsms.allocations.awaiting.number", loans::awaitingNumber)
+                .register(registry);
+        return List.of(upkeep::look, loans::look);
     }
 
     private static void gauge(

@@ -250,7 +250,7 @@ public final class Server implements AutoCloseable {
                 new StateComparison(gateway, links::reports, unfit)::look, level::look, new TimeZones(gateway)::look));
         looks.addAll(List.of(new HeapGrowth()::look, new ScreenWatch(gateway)::look));
         looks.add(new ErasureRepeater(gateway, config.data())::look);
-        looks.add(CapacityMetrics.watch(metrics.registry(), gateway)::look);
+        looks.addAll(CapacityMetrics.watch(metrics.registry(), gateway));
         if (config.sampleData()) {
             looks.add(new SampleRules(gateway)::look);
         }

@@ -53,7 +53,11 @@ public final class StoredData {
             List<PersonalNotice> notices,
             List<QueuedMessage> messages,
             List<Announcement> announcements,
+            Lending lending,
             Keeping keeping) {}
+
+    /** Loans and applications, newest first. @param isComplete false if the reader may not see an application yet */
+    public record Lending(List<Loans.LoanView> loans, List<ApplicationView> applications, boolean isComplete) {}
 
     /** The part that is in memory. @param seats has the reservations of everybody */
     private record Live(Reservations.Held own, Timetable seats) {}
@@ -106,11 +110,14 @@ public final class StoredData {
     private CompletableFuture<Result<Found>> complete(Call call, UserId user, Searched searched) {
         return notices.of(call, user, NoticeList.REMEMBERED_MAX)
                 .thenCompose(result -> result.then(told -> gateway.read(
-                        call, state -> state.user(user).map(account -> found(state, account, searched, told)))))
+                        call,
+                        state -> state.user(user)
+                                .map(account -> found(state, account, searched, told, lending(state, call, user))))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }
 
-    private static Found found(SeatState state, User user, Searched searched, List<PersonalNotice> told) {
+    private static Found found(
+            SeatState state, User user, Searched searched, List<PersonalNotice> told, Lending lending) {
         return new Found(
                 user,
                 listed(state, searched.own(), true),
@@ -125,7 +132,23 @@ public final class StoredData {
                 state.messages().announcements().stream()
                         .filter(step -> step.people().contains(user.id()))
                         .toList(),
+                lending,
                 Keeping.of(state));
+    }
+
+    private Lending lending(SeatState state, Call call, UserId user) {
+        Instant now = gateway.now();
+        List<ApplicationView> visible = Allocations.visible(state, call.actor(), user)
+                .map(each -> ApplicationView.of(state, each, now))
+                .toList();
+        return new Lending(
+                state.loans()
+                        .loansOf(user)
+                        .map(loan -> Loans.LoanView.of(state, loan, now))
+                        .toList()
+                        .reversed(),
+                visible.reversed(),
+                visible.size() == state.loans().applicationsOf(user).count());
     }
 
     private static Listed listed(SeatState state, List<Reservation> all, boolean hasSeenAll) {

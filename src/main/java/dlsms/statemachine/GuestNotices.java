@@ -38,6 +38,7 @@ final class GuestNotices {
                                 kind == PersonalNotice.Kind.INVITED
                                         ? entry.actor().name()
                                         : "",
+                                Optional.empty(),
                                 Optional.empty())));
             }
         }

@@ -14,6 +14,7 @@ import dlsms.storage.Outbox;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -55,6 +56,7 @@ public final class PersonalNotices {
         Outbox.Batch batch = outbox.after(index, ENTRIES_MAX, BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
         for (OutboxEntry entry : batch.entries()) {
+            Map<Integer, PersonalNotice> ofLoans = LoanNotices.of(entry);
             for (int i = 0; i < entry.events().size(); i++) {
                 var id = new NoticeId(entry.position().index(), i + 1);
                 SeatEvent event = entry.events().get(i);
@@ -62,6 +64,10 @@ public final class PersonalNotices {
                         .or(() -> forMessages.flatMap(hearOfOwn -> event.changed()
                                 .flatMap(changed ->
                                         offerOver(entry, changed, id).or(() -> own(entry, changed, id, hearOfOwn)))))
+                        .ifPresent(notices::add);
+                Optional.ofNullable(ofLoans.get(i))
+                        .filter(notice -> forMessages.isPresent()
+                                || notice.loan().orElseThrow().step().isOnPages())
                         .ifPresent(notices::add);
             }
             notices.addAll(GuestNotices.of(entry));
@@ -107,6 +113,7 @@ public final class PersonalNotices {
                 Optional.empty(),
                 Optional.of(told.entry().created()),
                 told.message(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -126,6 +133,7 @@ public final class PersonalNotices {
                 Optional.empty(),
                 Optional.empty(),
                 endedByTime ? "" : entry.actor().reason(),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -154,6 +162,7 @@ public final class PersonalNotices {
                 after.life().ends().filter(any -> found == PersonalNotice.Kind.ACCOUNT_ENDS),
                 Optional.empty(),
                 entry.actor().reason(),
+                Optional.empty(),
                 Optional.empty()));
     }
 
@@ -193,6 +202,7 @@ public final class PersonalNotices {
                         Optional.of(offer.until()),
                         Optional.empty(),
                         "",
+                        Optional.empty(),
                         Optional.empty()));
     }
 
@@ -235,6 +245,7 @@ public final class PersonalNotices {
                         Optional.empty(),
                         Optional.empty(),
                         entry.actor().reason(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 
@@ -263,7 +274,8 @@ public final class PersonalNotices {
                 Optional.empty(),
                 Optional.empty(),
                 entry.actor().reason(),
-                waited.desired().map(from -> new Slot(from, waited.end().orElse(from))));
+                waited.desired().map(from -> new Slot(from, waited.end().orElse(from))),
+                Optional.empty());
     }
 
     private static Optional<PersonalNotice> paused(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
@@ -284,6 +296,7 @@ public final class PersonalNotices {
                         Optional.of(moment),
                         Optional.empty(),
                         "",
+                        Optional.empty(),
                         Optional.empty()));
     }
 }

@@ -4,6 +4,8 @@ import dlsms.projection.AuditEntry;
 import dlsms.projection.AuditQuery;
 import dlsms.projection.OutboxSearch;
 import dlsms.projection.PersonalAudit;
+import dlsms.seat.Allocation;
+import dlsms.seat.LoanPlace;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatId;
 import dlsms.seat.SeatState;
@@ -38,14 +40,19 @@ public final class AuditLog {
     }
 
     /**
-     * The entries that were found, with the people and seats that they name, by number.
+     * The entries that were found, with the people, seats, places and allocations that they name, by number.
      *
      * @param keptSince present if older events were dropped
      */
     public record Found(
-            List<AuditEntry> entries, Map<Integer, User> users, Map<Integer, Seat> seats, Optional<Instant> keptSince) {
+            List<AuditEntry> entries,
+            Map<Integer, User> users,
+            Map<Integer, Seat> seats,
+            Map<Integer, LoanPlace> loanPlaces,
+            Map<Integer, Allocation> allocations,
+            Optional<Instant> keptSince) {
 
-        static final Found NOTHING = new Found(List.of(), Map.of(), Map.of(), Optional.empty());
+        static final Found NOTHING = new Found(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
     }
 
     /** The names come from this node's state, so the search works without a majority too. */
@@ -91,7 +98,12 @@ public final class AuditLog {
     }
 
     /** Lists the records that the entries name. Their JSON is read before the loop's thread is asked. */
-    private record Mentioned(List<UserId> users, List<SeatId> seats, Optional<Instant> keptSince) {}
+    private record Mentioned(
+            List<UserId> users,
+            List<SeatId> seats,
+            List<Integer> loanPlaces,
+            List<Integer> allocations,
+            Optional<Instant> keptSince) {}
 
     private CompletableFuture<Result<Found>> named(Call call, List<AuditEntry> entries) {
         return gateway.aside(() -> mentioned(entries))
@@ -102,6 +114,8 @@ public final class AuditLog {
                                 byNumber(mentioned.users().stream()
                                         .map(id -> Optional.of(state.accounts().orErased(id)))),
                                 byNumber(mentioned.seats().stream().map(state::seat)),
+                                byNumber(mentioned.loanPlaces().stream().map(state.loans()::place)),
+                                byNumber(mentioned.allocations().stream().map(state.loans()::allocation)),
                                 mentioned.keptSince())));
     }
 
@@ -112,6 +126,14 @@ public final class AuditLog {
         return new Mentioned(
                 users.distinct().map(UserId::new).toList(),
                 seats.distinct().map(SeatId::new).toList(),
+                entries.stream()
+                        .flatMap(entry -> entry.loanPlace().stream())
+                        .distinct()
+                        .toList(),
+                entries.stream()
+                        .flatMap(entry -> entry.allocation().stream())
+                        .distinct()
+                        .toList(),
                 projections.hasDatabase() ? Optional.empty() : outbox.keptSince());
     }
 

@@ -22,6 +22,7 @@ import java.util.function.Predicate;
  *
  * @param library the details of the whole library
  * @param nodes the names of all members
+ * @param lends is true if the library has places for loans
  */
 public record Holdings(
         PlaceDetails library,
@@ -29,7 +30,8 @@ public record Holdings(
         Keeping keeping,
         List<User> users,
         List<BookingRules> rules,
-        List<Webhook> webhooks) {
+        List<Webhook> webhooks,
+        boolean lends) {
 
     public static CompletableFuture<Result<Holdings>> read(Gateway gateway, Call call) {
         return new Members(gateway)
@@ -48,7 +50,8 @@ public record Holdings(
                 Keeping.of(state),
                 List.copyOf(state.users()),
                 List.copyOf(state.rules().all()),
-                state.messages().webhooks());
+                state.messages().webhooks(),
+                !state.loans().places().isEmpty());
     }
 
     /** Counts the accounts of people, without those of programs and screens and without erased ones. */

@@ -32,6 +32,10 @@ final class AuditMessages {
         entry.person().map(names.users()::get).map(AuditMessages::person).ifPresent(message::setPerson);
         entry.seat().map(names.seats()::get).map(AuditMessages::seat).ifPresent(message::setSeat);
         entry.previousSeat().map(names.seats()::get).map(AuditMessages::seat).ifPresent(message::setPreviousSeat);
+        entry.loanPlace().map(names.loanPlaces()::get).map(LoanMessages::of).ifPresent(message::setLoanPlace);
+        entry.allocation()
+                .map(names.allocations()::get)
+                .ifPresent(known -> message.setAllocationTitle(known.terms().title()));
         return message.build();
     }
 

@@ -2,6 +2,7 @@ package dlsms.v1;
 
 import dlsms.seat.AccountReview;
 import dlsms.seat.BookingRule;
+import dlsms.seat.LoanLimits;
 import dlsms.seat.ProfileField;
 import dlsms.service.Keeping;
 import dlsms.upkeep.Holdings;
@@ -29,6 +30,9 @@ final class DataCategories {
     List<DataCategory> all() {
         addAccounts();
         addReservations();
+        if (held.lends()) {
+            addLoans();
+        }
         addConduct();
         addMessages();
         addLogs();
@@ -121,6 +125,29 @@ final class DataCategories {
         return retention > 0
                 ? count(retention, "day") + " after the end (retention_days)"
                 : "forever; after an erasure under a number without a name";
+    }
+
+    private void addLoans() {
+        add(
+                "loans",
+                "long loans: place, period, extension, the key's number, when it was given, returned or lost, reminders",
+                "to lend lockers, carrels and seats, and to get their keys back",
+                "the person, staff",
+                loansKept("the loan's end and the key's return"));
+        add(
+                "applications",
+                "applications for places: random ticket, weight by group, wishes, rank, offered place, why it left",
+                "to give places by a draw that anybody can check. The order follows automatically from a public number",
+                "the person, the system, staff",
+                loansKept("the end of the allocation's period"));
+    }
+
+    private String loansKept(String end) {
+        int names = held.keeping().namesDays();
+        int kept = (int) LoanLimits.KEPT.toDays();
+        return names > 0 && names < kept
+                ? count(names, "day") + " after " + end + " (keep_names_days); without the name " + count(kept, "day")
+                : count(kept, "day") + " after " + end;
     }
 
     /** Says when keep_names_days removes a fact. @param condition what must be true besides its age; may be empty */

@@ -1,6 +1,7 @@
 package dlsms.v1;
 
 import dlsms.auth.Tokens;
+import dlsms.seat.LoanLimits;
 import dlsms.seat.Webhook;
 import dlsms.upkeep.Holdings;
 import dlsms.upkeep.Installation;
@@ -23,7 +24,18 @@ final class DataPlaces {
     }
 
     List<DataPlace> all() {
-        return List.of(nodes(), postgres(), redis(), mail(), push(), webhooks(), signIn(), backups(), logs(), pages());
+        return List.of(
+                nodes(),
+                postgres(),
+                redis(),
+                mail(),
+                push(),
+                webhooks(),
+                signIn(),
+                backups(),
+                logs(),
+                pages(),
+                draws());
     }
 
     private static DataPlace place(String id, String title, List<String> addresses, String what, String howLong) {
@@ -58,7 +70,8 @@ final class DataPlaces {
                 "postgresql",
                 "PostgreSQL",
                 servers.postgres(),
-                "It has a copy of accounts, reservations and waitlist entries without passwords and keys, and the"
+                "It has a copy of accounts, reservations, waitlist entries, loans and applications without"
+                        + " passwords and secret keys, and the"
                         + " audit log of all changes.",
                 "The copy follows the nodes. "
                         + (days == 0
@@ -81,7 +94,7 @@ final class DataPlaces {
                 "mail",
                 "Mail server",
                 servers.mail(),
-                "It gets the person's name and mail address, and mails about their seats and account.",
+                "It gets the person's name and mail address, and mails about their seats, loans, tickets and account.",
                 "The mail server and the person's mailbox decide.");
     }
 
@@ -106,7 +119,8 @@ final class DataPlaces {
                 "webhooks",
                 "Webhooks",
                 hosts,
-                "They get each notice with the person's student ID, name, mail address, language and reservation.",
+                "They get each notice with the person's student ID, name, mail address, language, and reservation or"
+                        + " loan. They get no tickets or wishes.",
                 "The receiving system decides.");
     }
 
@@ -143,6 +157,18 @@ final class DataPlaces {
                 "They have network addresses, IDs of accounts with sign-ins and refused calls, and mail addresses that"
                         + " were refused.",
                 "The system's journal decides.");
+    }
+
+    private DataPlace draws() {
+        return place(
+                "draws",
+                "Public pages of draws",
+                held.lends() ? List.of("/draw/N on the library's site") : List.of(),
+                "Anybody sees each random ticket with its weight, wishes, rank and place, when and why it left, and the"
+                        + " reasons that staff gave. The page names nobody, but somebody who knows who has a place can"
+                        + " find that person's ticket.",
+                "The tickets are deleted " + DataCategories.count((int) LoanLimits.KEPT.toDays(), "day")
+                        + " after the allocation's period. Readers may keep copies.");
     }
 
     private DataPlace pages() {

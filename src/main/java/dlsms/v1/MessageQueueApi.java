@@ -61,7 +61,7 @@ final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceI
                                 ? "webhook " + message.target()
                                 : message.channel().name().toLowerCase(Locale.ROOT))
                 .setUserId(message.notice().user().value())
-                .setKind(message.notice().kind().name())
+                .setKind(message.notice().name())
                 .setAttempts(message.attempts())
                 .setNextAttemptTime(Convert.timestamp(message.nextAttempt()))
                 .setUsefulUntilTime(Convert.timestamp(message.usefulUntil()))

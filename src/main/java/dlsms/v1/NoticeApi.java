@@ -2,6 +2,7 @@ package dlsms.v1;
 
 import dlsms.account.Accounts;
 import dlsms.grpc.Replies;
+import dlsms.seat.Loan;
 import dlsms.seat.PersonalNotice;
 import dlsms.service.NoticeList;
 import dlsms.wire.v1.ListNoticesRequest;
@@ -35,10 +36,14 @@ final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
     static Notice notice(PersonalNotice notice) {
         var message = Notice.newBuilder()
                 .setId(notice.id().toString())
-                .setKind(Notice.Kind.valueOf(notice.kind().name()))
+                .setKind(Notice.Kind.valueOf(notice.name()))
                 .setCreateTime(Convert.timestamp(notice.time()))
                 .setReason(notice.kind() == PersonalNotice.Kind.SEAT_FREE ? "" : notice.reason());
         notice.seat().ifPresent(seat -> message.setSeatId(seat.value()));
+        notice.loan()
+                .ifPresent(news -> message.setAllocationId(news.allocation())
+                        .setLoanId(news.loan().map(Loan::number).orElse(0))
+                        .setPlaceId(news.place()));
         notice.until().map(Convert::timestamp).ifPresent(message::setEndTime);
         notice.wanted()
                 .ifPresent(wanted -> message.setStartTime(Convert.timestamp(wanted.start()))

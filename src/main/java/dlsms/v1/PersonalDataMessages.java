@@ -39,6 +39,7 @@ final class PersonalDataMessages {
         addStanding(data, found.user().standing());
         addHistory(data, found.user().standing().history());
         addReservations(data, found);
+        addLending(data, found.lending());
         addMessages(data, found);
         addAudit(data, file.audit());
         return data.build();
@@ -118,6 +119,14 @@ final class PersonalDataMessages {
         }
         if (!found.invitations().isComplete()) {
             data.addIncomplete("invitations");
+        }
+    }
+
+    private static void addLending(PersonalData.Builder data, StoredData.Lending lending) {
+        lending.loans().stream().map(LoanMessages::of).forEach(data::addLoans);
+        lending.applications().stream().map(AllocationMessages::of).forEach(data::addApplications);
+        if (!lending.isComplete()) {
+            data.addIncomplete("applications");
         }
     }
 

@@ -24,6 +24,7 @@ export function unseen(notices) {
  */
 export function sentence(notice, seat) {
   const when = `${day(time(notice.start_time))}, ${clock(time(notice.start_time))} – ${clock(time(notice.end_time))}`;
+  const until = `${day(time(notice.end_time))}, ${clock(time(notice.end_time))}`;
   const why = notice.reason ? ` ${say('news.reason', { reason: notice.reason })}` : '';
   switch (notice.kind) {
     case 'SEAT_FREE': return say('news.free', { seat });
@@ -53,6 +54,10 @@ export function sentence(notice, seat) {
     case 'APPROVAL_REFUSED': return say('news.approval-refused', { seat, when }) + why;
     case 'NOT_APPROVED': return say('news.not-approved', { seat, when });
     case 'REPORTED_EMPTY': return say('news.reported-empty', { seat });
+    case 'PLACE_OFFERED': case 'PLACE_REPLACED': return say(`news.${notice.kind}`, { until }) + why;
+    case 'LOAN_ENDS_SOON': case 'APPLICATION_WAITS': case 'PLACE_IMPROVED': case 'PLACE_LOST': case 'OFFER_LAPSED':
+    case 'TICKET_REMOVED': case 'ALLOCATION_CANCELLED': case 'LOAN_MADE': case 'LOAN_ENDED': case 'KEY_LOST':
+    case 'KEY_OVERDUE': return say(`news.${notice.kind}`) + why;
     default: return say('news.other');
   }
 }

@@ -59,6 +59,7 @@ class ActionLinksTest {
                 Optional.empty(),
                 Optional.of(NOON.minusSeconds(60)).filter(any -> kind == PersonalNotice.Kind.SEAT_FREE),
                 "",
+                Optional.empty(),
                 Optional.empty());
     }
 

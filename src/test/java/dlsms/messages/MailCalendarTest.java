@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Optional;
 import net.fortuna.ical4j.data.CalendarBuilder;
 import net.fortuna.ical4j.model.Calendar;
 import net.fortuna.ical4j.model.Component;
@@ -37,7 +38,8 @@ class MailCalendarTest {
                 notice.until(),
                 notice.since(),
                 "",
-                notice.wanted());
+                notice.wanted(),
+                Optional.empty());
         return ReservationEvent.of(SampleLetters.of(then, "en", SampleLetters.PLACE))
                 .orElseThrow()
                 .file("seats@uni.example", "ann@uni.example");

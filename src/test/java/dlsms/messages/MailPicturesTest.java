@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dlsms.auth.ActionLinks;
 import dlsms.http.Browser;
+import dlsms.seat.LoanNews;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.User;
 import jakarta.mail.Multipart;
@@ -27,20 +28,21 @@ class MailPicturesTest {
     private static final String REASON =
             "Die Heizung ist ausgefallen: https://bibliothek.uni.example/aktuelles/heizungsausfall_im_lesesaal";
 
-    private static final Map<String, PersonalNotice> BY_LANGUAGE = Map.of(
-            "en", SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, ""),
-            "de", SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 2, REASON),
-            "zh", SampleLetters.notice(PersonalNotice.Kind.CHECK_IN_SOON, 3, ""));
+    private static final Map<String, Letter> BY_NAME = Map.of(
+            "en", letter("en", SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "")),
+            "de", letter("de", SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 2, REASON)),
+            "zh", letter("zh", SampleLetters.notice(PersonalNotice.Kind.CHECK_IN_SOON, 3, "")),
+            "listed", SampleLoanLetters.of(LoanNews.Step.APPLICATION_LISTED, "de"));
 
     @Test
     void mailsFitOnWatchesPhonesAndDesktopsAndCanBeReadInTheDark(@TempDir Path folder) throws Exception {
         try (var browser = new Browser(folder.resolve("profile"), 360, 480)) {
             for (String colours : List.of("light", "dark")) {
-                for (String language : BY_LANGUAGE.keySet()) {
-                    browser.open(Files.writeString(folder.resolve(language + ".html"), html(language))
+                for (String mail : BY_NAME.keySet()) {
+                    browser.open(Files.writeString(folder.resolve(mail + ".html"), html(BY_NAME.get(mail)))
                             .toUri());
                     for (int width : List.of(200, 360, 900)) {
-                        String name = language + "-" + colours + "-" + width;
+                        String name = mail + "-" + colours + "-" + width;
                         browser.resize(width, 480);
                         browser.picture(Path.of("target/pictures/mail", name + ".png"));
                         assertThat(browser.isWiderThanWindow()).as(name).isFalse();
@@ -52,17 +54,20 @@ class MailPicturesTest {
         }
     }
 
-    private static String html(String language) throws Exception {
-        PersonalNotice notice = BY_LANGUAGE.get(language);
+    private static Letter letter(String language, PersonalNotice notice) {
         User reader = SampleLetters.reader(language);
         var links = new MessageLinks(URI.create(SampleLetters.LIBRARY.address()), new ActionLinks(() -> new byte[32]));
-        var letter = new Letter(
+        return new Letter(
                 "1",
                 notice,
                 reader,
                 Optional.of(SampleLetters.PLACE),
                 SampleLetters.LIBRARY,
-                links.apply(reader, notice));
+                links.apply(reader, notice),
+                Optional.empty());
+    }
+
+    private static String html(Letter letter) throws Exception {
         var settings = new MailSettings(
                 MailSettings.Server.parse("smtp://localhost"),
                 Optional.empty(),

@@ -2,14 +2,17 @@ package dlsms.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.seat.LoanNews;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.Slot;
+import dlsms.wire.v1.Notice;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -34,27 +37,41 @@ class MessageTextTest {
 
     @Test
     void everyKindHasATextInEveryLanguage() throws IOException {
-        String made = Stream.of(PersonalNotice.Kind.values())
-                .map(kind -> "| `" + kind + "` | "
-                        + LANGUAGES.stream()
-                                .map(language -> cell(kind, language))
-                                .collect(Collectors.joining(" | "))
-                        + " |\n")
-                .collect(Collectors.joining("", HEAD, ""));
+        Stream<String> ofSeats = Stream.of(PersonalNotice.Kind.values())
+                .filter(kind -> kind != PersonalNotice.Kind.LOAN)
+                .map(kind -> row(kind.name(), language -> SampleLetters.of(kind, language)));
+        Stream<String> ofLoans = Stream.of(LoanNews.Step.values())
+                .map(step -> row(step.name(), language -> SampleLoanLetters.of(step, language)));
+        String made = Stream.concat(ofSeats, ofLoans).collect(Collectors.joining("", HEAD, ""));
         Files.writeString(MADE, made);
 
         assertThat(PAGE).hasContent(made);
     }
 
-    private static String cell(PersonalNotice.Kind kind, String language) {
-        MessageText text = MessageText.of(SampleLetters.of(kind, language));
+    private static String row(String kind, Function<String, Letter> inLanguage) {
+        return LANGUAGES.stream()
+                .map(language -> cell(inLanguage.apply(language), language))
+                .collect(Collectors.joining(" | ", "| `" + kind + "` | ", " |\n"));
+    }
+
+    private static String cell(Letter letter, String language) {
+        MessageText text = MessageText.of(letter);
         assertThat(text.language()).isEqualTo(language);
         assertThat(text.subject())
-                .as("%s in %s", kind, language)
+                .as("%s in %s", letter.notice().name(), language)
                 .doesNotContain("{")
                 .hasSizeLessThan(90)
                 .isNotEqualTo(MessageWords.in(language).texts().getProperty("other"));
         return (text.subject() + "<br>" + text.advice()).replaceFirst("<br>$", "");
+    }
+
+    @Test
+    void theApiKnowsEachStepThatThePagesList() {
+        assertThat(Stream.of(Notice.Kind.values()).map(Enum::name))
+                .containsAll(Stream.of(LoanNews.Step.values())
+                        .filter(LoanNews.Step::isOnPages)
+                        .map(Enum::name)
+                        .toList());
     }
 
     @Test
@@ -108,6 +125,7 @@ class MessageTextTest {
                 notice.until(),
                 notice.since(),
                 "",
+                Optional.empty(),
                 Optional.empty());
 
         assertThat(MessageText.of(SampleLetters.of(other, "en", SampleLetters.PLACE))

@@ -98,6 +98,7 @@ class PushSenderTest {
                 Optional.of(now.plusSeconds(600)),
                 Optional.empty(),
                 "",
+                Optional.empty(),
                 Optional.empty());
         var letter = new Letter(
                 "12-3-phone",
@@ -105,7 +106,8 @@ class PushSenderTest {
                 ann(),
                 Optional.of(new Letter.SeatLocation("A5", "Silent", "1", "Main")),
                 new Letter.Library("", "https://seats.uni.example", ZoneOffset.UTC),
-                List.of(new Letter.Link("Take it", URI.create("https://seats.uni.example/do/t4-7-1"))));
+                List.of(new Letter.Link("Take it", URI.create("https://seats.uni.example/do/t4-7-1"))),
+                Optional.empty());
         return sender.send(letter, browsers().getFirst().id());
     }
 

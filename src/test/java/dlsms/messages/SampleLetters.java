@@ -54,7 +54,8 @@ public final class SampleLetters {
                 LIBRARY,
                 List.of(new Letter.Link(
                         language.equals("de") ? "Annehmen" : language.equals("zh") ? "接受" : "Take it",
-                        URI.create("https://seats.uni.example/do#x=1&y=2"))));
+                        URI.create("https://seats.uni.example/do#x=1&y=2"))),
+                Optional.empty());
     }
 
     static User reader(String language) {
@@ -109,6 +110,7 @@ public final class SampleLetters {
                 until,
                 Optional.of(NOW).filter(any -> kind == PersonalNotice.Kind.SEAT_FREE),
                 reason,
-                Optional.of(TIME).filter(any -> kind == PersonalNotice.Kind.CLOSED_THEN));
+                Optional.of(TIME).filter(any -> kind == PersonalNotice.Kind.CLOSED_THEN),
+                Optional.empty());
     }
 }

@@ -87,6 +87,7 @@ class WebhookSenderTest {
                 Optional.empty(),
                 Optional.empty(),
                 "",
+                Optional.empty(),
                 Optional.empty());
         var reader =
                 new User(new UserId(4), "S4", "Ann \"O\"", "hash", Role.STUDENT, Library.MORNING, AccountStanding.NEW);
@@ -96,7 +97,8 @@ class WebhookSenderTest {
                 reader,
                 Optional.of(new Letter.SeatLocation("A7", "Silent", "1", "Main")),
                 new Letter.Library("", "", ZoneOffset.UTC),
-                List.of());
+                List.of(),
+                Optional.empty());
         return sender.send(letter, "sms");
     }
 

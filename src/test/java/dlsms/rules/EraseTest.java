@@ -114,6 +114,7 @@ class EraseTest {
                 Optional.empty(),
                 Optional.empty(),
                 host,
+                Optional.empty(),
                 Optional.empty());
         return new QueuedMessage(
                 id, MessageChannel.MAIL, "", notice, room.slot().end());

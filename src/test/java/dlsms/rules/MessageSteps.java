@@ -72,6 +72,7 @@ final class MessageSteps {
                 Optional.empty(),
                 Optional.of(now),
                 "",
+                Optional.empty(),
                 Optional.empty());
         return new QueuedMessage(number + "-1-mail", MessageChannel.MAIL, "", notice, now.plus(Duration.ofHours(1)));
     }

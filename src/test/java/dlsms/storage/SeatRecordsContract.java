@@ -173,7 +173,8 @@ interface SeatRecordsContract {
                 Optional.of(NOON.plusSeconds(5)),
                 Optional.of(NOON.minusSeconds(5)),
                 "Paint",
-                Optional.of(new Slot(NOON, NOON.plusSeconds(60))));
+                Optional.of(new Slot(NOON, NOON.plusSeconds(60))),
+                Optional.empty());
         return new QueuedMessage(id, MessageChannel.MAIL, "", notice, NOON.plusSeconds(3_600));
     }
 

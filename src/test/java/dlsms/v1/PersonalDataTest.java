@@ -7,6 +7,11 @@ import com.google.protobuf.Message;
 import dlsms.projection.PersonalAudit;
 import dlsms.seat.AccountFlag;
 import dlsms.seat.Announcement;
+import dlsms.seat.Application;
+import dlsms.seat.Loan;
+import dlsms.seat.LoanKey;
+import dlsms.seat.LoanNews;
+import dlsms.seat.LoanPlace;
 import dlsms.seat.NoticeId;
 import dlsms.seat.PersonalNotice;
 import dlsms.seat.ProfileField;
@@ -24,7 +29,9 @@ import dlsms.seat.UserId;
 import dlsms.seat.UserSet;
 import dlsms.seat.WaitlistEntry;
 import dlsms.seat.WaitlistId;
+import dlsms.service.ApplicationView;
 import dlsms.service.Keeping;
+import dlsms.service.Loans;
 import dlsms.service.Reservations;
 import dlsms.service.StoredData;
 import dlsms.service.Waitlist;
@@ -66,6 +73,7 @@ class PersonalDataTest {
     /** The values of types whose own fields say nothing more about a person. */
     private static final Map<Type, Object> VALUES = Map.ofEntries(
             Map.entry(int.class, 1),
+            Map.entry(Integer.class, 1),
             Map.entry(long.class, 1L),
             Map.entry(boolean.class, true),
             Map.entry(Boolean.class, true),
@@ -89,7 +97,11 @@ class PersonalDataTest {
             "PersonalNotice.kind",
             PersonalNotice.Kind.CANCELLED,
             "EmptyReport.isOpen",
-            false);
+            false,
+            "LoanNews.step",
+            LoanNews.Step.PLACE_LOST,
+            "LoanKey.state",
+            LoanKey.State.OUT);
 
     private final Set<String> fields = new TreeSet<>();
     private final SortedMap<String, String> listed = new TreeMap<>();
@@ -113,10 +125,26 @@ class PersonalDataTest {
                 List.of(full(PersonalNotice.class)),
                 List.of(full(QueuedMessage.class)),
                 List.of(full(Announcement.class)),
+                lending(user),
                 new Keeping(0, 0, 0));
         var row = new PersonalAudit(NOW, "Cancelled", PersonalAudit.By.LIBRARY, "text", "reason");
         var audit = new PersonalFiles.Audit(true, new PersonalAudit.Rows(List.of(row), true));
         data = PersonalDataMessages.of(new PersonalFiles.File(found, audit), NOW);
+    }
+
+    private StoredData.Lending lending(User user) throws ReflectiveOperationException {
+        var place = new LoanPlace(1, "Main", "Hall", "L1", LoanPlace.Kind.LOCKER, Optional.empty(), false);
+        var application = new ApplicationView(
+                full(Application.class),
+                Application.Status.OFFERED,
+                List.of(place),
+                Optional.of(place),
+                new ApplicationView.Rank(1, 0),
+                Optional.of(user));
+        return new StoredData.Lending(
+                List.of(new Loans.LoanView(full(Loan.class), place, Optional.of(user), NOW)),
+                List.of(application),
+                true);
     }
 
     @Test

@@ -24,6 +24,7 @@ import { weekdayName, weekdays } from './weekdays.js';
 export const kinds = {
   User: 'staff', Seat: 'has_power', Reservation: 'starts_at', WaitlistEntry: 'desired_at',
   BookingRules: 'minutes_max', OpeningHours: 'week', PlaceDetails: 'contact',
+  LoanPlace: 'out_of_order', Allocation: 'apply_until_at', Loan: 'key_state', Application: 'left_because',
 };
 
 /** Changes of these fields are not listed: they never change, or another field stands for them. */
@@ -34,6 +35,20 @@ const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged',
 
 /** The values of these fields mean nothing to readers, so the page only says that they have changed. */
 const opaque = ['plan', 'plan_x', 'messages'];
+
+/**
+ * These events have a sentence for each case, which the changed record tells.
+ *
+ * @type {Record<string, (after: Row) => string | false>}
+ */
+const cases = {
+  LoanPlaceChanged: (after) => !after.out_of_order && 'repaired',
+  AllocationChanged: (after) => after.last_change?.startsWith('PUT_BACK') && 'back',
+  ApplicationLeft: (after) => !['DECLINED', 'GAVE_BACK', 'GAVE_BACK_AT_DESK'].includes(after.left_because)
+    && after.left_because,
+  KeyGiven: (after) => after.is_code && 'code',
+  KeyReturned: (after) => after.is_code && 'code',
+};
 
 /** Returns a text, or an empty string if there is none. @param {string} key @param {Record<string, string>} [values] */
 function optional(key, values) {
@@ -88,6 +103,9 @@ function sentenceFor(event, before, after) {
   if (event === 'NamesKept' && !after.days) {
     return ['NamesKeptForEver'];
   }
+  if (event in cases) {
+    return [[event, cases[event](after)].filter(Boolean).join('-')];
+  }
   return [event === 'RetentionSet' && !after.days ? 'RetentionOff' : event];
 }
 
@@ -111,6 +129,19 @@ function valuesOf(entry, row, placeName) {
     time: row.time ? dayAndTime(row.time) : '',
     number: String(row.days ?? row.level ?? ''),
     text: row.text ?? '',
+    ...loanValues(entry, row),
+  };
+}
+
+/** @param {Entry} entry @param {Row} row */
+function loanValues(entry, row) {
+  const { area, label } = 'out_of_order' in row ? row : entry.loan_place ?? {};
+  return {
+    lent: label ? `${area} / ${label}` : say('did.removed-place'),
+    title: entry.allocation_title ?? '',
+    days: row.last_day ? `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}` : '',
+    last: row.last_day ? calendarDay(row.last_day) : '',
+    deadline: row.answer_by_at ? dayAndTime(row.answer_by_at) : '',
   };
 }
 
@@ -198,13 +229,17 @@ export function tell(entry, placeName) {
     || optional(`did.some-${kind}`) || say('did.something');
   const whole = entry.reason ? say('did.because', { what: sentence }) : sentence;
   const parts = whole.split(/\{(\w+)\}/).map((text, at) => (at % 2
-    ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: /^(actor|person|seat|from)$/.test(text) }
+    ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: /^(actor|person|seat|from|lent)$/.test(text) }
     : { text, isName: false }));
   const details = [
     ...(listing.includes(event) ? fieldsChanged(before, after, said, placeName) : []),
     ...(event === 'BookingRulesSet' ? rulesChanged(before, after) : []),
+    event === 'AllocationFrozen' && `SHA-256: ${row.list_sha256}`,
+    event === 'AllocationDrawn' && row.public_number,
+    event.startsWith('Key') && row.key_name && say('did.key', { key: row.key_name }),
     isByOther && !sentence.includes('{actor}') && say('did.set-off-by', { actor: values.actor }),
   ];
-  const where = entry.seat ? placeName(entry.seat.branch ?? '', entry.seat.area) : '';
+  const where = entry.seat ? placeName(entry.seat.branch ?? '', entry.seat.area)
+    : entry.loan_place ? placeName(entry.loan_place.branch ?? '') : '';
   return { parts, where, details: details.filter(Boolean) };
 }

@@ -73,6 +73,7 @@ function stored(data) {
     ${empty.length ? html`<p class="small">${tell('nothing', { lists: empty.join(' · ') })}</p>` : nothing}
     <h2>${tell('how-long')}</h2>
     <p>${keeping(data.keeping)}</p>
+    ${data.loans?.length || data.applications?.length ? html`<p>${keepingLoans(data.keeping)}</p>` : nothing}
     <p class="small">${tell('rights')}</p>`;
 }
 
@@ -126,6 +127,13 @@ function keeping({ keep_names_days: names = 0, retention_days: retention = 0, un
     months ? tell('ends-unused', { time: amount(months, 'month') }) : tell('ends-never')}`;
 }
 
+/** Loans and tickets are deleted after this many days. */
+const loanDaysMax = 400;
+
+/** @param {PersonalData['keeping']} periods */
+const keepingLoans = ({ keep_names_days: names = 0 }) =>
+  tell('kept-loans', { time: amount(Math.min(names || Infinity, loanDaysMax), 'day') });
+
 /** @param {number} number @param {string} unit */
 const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });
 
@@ -136,7 +144,7 @@ const reserved = (each, what) => [
 ];
 
 /** @param {PersonalData} data @returns {[Text, Row[]][]} */
-const lists = (data) => [...seatLists(data), ...conductLists(data), ...messageLists(data)];
+const lists = (data) => [...seatLists(data), ...loanLists(data), ...conductLists(data), ...messageLists(data)];
 
 /**
  * @template T
@@ -158,6 +166,21 @@ const seatLists = (data) => [
   listOf('uses', data.uses, (each) => [
     tell(`period-${/** @type {'week'} */ (each.period)}`, { day: dated(each.first_day, 'UTC') }),
     joined(span(each.minutes ?? 0), tell('counted', { count: each.reservations ?? 0 }), each.area)]),
+];
+
+/** @param {{area?: string, label?: string}} [place] */
+const placeName = (place) => place && `${place.area} / ${place.label}`;
+
+/** @param {PersonalData} data */
+const loanLists = (data) => [
+  listOf('loans', data.loans, (each) => [
+    `${dated(each.first_day, 'UTC')} – ${each.ended_time ? dated(each.ended_time) : dated(each.last_day, 'UTC')}`,
+    joined(placeName(each.place), branchName(each.place?.branch),
+      tell(`key-${/** @type {'OUT'} */ (each.key_state)}`), each.key)]),
+  listOf('applications', data.applications, (each) => [
+    tell('ticket', { ticket: each.ticket ?? '', allocation: each.allocation_id ?? 0 }),
+    joined(tell(`ticket-${/** @type {'LEFT'} */ (each.status)}`), placeName(each.place), each.leaving?.reason,
+      Boolean(each.wishes?.length) && tell('wishes', { places: (each.wishes ?? []).map(placeName).join(', ') }))]),
 ];
 
 /** @param {PersonalData} data */

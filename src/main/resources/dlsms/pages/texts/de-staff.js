@@ -121,7 +121,8 @@ export const texts = {
   'staff.sign-out-user': 'Überall abmelden',
   'staff.said-signed-out': '{name} ist auf allen Geräten abgemeldet.',
   'staff.save-data': 'Datenauskunft speichern',
-  'staff.data-incomplete': 'In der Datei fehlen vielleicht ältere Einträge. Ihr Feld „incomplete“ sagt, wo.',
+  'staff.data-incomplete':
+    'In der Datei können ältere Einträge oder noch nicht gezogene Lose fehlen. Ihr Feld „incomplete“ sagt, wo.',
   'staff.erase': 'Löschen',
   'staff.erase-now': 'Endgültig löschen',
   'staff.erase-what': 'Name, Kennung, Karte, E-Mail-Adresse und Passwort von {name} werden gelöscht, Reservierungen '

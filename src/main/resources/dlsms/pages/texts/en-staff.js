@@ -119,7 +119,8 @@ export const texts = {
   'staff.sign-out-user': 'Sign out everywhere',
   'staff.said-signed-out': '{name} is signed out on all devices.',
   'staff.save-data': 'Save stored data',
-  'staff.data-incomplete': 'The file may lack older entries. Its field “incomplete” says where.',
+  'staff.data-incomplete':
+    'The file may lack older entries, or applications before their draw. Its field “incomplete” says where.',
   'staff.erase': 'Erase',
   'staff.erase-now': 'Erase for ever',
   'staff.erase-what': 'Name, ID, card, mail address and password of {name} are erased, and what is reserved is '

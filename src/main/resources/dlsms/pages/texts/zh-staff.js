@@ -120,7 +120,7 @@ export const texts = {
   'staff.sign-out-user': '在所有设备上退出',
   'staff.said-signed-out': '{name} 已在所有设备上退出登录。',
   'staff.save-data': '导出个人数据',
-  'staff.data-incomplete': '文件中可能缺少较早的记录，详见其中的“incomplete”字段。',
+  'staff.data-incomplete': '文件可能缺少较早的记录或尚未开签的申请，详见其中的“incomplete”字段。',
   'staff.erase': '删除',
   'staff.erase-now': '永久删除',
   'staff.erase-what': '将删除 {name} 的姓名、学号、卡号、电子邮箱和密码，并退还已预约的座位。此操作无法撤销。',
