@@ -130,7 +130,7 @@ final class DataCategories {
     private void addLoans() {
         add(
                 "loans",
-                "long loans: place, period, extension, the key's number, when it was given, returned or lost, reminders",
+                "long loans: place, period, extension, number and state of the key, reminders",
                 "to lend lockers, carrels and seats, and to get their keys back",
                 "the person, staff",
                 loansKept("the loan's end and the key's return"));

@@ -25,6 +25,8 @@ import dlsms.service.SentNotifications;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -58,6 +60,7 @@ class MyDataTest {
         lane.rules("'no_shows_max':3,'no_show_days':30,'pause_days':7,'week_minutes_max':3000");
         useSeats(seat);
         meetOthers(seat, room);
+        borrow();
         getMessages();
         change(ALICE, "{'group':'doctoral','email':'alice@uni.example','messages':'offers:mail','reason':'Asked us'}");
         await().atMost(PATIENCE)
@@ -87,6 +90,17 @@ class MyDataTest {
         String taken = lane.reserve(DIANA, seat);
         lane.by(ALICE, "/v1/waitlist", "{'seat_id':%d}".formatted(seat));
         lane.staff(taken + ":cancel", "{'reason':'Diana is ill'}");
+    }
+
+    private static void borrow() {
+        var term = new TermLibrary(node);
+        List<Integer> lockers = term.lockers("L01-L02");
+        term.apply(ALICE, term.announce(lockers.subList(0, 1)), lockers.subList(0, 1));
+        LocalDate today = LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC);
+        term.staff(
+                "/v1/loans",
+                "{'place_id':%d,'user':'1','first_day':'%s','last_day':'%s'}"
+                        .formatted(lockers.getLast(), today, today.plusDays(90)));
     }
 
     private static void getMessages() {
@@ -230,8 +244,8 @@ class MyDataTest {
         browser.await(".stored [data-list=reservations]", "H7");
         assertThat(browser.barriers()).isEmpty();
         assertThat(browser.find(".stored").getText())
-                .contains("alice@uni.example", "Asked us")
-                .doesNotContain("{");
+                .contains("alice@uni.example", "Asked us", "Basement / L01", "Basement / L02")
+                .doesNotContain("{", "news.");
         assertThat(browser.isWiderThanWindow()).isFalse();
         browser.run("document.querySelectorAll('.stored details:not([data-list$=tions])')"
                 + ".forEach(each => { each.open = false; }); document.querySelector('.my-data').scrollIntoView()");

@@ -150,21 +150,22 @@ class StaffHistoryTest {
             story.drawAndMoveUp();
             story.lendDirectly();
             entries = story.term
-                    .staffReads("/v1/audit?page_size=1000&start_time=" + start)
+                    .staffReads("/v1/auditEntries?page_size=1000&start_time=" + start)
                     .toString();
         }
         open("log", "en");
         String told = browser.run("""
                 const { tell } = await import('/staff/happened.js');
                 return JSON.parse(arguments[0]).entries.map(entry => tell(entry, String))
-                  .map(({ parts, details }) => [parts.map(part => part.text).join(''), ...details].join(' | ')).join('\\n');
+                  .map(({ parts, details }) => [parts.map(part => part.text).join(''), ...details].join(' | '))
+                  .join('\\n');
                 """, entries).toString();
-        System.out.println(told);
         assertThat(told)
                 .contains("Alice Johnson applied for “Lockers for the summer”", "Basement / L01 was offered to Alice")
                 .contains("Alice Johnson did not accept Basement / L01 in time", "Key K1")
-                .contains("Dana Desk took Basement / L01 out of “Lockers for the summer”: Flooded")
-                .doesNotContain("{", "undefined", "null", "did.", "removed place", "“”");
+                .contains("took Basement / L01 out of “Lockers for the summer”: Flooded")
+                .doesNotContain("{", "undefined", "null", "did.", "removed place", "“”")
+                .containsOnlyOnce("Not enrolled");
     }
 
     private static Stream<String> kinds(Class<?> type) {

@@ -202,7 +202,9 @@ class LoanMailsTest {
             assertThat(story.term.staffReads(data).toString())
                     .contains("\"incomplete\":[\"applications\"]")
                     .doesNotContain(story.ticket(student), "wishes", "L01");
-            assertThat(story.term.staffReads("/v1/audit").toString()).doesNotContain(story.ticket(student));
+            assertThat(story.term.staffReads("/v1/auditEntries").toString())
+                    .contains("ApplicationLeft")
+                    .doesNotContain(story.ticket(student));
             assertThat(node.send(node.by(student, data)).body()).contains(story.ticket(student), "L01");
         }
     }

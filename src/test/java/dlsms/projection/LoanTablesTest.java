@@ -56,13 +56,12 @@ class LoanTablesTest {
         Instant old = node.one.gateway.now().minus(Duration.ofDays(31));
         propose(new NamesCommand.DropNames(old, List.of(), List.of(), List.of(), List.of()));
         await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(
-                                database.rows(
-                                        "SELECT event FROM audit_log WHERE coalesce(after, before)->>'user_id' IS NOT NULL OR reason <> ''"))
+                .untilAsserted(() -> assertThat(database.rows("SELECT event FROM audit_log"
+                                + " WHERE coalesce(after, before)->>'user_id' IS NOT NULL OR reason <> ''"))
                         .isEmpty());
         survivesARebuild();
-        String people =
-                "SELECT count(*), count(user_id) FROM (SELECT user_id FROM loans UNION ALL SELECT user_id FROM applications) kept";
+        String people = "SELECT count(*), count(user_id)"
+                + " FROM (SELECT user_id FROM loans UNION ALL SELECT user_id FROM applications) kept";
         assertThat(database.rows(people)).containsExactly("7|0");
         term.later(Duration.ofDays(400));
         survivesARebuild();

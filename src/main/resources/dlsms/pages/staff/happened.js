@@ -28,13 +28,18 @@ export const kinds = {
 };
 
 /** Changes of these fields are not listed: they never change, or another field stands for them. */
-export const unlisted = ['id', 'created_at', 'branch', 'plan_y', 'closed_from', 'closed_until', 'closed_reason'];
+export const unlisted = [
+  'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason',
+];
 
 /** Events that list the fields which they have changed. */
 const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'OpeningHoursSet'];
 
 /** The values of these fields mean nothing to readers, so the page only says that they have changed. */
 const opaque = ['plan', 'plan_x', 'messages'];
+
+/** These events follow from a change of somebody else's ticket, so its reason is not theirs. */
+const movingUp = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
 
 /**
  * These events have a sentence for each case, which the changed record tells.
@@ -227,7 +232,7 @@ export function tell(entry, placeName) {
   // A newer server may know events that this page doesn't.
   const sentence = (isByOther && optional(`did.${name}-by`)) || optional(`did.${name}`)
     || optional(`did.some-${kind}`) || say('did.something');
-  const whole = entry.reason ? say('did.because', { what: sentence }) : sentence;
+  const whole = entry.reason && !movingUp.includes(event) ? say('did.because', { what: sentence }) : sentence;
   const parts = whole.split(/\{(\w+)\}/).map((text, at) => (at % 2
     ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: /^(actor|person|seat|from|lent)$/.test(text) }
     : { text, isName: false }));
