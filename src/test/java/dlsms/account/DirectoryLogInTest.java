@@ -8,6 +8,7 @@ import dlsms.auth.Person;
 import dlsms.auth.QuickPasswords;
 import dlsms.auth.Tokens;
 import dlsms.gate.CallerAddress;
+import dlsms.http.WebNode;
 import dlsms.ldap.CampusDirectory;
 import dlsms.ldap.DirectoryProduct;
 import dlsms.ldap.DirectorySettings;
@@ -83,6 +84,15 @@ class DirectoryLogInTest {
                                         assertThat(user.name()).isEqualTo("Ada, Countess");
                                         assertThat(user.passwordHash()).isEmpty();
                                     }));
+        }
+    }
+
+    /** The form for an allocation needs this to know that accounts can be confirmed. */
+    @Test
+    void theWaysToSignInNameTheDirectory(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.of(folder, 0, logIns.ways())) {
+            assertThat(node.send(node.request("/v1/sessions:ways")).body())
+                    .contains("\"directory\":true", "\"university\":false");
         }
     }
 

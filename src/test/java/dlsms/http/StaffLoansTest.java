@@ -1,7 +1,6 @@
 package dlsms.http;
 
 import static dlsms.http.StaffAtLoans.row;
-import static dlsms.http.TermLibrary.NUMBER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
@@ -47,11 +46,13 @@ class StaffLoansTest {
             addPlaces();
             lendASeatThatIsReserved();
             int allocation = announce();
-            draw(allocation);
-            changeTheAllocation();
+            enterNumbersThatDiffer(allocation);
+            enterTheSubstitute(allocation);
+            changeTheAllocation(allocation);
             workAtTheDesk();
             getAnOverdueKeyBack();
             cancelInOtherLanguagesOnAPhone(allocation);
+            pageThroughManyLoans();
             assertThat(browser.complaints()).singleElement().asString().contains("/v1/loans");
         }
     }
@@ -89,6 +90,7 @@ class StaffLoansTest {
                 "dialog [name=last_day]",
                 LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(40).toString());
         browser.press("dialog button.main");
+        browser.await("dialog [role=alert]", "Reservations in this period: 1.");
         browser.press("dialog [name=cancel_reservations]");
         looksWell("lend");
         staff.confirm();
@@ -102,9 +104,12 @@ class StaffLoansTest {
         browser.await(".no-applicants", "Nobody could apply");
         browser.press("#add-weight");
         browser.keys("doctoral");
-        browser.set("[name=substitute-from]", "lottery");
-        browser.fill("[name=substitute-name]", "Lotto on Saturday");
-        browser.fill("[name=substitute-url]", "https://lotto.example.org/");
+        Object proposed = browser.ask("return document.querySelector('[name=number-time]').value");
+        browser.set("[name=number-from]", "lottery");
+        browser.awaitThat("return document.querySelector('[name=number-time]').value === ''");
+        browser.set("[name=number-time]", proposed.toString());
+        browser.fill("[name=number-name]", "Lotto on Saturday");
+        browser.fill("[name=number-url]", "https://lotto.example.org/");
         browser.press("[data-group^=Basement]");
         browser.press("#review");
         browser.await("[role=alert]", "Choose at least one place.");
@@ -121,8 +126,8 @@ class StaffLoansTest {
         browser.await("h1", "Lockers <b>for</b> the summer");
         JsonObject terms = library.anybodyReads("/v1/allocations/" + allocation).getAsJsonObject("terms");
         assertThat(terms.get("weights").toString()).isEqualTo("[{\"group\":\"doctoral\",\"weight\":2}]");
-        assertThat(terms.getAsJsonObject("substitute").get("count").getAsInt()).isEqualTo(6);
-        isTheRoundOfItsTime(terms.getAsJsonObject("number"));
+        assertThat(terms.getAsJsonObject("number").get("count").getAsInt()).isEqualTo(6);
+        isTheRoundOfItsTime(terms.getAsJsonObject("substitute"));
         return allocation;
     }
 
@@ -133,32 +138,41 @@ class StaffLoansTest {
                 .isEqualTo(Instant.parse("2026-04-05T23:17:00Z").plusSeconds(30 * (round - 6_000_000)));
     }
 
-    private void draw(int allocation) {
+    private void enterNumbersThatDiffer(int allocation) {
         for (int student = 1; student <= 3; student++) {
             library.apply(student, "/v1/allocations/" + allocation, List.of(1, 2));
         }
-        String number = library.numberFor(1, 2, 3);
         staff.leave();
         library.later(Duration.ofDays(1));
         library.later(Duration.ofDays(1));
-        staff.enterNumber(library.desk(1), allocation, NUMBER);
+        library.byDesk(1, "/v1/allocations/" + allocation + ":enterNumber", "{'number':'1 2 3 4 5 6'}");
         staff.visit(clerk, "today");
-        browser.press(".needs-staff a[href='#loans/allocations/" + allocation + "']");
-        browser.await(".entries", "Dana Desk");
-        assertThat(browser.text()).doesNotContain(NUMBER);
+        browser.find(".needs-staff a[href='#loans/allocations/" + allocation + "']");
+        looksWell("today");
+        staff.enterNumber(clerk, allocation, "7 5 4 3 2 1");
+        browser.await(".differ", "The entries differ");
+        assertThat(browser.find(".entries").getText())
+                .contains("Dana Desk", "1-2-3-4-5-7")
+                .doesNotContain("1-2-3-4-5-6");
+        looksWell("number");
+    }
+
+    private void enterTheSubstitute(int allocation) {
+        String number = library.numberFor(1, 2, 3);
+        staff.leave();
+        library.later(Duration.ofDays(4));
+        staff.enterNumber(library.desk(1), allocation, number);
+        browser.await(".substituted", "its substitute decides");
         browser.fill("[name=number]", "{\"round\":7,\"randomness\":\"" + number + "\"}");
         browser.press(".number-entry button.main");
         browser.await("[role=alert]", "another round");
-        browser.fill("[name=number]", number);
-        browser.press(".number-entry button.main");
-        browser.await(".differ", "The entries differ");
-        looksWell("number");
-        staff.enterNumber(library.desk(1), allocation, number);
+        String round = browser.find(".number-entry a").getText().replace("drand #", "");
+        staff.enterNumber(clerk, allocation, "{\"round\":%s,\"randomness\":\"%s\"}".formatted(round, number));
         browser.await(row(THIRD), "In line");
     }
 
-    private void changeTheAllocation() {
-        staff.visit(clerk, "loans/allocations/1");
+    private void changeTheAllocation(int allocation) {
+        staff.visit(clerk, "loans/allocations/" + allocation);
         browser.press(row(ALICE) + " [data-does=accept]");
         staff.confirm();
         browser.await(row(ALICE), "Accepted");
@@ -232,15 +246,23 @@ class StaffLoansTest {
     }
 
     private void cancelInOtherLanguagesOnAPhone(int allocation) {
-        browser.resize(320, 900);
         browser.set(".menu footer select", "de");
         browser.await(row(THIRD), "Code muss geändert werden");
+        browser.resize(320, 1_200);
         looksWell("de-loans");
-        staff.visit(clerk, "loans/announce");
+        browser.press(".tabs a[href='#loans/places']");
+        browser.press("[data-place=L010]");
+        browser.press("dialog [data-does=repair]");
+        browser.await("[data-place=L010]", "Frei");
+        looksWell("de-places");
+        browser.press(".tabs a[href='#loans/allocations']");
+        browser.press("a[href='#loans/announce']");
         browser.await(".group-choice", "Schließfächer");
+        assertThat(browser.ask("return innerWidth")).isEqualTo(320L);
         looksWell("de-announce");
         browser.set(".menu footer select", "zh");
         browser.await("h1", "发布抽签");
+        browser.resize(320, 1_200);
         browser.press(".tabs a[href='#loans/allocations']");
         browser.press("tbody a[href='#loans/allocations/" + allocation + "']");
         browser.find(row(BOB));
@@ -249,6 +271,25 @@ class StaffLoansTest {
         staff.confirm();
         browser.await("[data-stage=CANCELLED]", "原因：馆舍维修");
         looksWell("zh-cancelled");
+    }
+
+    private void pageThroughManyLoans() {
+        LocalDate day =
+                LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC).plusDays(1);
+        for (int place = 101; place <= 151; place++) {
+            library.staff(
+                    "/v1/loans", "{'place_id':%d,'user':'5','first_day':'%s','last_day':'%<s'}".formatted(place, day));
+        }
+        browser.press(".tabs a[href='#loans']");
+        browser.press("[data-filter=WITHOUT_KEY]");
+        browser.find(".list-end[aria-busy=false] #more");
+        browser.ask("URL.createObjectURL = (file) => { file.text().then((text) => { window.saved = text; }); };"
+                + "HTMLAnchorElement.prototype.click = () => {};");
+        browser.press("#save");
+        browser.awaitThat("return window.saved?.includes('L151')");
+        assertThat(browser.text()).contains("L150").doesNotContain("L151");
+        browser.press("#more");
+        browser.awaitThat("return document.querySelectorAll('tbody tr').length === 51");
     }
 
     private void giveAPublicReason(String reason) {

@@ -30,6 +30,7 @@ class StaffPagesTest {
             "people",
             "waiting",
             "approvals",
+            "loans",
             "reports",
             "library",
             "messages",

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
-import { say } from '../words.js';
+import { count, say } from '../words.js';
 import { desk, look } from './desk.js';
 import { momentName, table, termName, wordFor } from './loan-parts.js';
 import { sourceFact } from './number-source.js';
@@ -50,6 +50,6 @@ export const termFacts = (terms) => [
   ['lending.substitute', sourceFact(terms.substitute)],
   ['lending.answer-hours', String(terms.answer_hours)],
   ['lending.extension', terms.extension_days
-    ? say('lending.extension-up-to', { count: terms.extension_days }) : say('lending.no-extension')],
+    ? count('lending.extension-one', 'lending.extension-many', terms.extension_days) : say('lending.no-extension')],
   ['lending.note', terms.note],
 ];

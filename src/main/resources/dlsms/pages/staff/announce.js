@@ -1,7 +1,6 @@
 /** The form for a new allocation. Staff read a summary before they announce it, because nobody can change it later. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../api.js';
 import { signInWays } from '../session.js';
 import { date, libraryNow, moment, time, zoneNow } from '../times.js';
 import { plain, say } from '../words.js';
@@ -9,7 +8,7 @@ import { termFacts } from './allocations.js';
 import { chosenGroups, forgetPlaces, loadPlaces, placeChoice } from './announce-places.js';
 import { close, desk, open, show } from './desk.js';
 import {
-  dayMillis, daysAfter, extensionField, facts, numberField, reservationsBox, termFields, termProblem,
+  dayMillis, daysAfter, extensionField, facts, numberField, post, reservationsBox, termFields, termProblem,
 } from './loan-parts.js';
 import { momentField, momentOf, sourceFields, sourceOf } from './number-source.js';
 import { field, fields, form, select, valuesOf } from './parts.js';
@@ -75,17 +74,23 @@ function follow() {
   const values = shown ? valuesOf(shown) : state.values;
   if (JSON.stringify(values) !== JSON.stringify(state.values)) {
     state.values = values;
-    propose('number-time', values.deadline, 1);
-    propose('substitute-time', values['number-time'], usual.substituteDays);
+    propose('number', values.deadline, 1);
+    propose('substitute', values['number-time'], usual.substituteDays);
     show();
   }
 }
 
-/** @param {string} name @param {string} earlier the value of the field before @param {number} days */
+/**
+ * Proposes the time of a round of drand. A lottery gets none: a time later than its real draw would let people know the
+ * number too early.
+ *
+ * @param {string} name @param {string} earlier the value of the field before @param {number} days
+ */
 function propose(name, earlier, days) {
   const start = momentOf(earlier);
-  if (start && !state.touched.has(name)) {
-    state.proposed[name] = new Date(start.getTime() + days * dayMillis);
+  if (!state.touched.has(`${name}-time`)) {
+    const isRound = state.values[`${name}-from`] === 'drand';
+    state.proposed[name] = start && isRound ? new Date(start.getTime() + days * dayMillis) : undefined;
   }
 }
 
@@ -136,10 +141,10 @@ const when = () => html`
     <p class="small">${say('lending.number-how', { zone: zoneNow() ?? '' })}</p>
     ${momentField(say('lending.deadline'), 'deadline', state.proposed.deadline)}
     <fieldset><legend>${say('lending.number')}</legend>
-      ${sourceFields('number', state.values, state.proposed['number-time'])}</fieldset>
+      ${sourceFields('number', state.values, state.proposed.number)}</fieldset>
     <fieldset><legend>${say('lending.substitute')}</legend>
       <p class="small">${say('lending.substitute-how')}</p>
-      ${sourceFields('substitute', state.values, state.proposed['substitute-time'])}</fieldset>
+      ${sourceFields('substitute', state.values, state.proposed.substitute)}</fieldset>
   </section>`;
 
 // The summary --------------------------------------------------------------------------------------------------------
@@ -215,7 +220,7 @@ const summary = (terms, groups) => form(terms.title, html`
       terms, place_ids: groups.flatMap((group) => group.places.map((each) => each.id)),
       cancel_reservations: Boolean(values.cancel_reservations),
     };
-    const { id } = await ask('/v1/allocations', { verb: 'POST', body });
+    const { id } = await post('/v1/allocations', body);
     close();
     location.hash = `loans/allocations/${id}`;
   },

@@ -1,7 +1,7 @@
 /** The names and elements that the pages of long loans and allocations share. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { ask } from '../api.js';
+import { ask, Problem } from '../api.js';
 import { clock, date, time } from '../times.js';
 import { byName, locale, say } from '../words.js';
 import { refreshAttention } from './attention.js';
@@ -65,10 +65,18 @@ export function inGroups(places) {
 
 /** Sends a change, closes the dialog, and loads the page again. @param {string} address @param {object} body */
 export async function change(address, body = {}) {
-  const answer = await ask(address, { verb: 'POST', body });
+  const answer = await post(address, body);
   changed();
   return answer;
 }
+
+/** @param {string} address @param {object} body */
+export const post = (address, body) => ask(address, { verb: 'POST', body }).catch((error) => {
+  if (error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS') {
+    error.message = say('lending.are-reserved', error.details); // the usual sentence is about closing a seat
+  }
+  throw error;
+});
 
 export function changed() {
   if (desk.dialog) {

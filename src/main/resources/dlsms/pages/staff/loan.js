@@ -3,7 +3,7 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { date, time } from '../times.js';
 import { say } from '../words.js';
-import { attempt, open, show } from './desk.js';
+import { attempt, desk, open, show } from './desk.js';
 import {
   change, dayName, daysAfter, facts, holderName, momentName, placeInArea, placeName, publicReason, termName, wordFor,
 } from './loan-parts.js';
@@ -107,8 +107,15 @@ function handOver(loan) {
     ${box(say('lending.is-code'), 'is_code', isCode, () => { isCode = !isCode; show(); })}
     ${loan.allocation_id ? html`<p class="small">${say('lending.key-settles')}</p>` : nothing}`, {
     text: say('lending.hand-over-now'),
-    said: say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', names(loan)),
-    send: (values) => post(loan, 'handOver', { key: values.key, is_code: isCode }),
+    send: async (values) => {
+      const now = await post(loan, 'handOver', { key: values.key, is_code: isCode });
+      // The holder may have moved to a better wish since the list was loaded.
+      if (now.place.id === loan.place.id) {
+        desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', names(loan));
+      } else {
+        desk.problem = say('lending.has-moved', names(now));
+      }
+    },
   }));
 }
 

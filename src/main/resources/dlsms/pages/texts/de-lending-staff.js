@@ -23,6 +23,8 @@ export const texts = {
   'lending.last-day': 'Letzter Tag',
   'lending.extension-days': 'Tage der Verlängerung (0: keine)',
   'lending.bad-term': 'Der letzte Tag darf nicht vor dem ersten liegen, und eine Leihe dauert höchstens {days} Tage.',
+  'lending.are-reserved': 'Reservierungen in diesem Zeitraum: {reservations}. Verlegen Sie sie zuerst, oder setzen Sie '
+    + 'unten das Häkchen, um sie zu stornieren.',
   'lending.cancel-reservations': 'Reservierungen in diesem Zeitraum stornieren. Die Betroffenen erfahren es.',
   'lending.number-waits': 'Die Verlosung „{title}“ wartet auf ihre öffentliche Zahl.',
   'lending.overdue-one': '{count} Schlüssel oder Code ist überfällig.',
@@ -66,6 +68,8 @@ export const texts = {
   'lending.code-how': 'Nennen Sie der Person den Code. Tippen Sie ihn nirgends ein: Er wird nie gespeichert.',
   'lending.key-settles': 'Mit Schlüssel oder Code bleibt die Person an diesem Platz und rückt auf keinen besseren '
     + 'Wunsch mehr nach.',
+  'lending.has-moved': '{name} ist gerade auf einen besseren Wunsch nachgerückt: {place}. Geben Sie Schlüssel oder '
+    + 'Code dieses Platzes aus, und berichtigen Sie wenn nötig die Schlüsselnummer.',
   'lending.said-key-given': '{name} hat den Schlüssel: {place}.',
   'lending.said-code-given': '{name} kennt den Code: {place}.',
   'lending.key-back': 'Schlüssel ist zurück',
@@ -199,7 +203,8 @@ export const texts = {
     + 'lässt sich nur absagen.',
   'lending.begins-early': 'Der Zeitraum beginnt vor der Ziehung. Seine ersten Tage gehen also verloren.',
   'lending.extension': 'Verlängerung',
-  'lending.extension-up-to': 'Einmal; Tage höchstens: {count}',
+  'lending.extension-one': 'Einmal, um {count} Tag',
+  'lending.extension-many': 'Einmal, um bis zu {count} Tage',
   'lending.no-extension': 'Keine',
   'lending.announce-now': 'Verbindlich ankündigen',
   'lending.said-announced': 'Die Verlosung ist angekündigt.',

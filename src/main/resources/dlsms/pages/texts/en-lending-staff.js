@@ -22,6 +22,8 @@ export const texts = {
   'lending.last-day': 'Last day',
   'lending.extension-days': 'Days of extension (0: none)',
   'lending.bad-term': 'The last day can’t be before the first, and a loan has at most {days} days.',
+  'lending.are-reserved': 'Reservations in this period: {reservations}. Move them first, or tick the box below to '
+    + 'cancel them.',
   'lending.cancel-reservations': 'Cancel the reservations in this period. The people are told.',
   'lending.number-waits': 'The allocation “{title}” waits for its public number.',
   'lending.overdue-one': '{count} key or code is overdue.',
@@ -63,6 +65,8 @@ export const texts = {
   'lending.is-code': 'The place has a code instead of a key',
   'lending.code-how': 'Tell the person the code. Don’t type it anywhere: it is never stored.',
   'lending.key-settles': 'With the key or code the person stays at this place, and no longer moves to a better wish.',
+  'lending.has-moved': '{name} has just moved to a better wish: {place}. Hand over the key or code of that place, and '
+    + 'correct the key’s number if need be.',
   'lending.said-key-given': '{name} has the key: {place}.',
   'lending.said-code-given': '{name} has the code: {place}.',
   'lending.key-back': 'Key is back',
@@ -191,7 +195,8 @@ export const texts = {
     + 'only be cancelled.',
   'lending.begins-early': 'The period begins before the draw, so its first days are lost.',
   'lending.extension': 'Extension',
-  'lending.extension-up-to': 'Once; days at most: {count}',
+  'lending.extension-one': 'Once, by {count} day',
+  'lending.extension-many': 'Once, by up to {count} days',
   'lending.no-extension': 'None',
   'lending.announce-now': 'Announce',
   'lending.said-announced': 'The allocation is announced.',
