@@ -6,13 +6,16 @@ import dlsms.server.FatalCondition;
 import dlsms.wire.v1.AreaReport;
 import dlsms.wire.v1.BranchReport;
 import dlsms.wire.v1.GetBranchReportRequest;
+import dlsms.wire.v1.LoanReport;
 import dlsms.wire.v1.ReportServiceGrpc;
 import dlsms.wire.v1.UseSummary;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +39,8 @@ final class ReportCommand implements Callable<Integer> {
             "RESERVATIONS",
             "CHECK-INS",
             "NO-SHOWS");
+    private static final List<String> LOANS_HEADER =
+            List.of("LONG LOANS", "PLACES", "LENT NOW", "OUT OF ORDER", "OVERDUE KEYS");
     private static final int HOUR_MINUTES = 60;
     private static final int PERCENT = 100;
 
@@ -97,7 +102,8 @@ final class ReportCommand implements Callable<Integer> {
         rows.add(row("year", report.getSummary()));
         return report.getBranch() + ", " + report.getFirstDay() + " to " + report.getLastDay() + "\n"
                 + TextTable.of(YEAR_HEADER, rows, row -> row)
-                + "Occupancy is the mean share of seats in use while they were open (ISO 11620). Hours are seat hours.";
+                + "Occupancy is the mean share of seats in use while they were open (ISO 11620). Hours are seat hours."
+                + lentText(report);
     }
 
     private static List<String> row(String name, UseSummary use) {
@@ -113,9 +119,30 @@ final class ReportCommand implements Callable<Integer> {
                 Integer.toString(use.getNoShows()));
     }
 
-    private static String text(BranchReport report) {
+    static String text(BranchReport report) {
         return report.getBranch() + ", " + report.getFirstDay() + " to " + report.getLastDay() + "\n"
-                + TextTable.of(HEADER, report.getAreasList(), ReportCommand::row);
+                + TextTable.of(HEADER, report.getAreasList(), ReportCommand::row) + lentText(report);
+    }
+
+    /** Is empty for a branch without long loans. */
+    private static String lentText(BranchReport report) {
+        String seats = report.getAreasList().stream()
+                .filter(area -> area.getLentSeats() > 0)
+                .map(area -> "\nLent seats in %s: %d. Their %d seat hours so far don't count as open."
+                        .formatted(area.getArea(), area.getLentSeats(), area.getPastLentMinutes() / HOUR_MINUTES))
+                .collect(Collectors.joining());
+        return report.getLoansCount() == 0
+                ? seats
+                : seats + "\n" + TextTable.of(LOANS_HEADER, report.getLoansList(), ReportCommand::loanRow);
+    }
+
+    private static List<String> loanRow(LoanReport kind) {
+        return List.of(
+                kind.getKind().name().toLowerCase(Locale.ROOT),
+                Integer.toString(kind.getPlaces()),
+                Integer.toString(kind.getLent()),
+                Integer.toString(kind.getOutOfOrder()),
+                Integer.toString(kind.getOverdueKeys()));
     }
 
     private static List<String> row(AreaReport area) {

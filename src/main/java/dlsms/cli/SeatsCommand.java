@@ -49,7 +49,7 @@ final class SeatsCommand {
                 seat.getBranch(),
                 seat.getArea(),
                 seat.getFeaturesCount() == 0 ? "-" : String.join(",", seat.getFeaturesList()),
-                seat.getState().name().toLowerCase(Locale.ROOT),
+                seat.getLent() ? "lent" : seat.getState().name().toLowerCase(Locale.ROOT),
                 available(seat));
     }
 

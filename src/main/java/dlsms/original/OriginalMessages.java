@@ -31,13 +31,15 @@ final class OriginalMessages {
 
     static Seat seat(Seats.SeatView view) {
         dlsms.seat.Seat seat = view.seat();
+        // The original knows no loans. Somebody has a lent seat, and it is not broken.
+        Seats.Status status = view.status() == Seats.Status.LENT ? Seats.Status.OCCUPIED : view.status();
         return Seat.newBuilder()
                 .setId(seat.id().value())
                 .setBranch(seat.branch())
                 .setArea(seat.area())
                 .setHasPower(seat.power())
                 .setHasMonitor(seat.monitor())
-                .setStatus(view.status().name())
+                .setStatus(status.name())
                 .setIsAvailable(view.available())
                 .build();
     }

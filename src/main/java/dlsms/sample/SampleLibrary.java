@@ -53,10 +53,14 @@ public final class SampleLibrary implements AutoCloseable {
                 && (furnishing.hasAccount("S2021010") || furnishing.isDone());
     }
 
-    /** Adds the seats, plans, rules and people, unless they are there. */
+    /** Adds the seats, plans, rules, people and loans, unless they are there. */
     public void furnish(String staffPassword) {
         if (!furnishing.isDone()) {
             furnishing.run(staffPassword);
+        }
+        var lending = new Lending(calls);
+        if (!lending.isDone()) {
+            lending.run();
         }
     }
 

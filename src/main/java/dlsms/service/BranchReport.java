@@ -30,6 +30,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
 
 /** How the seats of a branch were used, by area, weekday and hour of its local time. One thread. */
 public final class BranchReport {
@@ -42,7 +43,7 @@ public final class BranchReport {
     private final Map<SeatId, Seat> seats = new HashMap<>();
     private final Map<String, Calendar> calendars = new TreeMap<>();
     private final Map<String, Area> areas = new TreeMap<>(PlainText.ORDER);
-    private final SortedMap<LocalDate, Minutes> days = new TreeMap<>();
+    private final SortedMap<LocalDate, SeatMinutes> days = new TreeMap<>();
     private final Attendance attendance = new Attendance();
     private final SeatCounts inUse;
     private final BitSet counted = new BitSet();
@@ -55,8 +56,9 @@ public final class BranchReport {
     public static final class Area {
 
         private final String name;
-        private final Map<Hour, Minutes> hours = new TreeMap<>();
+        private final Map<Hour, SeatMinutes> hours = new TreeMap<>();
         private int seats;
+        private int lentSeats;
         private final Map<Figure, Long> sums = new EnumMap<>(Figure.class);
         private final Map<Integer, Long> proven = new HashMap<>();
         private final SortedMap<Integer, Long> waits = new TreeMap<>();
@@ -71,9 +73,14 @@ public final class BranchReport {
             return name;
         }
 
-        /** Those that are not closed now. */
+        /** Counts the seats that are not closed now, and have not been lent for the whole period so far. */
         public int seats() {
             return seats;
+        }
+
+        /** Counts the seats that are lent in some part of the period. */
+        public int lentSeats() {
+            return lentSeats;
         }
 
         /** All that begin in the period, whatever became of them. */
@@ -129,19 +136,14 @@ public final class BranchReport {
         }
 
         /** By weekday, then by hour. */
-        public Map<Hour, Minutes> hours() {
+        public Map<Hour, SeatMinutes> hours() {
             return hours;
         }
 
         /** Of the whole time. */
-        public Minutes total() {
-            var total = new Minutes();
-            hours.values().forEach(each -> {
-                total.open += each.open;
-                total.pastOpen += each.pastOpen;
-                total.reserved += each.reserved;
-                total.used += each.used;
-            });
+        public SeatMinutes total() {
+            var total = new SeatMinutes();
+            hours.values().forEach(total::add);
             return total;
         }
 
@@ -149,8 +151,8 @@ public final class BranchReport {
             return sums.getOrDefault(figure, 0L);
         }
 
-        private Minutes at(LocalDateTime local) {
-            return hours.computeIfAbsent(new Hour(local.getDayOfWeek(), local.getHour()), any -> new Minutes());
+        private SeatMinutes at(LocalDateTime local) {
+            return hours.computeIfAbsent(new Hour(local.getDayOfWeek(), local.getHour()), any -> new SeatMinutes());
         }
     }
 
@@ -163,60 +165,60 @@ public final class BranchReport {
         }
     }
 
-    /** Minutes of seats. */
-    public static final class Minutes {
-        private long open;
-        private long pastOpen;
-        private long reserved;
-        private long used;
-
-        /** In which seats could be had. */
-        public long open() {
-            return open;
-        }
-
-        /** Returns the open minutes that have passed. */
-        public long pastOpen() {
-            return pastOpen;
-        }
-
-        /** In which seats were somebody's. */
-        public long reserved() {
-            return reserved;
-        }
-
-        /** In which somebody was there. */
-        public long used() {
-            return used;
-        }
-    }
-
     /** @param calendar when the place of a seat is open */
     BranchReport(Slot when, Instant now, Collection<Seat> ofBranch, Function<Seat, Calendar> calendar) {
         this.when = when;
         this.now = now;
         this.past = when.within(new Slot(when.start(), now));
         this.inUse = new SeatCounts(past);
+        Map<Offered, Integer> alike = new HashMap<>(); // Hundreds of seats have the same times.
+        Slot soFar = past.length().isPositive() ? past : when;
         for (Seat seat : ofBranch) {
             seats.put(seat.id(), seat);
             calendars.computeIfAbsent(seat.area(), any -> calendar.apply(seat));
-            areas.computeIfAbsent(seat.area(), name -> new Area(name, past)).seats += seat.maintenance() ? 0 : 1;
+            Area area = areas.computeIfAbsent(seat.area(), name -> new Area(name, past));
+            boolean isAlwaysLent = seat.lentIn(soFar).map(soFar::within).equals(Optional.of(soFar));
+            area.seats += seat.maintenance() || isAlwaysLent ? 0 : 1;
+            area.lentSeats += seat.lentIn(when).isPresent() ? 1 : 0;
+            times(seat)
+                    .filter(each -> each.isLent() || !seat.maintenance())
+                    .forEach(each -> alike.merge(each, 1, Integer::sum));
         }
-        areas.values().forEach(area -> addOpenTime(area, area.seats));
+        alike.forEach(this::addOpenTime);
     }
 
-    private void addOpenTime(Area area, int count) {
+    /** A seat of the area is lent in this time, or can be reserved. */
+    private record Offered(String area, Slot slot, boolean isLent) {}
+
+    /** Cuts the period into the times in which the seat is lent and those in between. */
+    private Stream<Offered> times(Seat seat) {
+        List<Slot> lent = seat.details().lent().stream()
+                .filter(when::overlaps)
+                .map(when::within)
+                .toList();
+        Stream<Slot> between = Stream.of(when);
+        for (Slot slot : lent) {
+            between = between.flatMap(rest -> rest.without(slot));
+        }
+        return Stream.concat(
+                lent.stream().map(slot -> new Offered(seat.area(), slot, true)),
+                between.map(slot -> new Offered(seat.area(), slot, false)));
+    }
+
+    private void addOpenTime(Offered time, int count) {
+        Area area = areas.get(time.area());
         Calendar calendar = calendars.get(area.name);
-        Instant from = when.start();
-        while (from.isBefore(when.end())) {
-            Instant closes = calendar.openUntil(from, when.end());
+        Instant from = time.slot().start();
+        Instant end = time.slot().end();
+        while (from.isBefore(end)) {
+            Instant closes = calendar.openUntil(from, end);
             var open = new Slot(from, closes);
-            eachHour(area, open, (local, minutes) -> area.at(local).open += minutes * count);
+            eachHour(area, open, (local, minutes) -> area.at(local).addOpen(minutes * count, time.isLent()));
             eachHour(area, open.within(past), (local, minutes) -> {
-                area.at(local).pastOpen += minutes * count;
-                on(local).pastOpen += minutes * count;
+                area.at(local).addPast(minutes * count, time.isLent());
+                on(local).addPast(minutes * count, time.isLent());
             });
-            from = closes.isBefore(when.end()) ? calendar.nextOpening(closes).orElse(when.end()) : when.end();
+            from = closes.isBefore(end) ? calendar.nextOpening(closes).orElse(end) : end;
         }
     }
 
@@ -272,17 +274,19 @@ public final class BranchReport {
             case WAITS -> area.waits.merge(key, amount, Long::sum);
             case LATE_CHECK_INS -> attendance.addLate(key, amount);
             case FREED_SECONDS -> attendance.addFreed(key, amount);
-            case RESERVED_MINUTES -> area.at(day.atTime(key, 0)).reserved += amount;
+            case RESERVED_MINUTES -> area.at(day.atTime(key, 0)).addReserved(amount);
             case USED_MINUTES -> {
-                area.at(day.atTime(key, 0)).used += amount;
-                on(day.atStartOfDay()).used += amount;
+                area.at(day.atTime(key, 0)).addUsed(amount);
+                on(day.atStartOfDay()).addUsed(amount);
             }
             case RESERVED_CHANGES -> area.reservedSeats.change(minute(area, day, key), (int) amount);
             case USED_CHANGES -> inUse.change(minute(area, day, key), (int) amount);
             case SEATS -> {
                 Seat seat = seats.get(new SeatId(key));
                 if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // it was open then
-                    addOpenTime(area, 1);
+                    times(seat)
+                            .filter(each -> !each.isLent())
+                            .forEach(each -> addOpenTime(new Offered(area.name, each.slot(), false), 1));
                 }
             }
         }
@@ -292,8 +296,8 @@ public final class BranchReport {
         return calendars.get(area.name).begin(day).plus(Duration.ofMinutes(minute));
     }
 
-    private Minutes on(LocalDateTime local) {
-        return days.computeIfAbsent(local.toLocalDate(), any -> new Minutes());
+    private SeatMinutes on(LocalDateTime local) {
+        return days.computeIfAbsent(local.toLocalDate(), any -> new SeatMinutes());
     }
 
     /** Cuts what of the slot lies in the report's time at the full hours of the place. */
@@ -314,7 +318,7 @@ public final class BranchReport {
     }
 
     /** Returns the minutes of all areas that were used, and the open ones that have passed, by local day. */
-    public SortedMap<LocalDate, Minutes> days() {
+    public SortedMap<LocalDate, SeatMinutes> days() {
         return days;
     }
 

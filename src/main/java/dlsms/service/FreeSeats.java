@@ -28,7 +28,7 @@ public final class FreeSeats {
         this.gateway = gateway;
     }
 
-    /** A branch with its areas, or an area. @param seats those that are not closed */
+    /** A branch with its areas, or an area. @param seats those that are neither closed nor lent */
     public record Place(String id, PlaceDetails details, int seats, int free, boolean open, List<Place> areas) {}
 
     private record Count(Slot valid, CompletableFuture<Result<List<Place>>> branches) {}

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Reports as files for a spreadsheet. */
 public enum ReportTables {
     /** A row for each hour of each weekday, by area. */
-    HOURS("area", "weekday", "hour", "open_minutes", "reserved_minutes", "used_minutes") {
+    HOURS("area", "weekday", "hour", "open_minutes", "reserved_minutes", "used_minutes", "lent_minutes") {
         @Override
         Stream<List<String>> rows(Report report) {
             return report.areas().stream().flatMap(this::rows);
@@ -24,7 +24,8 @@ public enum ReportTables {
                             entry.getKey().hour(),
                             entry.getValue().open(),
                             entry.getValue().reserved(),
-                            entry.getValue().used()));
+                            entry.getValue().used(),
+                            entry.getValue().lent()));
         }
     },
 
@@ -44,7 +45,9 @@ public enum ReportTables {
             "proven_network",
             "proven_code",
             "proven_desk",
-            "proven_gate") {
+            "proven_gate",
+            "lent_seats",
+            "lent_minutes") {
         @Override
         Stream<List<String>> rows(Report report) {
             return report.areas().stream().flatMap(this::rows);
@@ -67,7 +70,9 @@ public enum ReportTables {
                     area.proven(Proof.NETWORK),
                     area.proven(Proof.CODE),
                     area.proven(Proof.DESK),
-                    area.proven(Proof.GATE)));
+                    area.proven(Proof.GATE),
+                    area.lentSeats(),
+                    area.total().lent()));
         }
     },
 
@@ -83,7 +88,8 @@ public enum ReportTables {
             "reservations",
             "used",
             "no_shows",
-            "cancelled") {
+            "cancelled",
+            "lent_minutes") {
         @Override
         Stream<List<String>> rows(Report report) {
             return Stream.concat(report.months().stream(), Stream.of(report.summary()))
@@ -101,7 +107,22 @@ public enum ReportTables {
                             each.reservations(),
                             each.used(),
                             each.noShows(),
-                            each.cancelled()));
+                            each.cancelled(),
+                            each.lentMinutes()));
+        }
+    },
+
+    /** It has a row for each kind of place for long loans, with the figures of the present. */
+    LOANS("kind", "places", "lent", "out_of_order", "overdue_keys") {
+        @Override
+        Stream<List<String>> rows(Report report) {
+            return report.loans().stream()
+                    .map(each -> row(
+                            Stream.of(each.kind().name()),
+                            each.places(),
+                            each.lent(),
+                            each.outOfOrder(),
+                            each.overdueKeys()));
         }
     };
 

@@ -60,6 +60,7 @@ public final class Reports {
      * The figures of a branch for some days.
      *
      * @param branch in its own spelling
+     * @param loans are those of the present, whatever the days
      * @param calendar of the branch
      * @param isIncomplete reservations of these days may have been deleted, or were not read
      */
@@ -69,6 +70,7 @@ public final class Reports {
             LocalDate last,
             BranchReport figures,
             List<Attendance.Group> groups,
+            List<LoanFigures> loans,
             Calendar calendar,
             boolean isIncomplete) {
 
@@ -103,7 +105,7 @@ public final class Reports {
     private CompletableFuture<Result<Report>> of(Call call, String branch, Days days, int repeats) {
         Instant now = gateway.now();
         History history = gateway.machine().history();
-        return gateway.read(call, state -> Moment.of(state, branch, history.version()))
+        return gateway.read(call, state -> Moment.of(state, branch, history.version(), now))
                 .thenCompose(result -> result.flatMap(moment -> moment.period(days, now))
                         .then(period -> gateway.aside(() -> report(period, now))
                                 .thenCompose(report -> repeats > 0
@@ -127,16 +129,19 @@ public final class Reports {
             Calendars calendars,
             int last,
             List<User> users,
+            List<LoanFigures> loans,
             int retentionDays,
             long version) {
 
-        static Moment of(SeatState state, String typed, long version) {
+        static Moment of(SeatState state, String typed, long version, Instant now) {
+            Optional<String> branch = state.places().namedBranch(typed);
             return new Moment(
-                    state.places().namedBranch(typed),
+                    branch,
                     state.timetable(),
                     state.calendars(),
                     state.lastIds().reservation(),
                     List.copyOf(state.users()),
+                    LoanFigures.of(state.loans(), branch.orElse(typed), now),
                     state.retention().days(),
                     version);
         }
@@ -194,7 +199,14 @@ public final class Reports {
                 || history.version() != period.moment().version();
         Calendar calendar = calendars.at(new Scope(period.branch(), ""));
         return new Report(
-                period.branch(), period.first(), period.last(), report, groups(period, report), calendar, isIncomplete);
+                period.branch(),
+                period.first(),
+                period.last(),
+                report,
+                groups(period, report),
+                period.moment().loans(),
+                calendar,
+                isIncomplete);
     }
 
     // Below level 2 the retention deleted reservations without adding them to the totals.

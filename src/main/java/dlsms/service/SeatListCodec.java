@@ -31,7 +31,7 @@ import java.util.Optional;
 public final class SeatListCodec implements Codec<SeatList> {
 
     /** Another number, another meaning of the bytes: nodes of different releases share one Redis. */
-    private static final byte FORMAT = 5;
+    private static final byte FORMAT = 6;
 
     private static final byte SEATS = 1;
     private static final byte BRANCHES = 2;

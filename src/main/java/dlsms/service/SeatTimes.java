@@ -1,6 +1,7 @@
 package dlsms.service;
 
 import dlsms.seat.Reservation;
+import dlsms.seat.SeatDetails;
 import dlsms.seat.SeatSchedule;
 import dlsms.seat.Slot;
 import java.time.Instant;
@@ -43,7 +44,9 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
         /** It is held for somebody who waits. */
         OFFERED,
         /** Staff have closed it. */
-        CLOSED;
+        CLOSED,
+        /** It is on long loan, or set aside for an allocation. */
+        LENT;
 
         public boolean isReservation() {
             return this == RESERVED || this == PRESENT;
@@ -86,8 +89,10 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
 
     /** When nobody has reserved it, and nobody can. */
     static Stream<Taken> blocked(SeatSchedule seat) {
-        return Stream.concat(
-                seat.offered().stream().map(slot -> new Taken(slot, Why.OFFERED)),
-                seat.seat().details().closing().stream().map(closing -> new Taken(closing.slot(), Why.CLOSED)));
+        SeatDetails details = seat.seat().details();
+        Stream<Taken> unreservable = Stream.concat(
+                details.closing().stream().map(closing -> new Taken(closing.slot(), Why.CLOSED)),
+                details.lent().stream().map(slot -> new Taken(slot, Why.LENT)));
+        return Stream.concat(seat.offered().stream().map(slot -> new Taken(slot, Why.OFFERED)), unreservable);
     }
 }

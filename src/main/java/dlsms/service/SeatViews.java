@@ -40,7 +40,10 @@ record SeatViews(Instant now, Calendars calendars) {
 
     private Seats.Status status(Seat seat, Holding held) {
         if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
-            return Seats.Status.MAINTENANCE;
+            boolean isClosedByStaff = seat.maintenance()
+                    || seat.details().closing().stream()
+                            .anyMatch(closing -> closing.slot().contains(now));
+            return isClosedByStaff ? Seats.Status.MAINTENANCE : Seats.Status.LENT;
         }
         boolean occupied = held.by()
                 .filter(reservation -> reservation.status() == Reservation.Status.CHECKED_IN)

@@ -84,7 +84,9 @@ public final class Seats {
     public enum Status {
         AVAILABLE,
         OCCUPIED,
-        MAINTENANCE
+        MAINTENANCE,
+        /** It is on long loan or set aside for an allocation, and not closed. */
+        LENT
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.Optional;
  * The figures of a yearly report for some days, over all areas of a branch.
  *
  * @param openMinutes of all seats together, until now
+ * @param lentMinutes are the minutes of the opening hours until now that are not open because seats were lent
  * @param peakSeats the greatest number of seats that were in use at the same time
  */
 public record UseSummary(
@@ -18,6 +19,7 @@ public record UseSummary(
         LocalDate last,
         int openDays,
         long openMinutes,
+        long lentMinutes,
         long usedMinutes,
         int peakSeats,
         int reservations,
@@ -26,15 +28,18 @@ public record UseSummary(
         int cancelled) {
 
     static UseSummary of(BranchReport report, Calendar calendar, LocalDate first, LocalDate last) {
-        Collection<BranchReport.Minutes> days =
+        Collection<SeatMinutes> days =
                 report.days().subMap(first, last.plusDays(1)).values();
         var when = new Slot(calendar.begin(first), calendar.begin(last.plusDays(1)));
         return new UseSummary(
                 first,
                 last,
-                (int) days.stream().filter(day -> day.pastOpen() > 0).count(),
-                days.stream().mapToLong(BranchReport.Minutes::pastOpen).sum(),
-                days.stream().mapToLong(BranchReport.Minutes::used).sum(),
+                (int) days.stream()
+                        .filter(day -> day.pastOpen() + day.pastLent() > 0)
+                        .count(),
+                days.stream().mapToLong(SeatMinutes::pastOpen).sum(),
+                days.stream().mapToLong(SeatMinutes::pastLent).sum(),
+                days.stream().mapToLong(SeatMinutes::used).sum(),
                 report.inUse().peak(when).map(SeatCounts.Peak::seats).orElse(0),
                 report.count(Figure.RESERVATIONS, first, last),
                 report.count(Figure.USED, first, last),

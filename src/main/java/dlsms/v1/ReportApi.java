@@ -4,6 +4,7 @@ import com.google.api.HttpBody;
 import dlsms.grpc.Replies;
 import dlsms.seat.Proof;
 import dlsms.service.Attendance;
+import dlsms.service.LoanFigures;
 import dlsms.service.ReportTables;
 import dlsms.service.Reports;
 import dlsms.service.Result;
@@ -16,6 +17,8 @@ import dlsms.wire.v1.ExportRequest;
 import dlsms.wire.v1.GetBranchReportRequest;
 import dlsms.wire.v1.GroupReport;
 import dlsms.wire.v1.HourReport;
+import dlsms.wire.v1.LoanPlace;
+import dlsms.wire.v1.LoanReport;
 import dlsms.wire.v1.ReportServiceGrpc;
 import dlsms.wire.v1.UseSummary;
 import io.grpc.stub.StreamObserver;
@@ -46,6 +49,7 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
         ReportTables table = switch (request.getTable()) {
             case AREAS -> ReportTables.AREAS;
             case MONTHS -> ReportTables.MONTHS;
+            case LOANS -> ReportTables.LOANS;
             case HOURS, TABLE_UNSPECIFIED, UNRECOGNIZED -> ReportTables.HOURS;
         };
         Replies.send(
@@ -68,6 +72,7 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setLastDay(report.last().toString())
                 .addAllAreas(report.areas().stream().map(ReportApi::message).toList())
                 .addAllMonths(report.months().stream().map(ReportApi::message).toList())
+                .addAllLoans(report.loans().stream().map(ReportApi::message).toList())
                 .setSummary(message(report.summary()))
                 .setNamelessReservations(report.figures().nameless())
                 .setIncomplete(report.isIncomplete());
@@ -113,6 +118,9 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setReservedMinutes(area.total().reserved())
                 .setUsedMinutes(area.total().used())
                 .setPastOpenMinutes(area.total().pastOpen())
+                .setLentSeats(area.lentSeats())
+                .setLentMinutes(area.total().lent())
+                .setPastLentMinutes(area.total().pastLent())
                 .setNoShowMinutes(area.noShowTime().toMinutes())
                 .setNoShowBookedMinutes(area.noShowBookedTime().toMinutes());
         area.reservedSeats().lengths().forEach(length -> message.addMinutesByReservedSeats(length.toMinutes()));
@@ -127,9 +135,20 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                         .setHour(hour.hour())
                         .setOpenMinutes(minutes.open())
                         .setPastOpenMinutes(minutes.pastOpen())
+                        .setLentMinutes(minutes.lent())
                         .setReservedMinutes(minutes.reserved())
                         .setUsedMinutes(minutes.used())));
         return message.build();
+    }
+
+    private static LoanReport message(LoanFigures figures) {
+        return LoanReport.newBuilder()
+                .setKind(LoanPlace.Kind.valueOf(figures.kind().name()))
+                .setPlaces(figures.places())
+                .setLent(figures.lent())
+                .setOutOfOrder(figures.outOfOrder())
+                .setOverdueKeys(figures.overdueKeys())
+                .build();
     }
 
     private static UseSummary message(dlsms.service.UseSummary summary) {
@@ -138,6 +157,7 @@ final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
                 .setLastDay(summary.last().toString())
                 .setOpenDays(summary.openDays())
                 .setPastOpenMinutes(summary.openMinutes())
+                .setPastLentMinutes(summary.lentMinutes())
                 .setUsedMinutes(summary.usedMinutes())
                 .setPeakSeats(summary.peakSeats())
                 .setReservations(summary.reservations())

@@ -39,6 +39,7 @@ final class SeatMessages {
                 .setLabel(seat.label())
                 .addAllFeatures(features(seat))
                 .setState(state(view))
+                .setLent(view.status() == Seats.Status.LENT)
                 .setAvailable(view.available())
                 .setRetired(seat.details().retired());
         seat.details().closing().map(SeatMessages::closing).ifPresent(message::setClosing);
@@ -52,6 +53,9 @@ final class SeatMessages {
             times.until().map(Convert::timestamp).ifPresent(message::setAvailableUntil);
         }
         times.taken().forEach(taken -> message.addTaken(taken(taken)));
+        seat.details()
+                .lent()
+                .forEach(slot -> message.addLentPeriods(taken(new SeatTimes.Taken(slot, SeatTimes.Why.LENT))));
         times.moreFrom().map(Convert::timestamp).ifPresent(message::setMoreTakenFrom);
         return message.build();
     }
@@ -70,7 +74,7 @@ final class SeatMessages {
 
     private static Seat.State state(Seats.SeatView view) {
         return switch (view.status()) {
-            case MAINTENANCE -> Seat.State.CLOSED;
+            case MAINTENANCE, LENT -> Seat.State.CLOSED;
             case OCCUPIED -> Seat.State.OCCUPIED;
             case AVAILABLE -> view.times().orElseThrow().held() ? Seat.State.RESERVED : Seat.State.FREE;
         };
@@ -90,7 +94,8 @@ final class SeatMessages {
                 .setEndTime(Convert.timestamp(taken.slot().end()))
                 .setCheckedIn(taken.why() == SeatTimes.Why.PRESENT)
                 .setOffered(taken.why() == SeatTimes.Why.OFFERED)
-                .setClosed(taken.why() == SeatTimes.Why.CLOSED)
+                .setClosed(taken.why() == SeatTimes.Why.CLOSED || taken.why() == SeatTimes.Why.LENT)
+                .setLent(taken.why() == SeatTimes.Why.LENT)
                 .build();
     }
 

@@ -2,7 +2,7 @@
 
 import { html, nothing, svg } from './lib/lit-html.js';
 import { isRoom, nameOf } from './standing.js';
-import { clock, libraryNow, shortDay, zoneNow } from './times.js';
+import { clock, lastDay, libraryNow, shortDay, zoneNow } from './times.js';
 import { say } from './words.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
@@ -41,6 +41,7 @@ export function words({ kind, until }) {
     case 'taken': return until ? say('seats.taken-until', { time }) : say('seats.taken');
     case 'offered': return say('seats.offered');
     case 'closed': return until ? say('seats.closed-until', { time }) : say('seats.closed');
+    case 'lent': return until ? say('seats.lent-until', { day: lastDay(until) }) : say('seats.legend-lent');
     default: return say('seats.yours');
   }
 }

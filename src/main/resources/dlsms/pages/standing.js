@@ -8,8 +8,8 @@ import { libraryNow, time } from './times.js';
 
 /**
  * @typedef {object} Standing
- * @property {'free' | 'short' | 'taken' | 'offered' | 'closed' | 'yours'} kind short: free at first, but not for the
- *   whole time; offered: held for somebody who waits
+ * @property {'free' | 'short' | 'taken' | 'offered' | 'closed' | 'lent' | 'yours'} kind short: free at first, but not
+ *   for the whole time; offered: held for somebody who waits
  * @property {Date | undefined} until free until then, or taken until then; undefined: nobody knows an end
  */
 
@@ -20,7 +20,7 @@ import { libraryNow, time } from './times.js';
  * @property {Date} closing when the area closes next; equal to `from` if it is closed then
  */
 
-/** @typedef {{start: number, end: number, offered?: boolean, closed?: boolean}} Span */
+/** @typedef {{start: number, end: number, offered?: boolean, closed?: boolean, lent?: boolean}} Span */
 
 /**
  * The parsed times of each seat, kept because parsing takes longer than everything else.
@@ -38,6 +38,7 @@ export function takenOf(seat) {
       end: Date.parse(each.end_time ?? ''),
       offered: each.offered,
       closed: each.closed,
+      lent: each.lent,
     }));
     if (seat.more_taken_from) {
       known.push({ start: Date.parse(seat.more_taken_from), end: Infinity });
@@ -57,7 +58,7 @@ export function standing(seat, { from, until, closing }, mine) {
   if (mine.some((each) => each.seat_id === seat.id && overlaps(each, from, until))) {
     return { kind: 'yours', until: undefined };
   }
-  if ((seat.state === 'CLOSED' && !seat.closing) || closing < until) {
+  if ((isClosed(seat) && !seat.closing) || closing < until) {
     return { kind: 'closed', until: undefined };
   }
   const taken = takenOf(seat);
@@ -69,7 +70,7 @@ export function standing(seat, { from, until, closing }, mine) {
   if (inTheWay.start >= from.getTime() + minute && inTheWay.start > libraryNow().getTime()) {
     return { kind: 'short', until: moment(inTheWay.start) };
   }
-  const kind = inTheWay.closed ? 'closed' : inTheWay.offered ? 'offered' : 'taken';
+  const kind = inTheWay.lent ? 'lent' : inTheWay.closed ? 'closed' : inTheWay.offered ? 'offered' : 'taken';
   return { kind, until: kind === 'offered' ? undefined : moment(freeFrom(taken, inTheWay.end)) };
 }
 
@@ -113,6 +114,13 @@ export function opensNext(open, from) {
 export function overlaps(slot, from, until) {
   return time(slot.start_time) < until && time(slot.end_time) > from;
 }
+
+/** Whether staff have closed the seat. A loan ends without news, so its times decide instead. @param {Seat} seat */
+export const isClosed = (seat) => seat.state === 'CLOSED' && !seat.lent;
+
+/** Returns the long loan or allocation that has the seat at that moment. @param {Seat} seat @param {Date} at */
+export const lentAt = (seat, at) =>
+  seat.lent_periods?.find((each) => time(each.start_time) <= at && time(each.end_time) > at);
 
 /** Whether the seat is a room for a group. @param {Seat | undefined} seat */
 export const isRoom = (seat) => Boolean(seat?.features?.includes('group_room'));

@@ -39,6 +39,12 @@ export const day = (moment) => format(moment, { weekday: 'long', day: 'numeric',
 /** The day with its weekday, abbreviated for narrow places. @param {Date} moment */
 export const shortDay = (moment) => format(moment, { weekday: 'short', day: 'numeric', month: 'short' });
 
+/** The day with its year, for times that last for months. @param {Date} moment */
+export const fullDate = (moment) => format(moment, { dateStyle: 'medium' });
+
+/** The last day of a time that ends at this moment, which is often midnight. @param {Date} end */
+export const lastDay = (end) => fullDate(new Date(end.getTime() - 1));
+
 /** The date in the format of an input field, such as `2026-12-24`. @param {Date} moment */
 export const date = (moment) => format(moment, { year: 'numeric', month: '2-digit', day: '2-digit' }, 'sv-SE');
 

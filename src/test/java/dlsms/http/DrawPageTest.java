@@ -236,6 +236,7 @@ class DrawPageTest extends OnOneNode {
         assertThat(browser.barriers()).as(name).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(name).isFalse();
         browser.resize(320, ((Number) browser.ask("return document.body.scrollHeight")).intValue());
+        browser.ask("scrollTo(0, 0)");
         browser.picture(Path.of("target/pictures/draw-" + name + ".png"));
         browser.resize(320, 900);
     }

@@ -56,7 +56,17 @@ class SampleLibraryTest {
                     .filteredOn(seat -> seat.get("state").getAsString().equals("OCCUPIED"))
                     .hasSizeGreaterThan(5);
             theOriginalIsUntouched(began);
+            lockersAreLentAndAnnounced();
         }
+    }
+
+    private void lockersAreLentAndAnnounced() {
+        assertThat(list(CITY + "/loans", "loans")).hasSize(11);
+        assertThat(list(CITY + "/loans?filter=WITHOUT_KEY", "loans")).hasSize(2);
+        assertThat(list("/v1/allocations", "allocations"))
+                .singleElement()
+                .asString()
+                .contains("OPEN", "\"place_count\":24");
     }
 
     private void peopleComeAndGetOffers(LivingLibrary library, Instant began) {

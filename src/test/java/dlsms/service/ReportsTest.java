@@ -78,7 +78,7 @@ class ReportsTest {
                 ReservationDetails.USUAL);
     }
 
-    private BranchReport.Minutes at(int hour) {
+    private SeatMinutes at(int hour) {
         return report.areas().getFirst().hours().get(new BranchReport.Hour(DayOfWeek.MONDAY, hour));
     }
 
@@ -92,15 +92,33 @@ class ReportsTest {
     @Test
     void aFileHasAllHoursOrAllAreas() {
         var day = LocalDate.of(2026, 12, 7);
-        var all = new Reports.Report("Main Library", day, day, report, List.of(), Calendar.ALWAYS, false);
+        var all = new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS, false);
         assertThat(lines(ReportTables.HOURS.file(all, false)))
                 .hasSize(5)
-                .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes");
+                .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes,lent_minutes");
         assertThat(lines(ReportTables.AREAS.file(all, false)))
                 .hasSize(2)
                 .last()
                 .asString()
                 .contains(",480,");
+    }
+
+    @Test
+    void lentTimeIsNotOpenAndIsCountedApart() {
+        List<Slot> twice = List.of(new Slot(hour(-100), hour(9)), new Slot(hour(11), hour(33)));
+        List<Seat> seats = List.of(
+                seat(1, false).lent(twice),
+                seat(2, false).lent(List.of(new Slot(hour(-5), hour(500)))),
+                seat(3, true).lent(twice),
+                seat(4, false).lent(List.of(new Slot(hour(-50), hour(0)))));
+        var days = new BranchReport(new Slot(MIDNIGHT, hour(48)), hour(24), seats, seat -> CALENDAR);
+        var area = days.areas().getFirst();
+        assertThat(List.of(area.seats(), area.lentSeats())).containsExactly(2, 3);
+        SeatMinutes all = area.total();
+        assertThat(List.of(all.open(), all.pastOpen(), all.lent(), all.pastLent()))
+                .containsExactly((5 + 8) * 60L, (2 + 4) * 60L, (3 + 8 + 3) * 60L, (2 + 4 + 2) * 60L);
+        var day = LocalDate.of(2026, 6, 29);
+        assertThat(UseSummary.of(days, CALENDAR, day, day).lentMinutes()).isEqualTo(all.pastLent());
     }
 
     private static List<String> lines(byte[] csv) {

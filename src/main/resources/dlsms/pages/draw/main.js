@@ -60,7 +60,7 @@ async function loadBranches() {
 function arrive() {
   one?.tickets.choose([...new URLSearchParams(location.hash.slice(1)).keys()].join(''));
   show();
-  document.getElementById('ticket')?.focus();
+  goTo('ticket');
 }
 
 function show() {
@@ -96,18 +96,34 @@ const overview = (allocations) => html`
     <li class="card"><h2><a href=${`/draw/${each.id}`}>${each.terms.title}</a></h2>
       ${whereAndWhen(each)}<p>${stageOf(each)}</p></li>`)}</ul>` : html`<p class="card">${tell('none')}</p>`}`;
 
+/** The address names a ticket, so buttons lead to the sections instead of links. */
+const contents = () => html`
+  <nav class="buttons" aria-label=${tell('contents')}>${/** @type {const} */ ([
+    ['check', 'check.title'], ['tickets', 'contents.tickets'], ['places', 'terms.places'],
+    ['changes', 'contents.changes'], ['terms', 'terms.title'],
+  ]).map(([id, text]) => html`<button class="chip" @click=${() => goTo(id)}>${tell(text)}</button>`)}</nav>`;
+
+/** @param {string} id */
+function goTo(id) {
+  const section = document.getElementById(id);
+  section?.setAttribute('tabindex', '-1');
+  section?.focus({ preventScroll: true });
+  section?.scrollIntoView();
+}
+
 /** @param {NonNullable<typeof one>} parts */
-const allocationPage = ({ record: { allocation }, tickets, check }) => html`
+const allocationPage = ({ record: { allocation, draw }, tickets, check }) => html`
   ${whereAndWhen(allocation)}
   <p class="stage" data-stage=${allocation.stage}>${stageOf(allocation)}</p>
   ${allocation.stage === 'OPEN' ? html`<a class="main" href="/#loans">${tell('apply')}</a>` : nothing}
   ${tickets.chosen()}
+  ${draw.list ? contents() : announcement(allocation)}
   ${history(allocation)}
   ${check.section()}
   ${tickets.changeList()}
   ${tickets.ticketList()}
   ${tickets.placeList()}
-  ${announcement(allocation)}
+  ${draw.list ? announcement(allocation) : nothing}
   <section class="card" id="method" aria-labelledby="method-title">
     <h2 id="method-title">${tell('method.title')}</h2>
     <ol>${/** @type {const} */ (['list', 'number', 'order', 'places', 'rounds']).map((step) => html`

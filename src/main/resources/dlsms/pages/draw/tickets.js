@@ -87,7 +87,7 @@ export class Tickets {
       return this.record.out.has(id) ? tell('place.out') : this.record.isDrawn ? tell('place.free') : nothing;
     }
     return ticket === own ? tell('place.own') : html`${tell(ticket.offered ? 'place.offered' : 'place.accepted')}
-      ${link(ticket)} <span class="small">${tell('tickets.rank', { rank: figure(ticket.rank) })}</span>`;
+      ${link(ticket)} <span class="small holder-rank">${tell('tickets.rank', { rank: figure(ticket.rank) })}</span>`;
   }
 
   ticketList() {

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { floorName } from '../library.js';
+import { lentAt } from '../standing.js';
 import { clock } from '../times.js';
 import { count, say } from '../words.js';
 import { nextFree, summary } from './free.js';
@@ -65,8 +66,10 @@ function about(kind, seats, hours, now, closes) {
     return next && closes && next < closes ? say('hall-next', { time: clock(next) }) : say('hall-none-today');
   }
   const everywhere = features.filter((feature) => seats.every((seat) => seat.features?.includes(feature)));
+  const lent = seats.filter((seat) => lentAt(seat, now)).length;
   return [
     count('hall-seat', 'hall-seats', seats.length),
+    ...(lent ? [say('hall-lent', { count: lent })] : []),
     ...everywhere.slice(0, 2).map((feature) => say(`hall-${feature}`)),
   ].join(' · ');
 }

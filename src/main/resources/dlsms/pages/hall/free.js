@@ -2,6 +2,7 @@
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 
+import { isClosed } from '../standing.js';
 import { time } from '../times.js';
 
 /** A seat that somebody else has within this time is of no use to people who come from the hall. */
@@ -11,7 +12,7 @@ const usefulMillis = 15 * 60_000;
 const fewShare = 0.1;
 
 /** @param {Seat} seat @param {Date} now */
-export const isFree = (seat, now) => seat.state !== 'CLOSED' && !inTheWay(seat, now.getTime());
+export const isFree = (seat, now) => !isClosed(seat) && !inTheWay(seat, now.getTime());
 
 /** @param {Seat} seat @param {number} from */
 const inTheWay = (seat, from) => (seat.taken ?? []).find((each) =>
@@ -25,7 +26,7 @@ const inTheWay = (seat, from) => (seat.taken ?? []).find((each) =>
  * @returns {Date | undefined} undefined: nobody knows
  */
 export function nextFree(seats, now) {
-  const moments = seats.filter((seat) => seat.state !== 'CLOSED').map((seat) => {
+  const moments = seats.filter((seat) => !isClosed(seat)).map((seat) => {
     let from = now.getTime();
     for (let taken = inTheWay(seat, from); taken; taken = inTheWay(seat, from)) {
       from = time(taken.end_time).getTime();

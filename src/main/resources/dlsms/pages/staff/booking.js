@@ -2,6 +2,7 @@
 
 import { html } from '../lib/lit-html.js';
 import { ask } from '../api.js';
+import { isClosed, overlaps } from '../standing.js';
 import { clock, date, libraryNow, moment, time, timeOfDay } from '../times.js';
 import { say } from '../words.js';
 import { areaName, close, desk, open, seatName, seats, show } from './desk.js';
@@ -56,8 +57,8 @@ function end() {
 /** The seats that are free then, as far as the next reservations show. @returns {Seat[]} */
 function free() {
   const [from, until] = [start(), end()];
-  return seats().filter((seat) => seat.state !== 'CLOSED'
-    && !seat.taken?.some((each) => time(each.start_time) < until && time(each.end_time) > from));
+  return seats().filter((seat) => !isClosed(seat)
+    && ![...seat.taken, ...seat.lent_periods].some((each) => overlaps(each, from, until)));
 }
 
 /** @param {'date' | 'from' | 'until'} name */

@@ -1,7 +1,8 @@
 /** Shows a day as a grid of seats and hours. Reservations can be moved with the mouse or the arrow keys. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { clock, date, libraryNow, time } from '../times.js';
+import { isClosed, overlaps } from '../standing.js';
+import { clock, date, lastDay, libraryNow, time } from '../times.js';
 import { count, say } from '../words.js';
 import { bookFor } from './booking.js';
 import { areaName, desk, seatName, seats, show } from './desk.js';
@@ -168,7 +169,7 @@ const line = (seat, reservations, day) => html`
       @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${seat.people && seat.people > 1
         ? say('staff.people-at', { count: seat.people }) : seat.features?.includes('power') ? '⚡' : ''}</small>
     </button>
-    <div class="track">${closed(seat, day)}${reservations
+    <div class="track">${closed(seat, day)}${lent(seat)}${reservations
       .filter((each) => each.status !== 'CANCELLED')
       .map((each) => block(each, reservations, seat))}</div></li>`;
 
@@ -177,7 +178,7 @@ function closed(seat, day) {
   const from = time(seat.closing?.start_time ?? day.start_time).getTime();
   const until = time(seat.closing?.end_time ?? day.end_time).getTime();
   const now = libraryNow().getTime();
-  const isForGood = seat.state === 'CLOSED' && !(seat.closing && from <= now && until > now);
+  const isForGood = isClosed(seat) && !(seat.closing && from <= now && until > now);
   if (!isForGood && (!seat.closing || from >= shown.until || until <= shown.from)) {
     return nothing;
   }
@@ -185,6 +186,12 @@ function closed(seat, day) {
   return html`<span class="block blocked" .style=${isForGood ? place(shown.from, shown.until) : place(from, until)}>
     <span>${why}</span></span>`;
 }
+
+/** @param {Seat} seat */
+const lent = (seat) => seat.lent_periods.filter((each) => overlaps(each, new Date(shown.from), new Date(shown.until)))
+  .map(({ start_time: start, end_time: end }) => html`
+    <span class="block blocked lent" .style=${place(time(start).getTime(), time(end).getTime())}>
+      <span>${say('staff.lent-until', { day: lastDay(time(end)) })}</span></span>`);
 
 const kinds = /** @type {const} */ ({
   CONFIRMED: ['due', '', 'staff.is-due'],

@@ -10,6 +10,7 @@ import { howFull, stayedAway, when, where } from './report-answers.js';
 import { changes, forgetTrial } from './report-changes.js';
 import { bar, heatMap } from './report-charts.js';
 import { dayCount, fullestFirst, number, percent, plus, share, totals, use, week } from './report-figures.js';
+import { onLoan } from './report-loans.js';
 import { picture } from './report-picture.js';
 import { board } from './report-year.js';
 import { proofs } from './reservation.js';
@@ -132,12 +133,13 @@ const answers = (report, { before, branches = [], library = {} }) => html`
     ${week(report.areas).length ? picture(report, library) : nothing}` : html`
     <section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
       <p>${say('report.nothing-yet')}</p></section>`}
+  ${onLoan(report, files('LOANS'))}
   <section class="all-figures"><h2>${say('report.all-figures')}</h2>
     <div class="tools no-print">${files('AREAS')}${files('HOURS')}</div>
     ${report.areas.length ? summary(report.areas) : nothing}${proven(report.areas)}
     ${report.areas.filter((each) => each.used || each.waiters_told).map(area)}</section>`;
 
-/** @param {'HOURS' | 'AREAS' | 'MONTHS'} table */
+/** @param {'HOURS' | 'AREAS' | 'MONTHS' | 'LOANS'} table */
 const files = (table) => ['CSV', 'XLSX'].map((format) => html`
   <a class="button" href="${path(desk.branch)}/report:export?${query()}&format=${format}&table=${table}"
     download="${desk.branch} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"

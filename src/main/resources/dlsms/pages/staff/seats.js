@@ -5,6 +5,8 @@
 
 import { floorName } from '../library.js';
 import { html, nothing } from '../lib/lit-html.js';
+import { isClosed, lentAt } from '../standing.js';
+import { fullDate, lastDay, libraryNow, time } from '../times.js';
 import { count, say } from '../words.js';
 import { addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats } from './seat-forms.js';
 import { areaName, desk, seatName, seats, show } from './desk.js';
@@ -82,7 +84,7 @@ function section({ id: area = '', floor = '', seat_count: size = 0 }) {
         }}>${say(isAll ? 'staff.choose-none' : 'staff.choose-all')}</button>
         <button class="quiet" @click=${() => editArea(area)}>${say('staff.edit-area')}</button>
         <a class="button" href="#seats/${encodeURIComponent(area)}">${say('staff.plan')}</a></div>
-      <ul class="chips">${all.map((seat) => html`<li><button class="seat-chip ${seat.state === 'CLOSED' ? 'shut' : ''}"
+      <ul class="chips">${all.map((seat) => html`<li><button class="seat-chip ${looks(seat)}"
         aria-pressed=${chosen.has(seat.id ?? 0)} aria-label=${described(seat)} title=${described(seat)}
         @click=${() => toggle(seat)}>${seatName(seat)}<small>${seat.features?.map((each) => marks[each] ?? '')}</small>
         </button></li>`)}</ul>
@@ -94,13 +96,19 @@ const described = (seat) => [
   say('staff.seat-named', { seat: seatName(seat) }),
   ...(seat.features ?? []).map((each) => say(/** @type {import('../words.js').Text} */ (`staff.has-${each}`))),
   ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
-  ...(seat.state === 'CLOSED' ? [say('staff.closed')] : []),
+  ...(isClosed(seat) ? [say('staff.closed')] : []),
   ...(seat.closing?.reason ? [seat.closing.reason] : []),
+  ...seat.lent_periods.filter((each) => time(each.end_time) > libraryNow()).map(({ start_time: start, end_time: end }) =>
+    say(time(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until',
+      { first: fullDate(time(start)), day: lastDay(time(end)) })),
 ].join(', ');
+
+/** @param {Seat} seat */
+const looks = (seat) => (isClosed(seat) ? 'shut' : lentAt(seat, libraryNow()) ? 'lent' : '');
 
 function actions() {
   const those = seats().filter((seat) => chosen.has(seat.id ?? 0));
-  const isAnyShut = those.some((seat) => seat.state === 'CLOSED' || seat.closing);
+  const isAnyShut = those.some((seat) => isClosed(seat) || seat.closing);
   const done = () => {
     chosen.clear();
     show();

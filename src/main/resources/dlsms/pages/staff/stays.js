@@ -2,6 +2,7 @@
 
 import { html, nothing, svg } from '../lib/lit-html.js';
 import { ask } from '../api.js';
+import { lentAt } from '../standing.js';
 import { clock, date, day, libraryNow, moment, shortDay, time, timeOfDay } from '../times.js';
 import { say } from '../words.js';
 import { areaName, desk, look, open, seatName, show } from './desk.js';
@@ -61,15 +62,15 @@ export function whoSatHere(seat) {
       }}>${say('sat.yesterday')}</button>
     </div>
     <div class="sat" role="status">${found?.day === asked.day && asked.time
-      ? answerAt(found.stays, moment(asked.day, asked.time), found.incomplete)
+      ? answerAt(seat, found, moment(asked.day, asked.time))
       : html`<p class="small">${desk.problem ? nothing
         : say(/^2\d{3}-/.test(asked.day) && asked.time ? 'sat.looking' : 'sat.choose')}</p>`}</div>
     ${found?.day === asked.day && asked.time ? wholeDay(found.stays, moment(asked.day, asked.time)) : nothing}`));
   chooseDay(asked.day);
 }
 
-/** @param {Stay[]} stays @param {Date} at @param {boolean} isIncomplete */
-function answerAt(stays, at, isIncomplete) {
+/** @param {import('./desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
+function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
   const then = stays.filter((stay) => covers(timeOf(stay), at));
   const others = stays.filter((stay) => !then.includes(stay));
   const before = others.filter((stay) => time(stay.start_time) < at).pop();
@@ -80,7 +81,8 @@ function answerAt(stays, at, isIncomplete) {
   return html`
     ${isIncomplete ? html`<p class="alert">${say('sat.incomplete')}</p>` : nothing}
     <section class="then ${then.length ? '' : 'nobody'}"><h3>${day(at)}, ${clock(at)}</h3>
-      ${then.length ? then.map((stay) => described(stay, at)) : html`<p>${say('sat.nobody-then')}</p>`}</section>
+      ${then.length ? then.map((stay) => described(stay, at))
+        : html`<p>${say(lentAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`}</section>
     <div class="pair">${around(say('sat.before'), before)}${around(say('sat.after'), after)}</div>`;
 }
 

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
+import { isClosed, lentAt } from '../standing.js';
 import { clock, date, libraryNow, moment, shortDay, time } from '../times.js';
 import { count, say } from '../words.js';
 import { attention, lendingNotices } from './attention.js';
@@ -132,13 +133,15 @@ function keepFocus() {
 
 function summary() {
   const now = libraryNow();
-  const usable = seats().filter((seat) => seat.state !== 'CLOSED').length;
+  const usable = seats().filter((seat) => !isClosed(seat) && !lentAt(seat, now)).length;
+  const lent = seats().filter((seat) => lentAt(seat, now)).length;
   const used = state.current.filter((each) => each.status === 'CHECKED_IN' && time(each.start_time) <= now).length;
   const next = state.current.filter((each) => each.status === 'CONFIRMED'
     && time(each.start_time).getTime() < now.getTime() + hour).length;
   const missed = state.reservations.filter((each) => each.status === 'NO_SHOW').length;
   return !usable || !state.day || !(used || next || state.day.open_periods?.length) ? '' : [
     say('staff.in-use', { used, all: usable }),
+    lent ? say('staff.lent-count', { count: lent }) : '',
     next ? count('staff.due-one', 'staff.due-many', next) : '',
     missed ? count('staff.missed-one', 'staff.missed-many', missed) : '',
   ].filter(Boolean).join(' · ');

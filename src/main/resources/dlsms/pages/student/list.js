@@ -14,7 +14,7 @@ import { featuresOf } from './rooms.js';
 const rowsMore = 60;
 let rows = rowsMore;
 
-const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, closed: 5 };
+const order = { yours: 0, free: 1, short: 2, offered: 3, taken: 4, lent: 5, closed: 6 };
 
 /** @param {import('../room.js').Shown[]} seats @param {import('../room.js').Shown[]} chosen */
 export function list(seats, chosen) {

@@ -163,7 +163,7 @@ const announced = { choice: '', text: '' };
 
 /** @param {Wish} wish @param {number} free @param {Shown[]} seats */
 function legend({ from, until, closing }, free, seats) {
-  const kinds = /** @type {const} */ (['short', 'taken', 'closed', 'yours']);
+  const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed', 'yours']);
   const there = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
   const isOpen = closing >= until;
   const text = isOpen ? count('seats.one-free', 'seats.many-free', free) : closedUntil(from, closing);

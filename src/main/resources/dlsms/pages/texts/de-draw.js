@@ -8,6 +8,9 @@ export const texts = {
   'unknown': 'Eine Verlosung mit dieser Nummer gibt es nicht.',
   'loading': 'Wird geladen …',
   'again': 'Noch einmal versuchen',
+  'contents': 'Auf dieser Seite',
+  'contents.tickets': 'Lose',
+  'contents.changes': 'Änderungen',
   'apply': 'Bewerben',
 
   'stage.OPEN': 'Sie können sich bewerben.',

@@ -30,6 +30,7 @@ export const texts = {
   'hall-lost': 'Keine Verbindung seit {time}. Die Zahlen sind von diesem Zeitpunkt.',
   'hall-open': 'Offen bis {time}',
   'hall-opens': 'Öffnet {time}',
+  'hall-lent': '{count} in Dauerleihe',
   'hall-closed': 'zu',
   'hall-full': 'voll',
   'hall-next': 'nächster gegen {time}',

@@ -29,6 +29,7 @@ export const texts = {
   'sat.before': 'Davor',
   'sat.after': 'Danach',
   'sat.nobody': 'Innerhalb eines Tages hat niemand eingecheckt.',
+  'sat.lent': 'Der Platz war damals in Dauerleihe oder für eine Verlosung vorgesehen. Dabei checkt niemand ein.',
   'sat.nobody-then': 'Zu dieser Zeit war hier niemand eingecheckt.',
   'sat.incomplete': 'Dieser Tag liegt zu weit zurück für eine vollständige Suche. Es können Personen fehlen.',
   'sat.since': 'Seit {from}, reserviert bis {until}',

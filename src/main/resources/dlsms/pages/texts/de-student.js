@@ -87,6 +87,8 @@ export const texts = {
   'seats.many-free': '{count} frei',
   'seats.legend-short': 'kürzer frei',
   'seats.legend-taken': 'belegt',
+  'seats.lent-until': 'Dauerleihe bis {day}',
+  'seats.legend-lent': 'Dauerleihe',
   'seats.legend-closed': 'gesperrt',
   'seats.legend-yours': 'Ihr Platz',
   'seats.one-there': '{count} Platz ist frei in {area}',

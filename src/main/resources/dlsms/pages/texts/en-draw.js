@@ -6,6 +6,9 @@ export const texts = {
   'unknown': 'There is no allocation with this number.',
   'loading': 'Loading …',
   'again': 'Try again',
+  'contents': 'On this page',
+  'contents.tickets': 'Tickets',
+  'contents.changes': 'Changes',
   'apply': 'Apply',
 
   'stage.OPEN': 'People can apply.',

@@ -26,6 +26,7 @@ export const texts = {
   'hall-lost': 'No connection since {time}. The figures are from then.',
   'hall-open': 'Open until {time}',
   'hall-opens': 'Opens {time}',
+  'hall-lent': '{count} on long loan',
   'hall-closed': 'closed',
   'hall-full': 'full',
   'hall-next': 'next one at about {time}',

@@ -28,6 +28,7 @@ export const texts = {
   'sat.before': 'Before',
   'sat.after': 'After',
   'sat.nobody': 'Nobody checked in within a day.',
+  'sat.lent': 'The seat was on long loan then, or set aside for an allocation. Holders do not check in.',
   'sat.nobody-then': 'Nobody was checked in here at that time.',
   'sat.incomplete': 'This day lies too far back to be searched completely. People may be missing.',
   'sat.since': 'Since {from}, reserved until {until}',

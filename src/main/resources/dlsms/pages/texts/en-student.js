@@ -85,6 +85,8 @@ export const texts = {
   'seats.many-free': '{count} free',
   'seats.legend-short': 'free for less',
   'seats.legend-taken': 'taken',
+  'seats.lent-until': 'on long loan until {day}',
+  'seats.legend-lent': 'on long loan',
   'seats.legend-closed': 'closed',
   'seats.legend-yours': 'yours',
   'seats.one-there': '{count} seat is free in {area}',

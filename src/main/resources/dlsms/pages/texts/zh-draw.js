@@ -7,6 +7,9 @@ export const texts = {
   'unknown': '没有这个编号的抽签。',
   'loading': '正在加载…',
   'again': '重试',
+  'contents': '本页内容',
+  'contents.tickets': '签号',
+  'contents.changes': '变动',
   'apply': '申请',
 
   'stage.OPEN': '正在接受申请。',

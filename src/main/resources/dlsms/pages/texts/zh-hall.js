@@ -26,6 +26,7 @@ export const texts = {
   'hall-lost': '自 {time} 起没有连接，显示的是当时的数字。',
   'hall-open': '开放至 {time}',
   'hall-opens': '{time} 开放',
+  'hall-lent': '{count} 个长期借用',
   'hall-closed': '关闭',
   'hall-full': '已满',
   'hall-next': '约 {time} 有空位',

@@ -29,6 +29,7 @@ export const texts = {
   'sat.before': '之前',
   'sat.after': '之后',
   'sat.nobody': '一天之内无人签到。',
+  'sat.lent': '该座位当时为长期借用或已留作抽签，借用人无需签到。',
   'sat.nobody-then': '该时间无人在此签到。',
   'sat.incomplete': '该日期过早，无法完整查询，可能有遗漏。',
   'sat.since': '{from} 起，预约至 {until}',

@@ -85,6 +85,8 @@ export const texts = {
   'seats.many-free': '{count} 个空位',
   'seats.legend-short': '时间较短',
   'seats.legend-taken': '已占用',
+  'seats.lent-until': '长期借用至 {day}',
+  'seats.legend-lent': '长期借用',
   'seats.legend-closed': '已关闭',
   'seats.legend-yours': '您的',
   'seats.one-there': '{area} 有 {count} 个空位',

@@ -1,0 +1,20 @@
+package dlsms.original;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.seat.Seat;
+import dlsms.seat.SeatDetails;
+import dlsms.seat.SeatId;
+import dlsms.service.Seats;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class OriginalMessagesTest {
+
+    @Test
+    void aLentSeatHasAStatusThatTheOriginalKnows() {
+        var seat = new Seat(new SeatId(1), "Main", "Attic", false, false, false, "", SeatDetails.USUAL);
+        var view = new Seats.SeatView(seat, Seats.Status.LENT, false, Optional.empty());
+        assertThat(OriginalMessages.seat(view).getStatus()).isEqualTo("OCCUPIED");
+    }
+}
