@@ -14,7 +14,7 @@ const shades = 5;
 /**
  * A question with its answer in one sentence, and the figures behind it.
  *
- * @param {'full' | 'when' | 'where' | 'away' | 'change' | 'board' | 'picture'} name
+ * @param {'full' | 'when' | 'where' | 'away' | 'change' | 'board' | 'lent' | 'picture'} name
  * @param {string} answer @param {Drawn} content
  */
 export const question = (name, answer, content) => html`
