@@ -19,7 +19,7 @@ def fill(order, wishes, places, free, has):  # The first ticket that can get a b
 for file in sys.argv[1:] or sys.exit("Name a file with the answer of /v1/allocations/N/draw."):
     with open(file, "rb") as saved:
         draw = json.load(saved)
-    number = draw["allocation"]["number"] or sys.exit("The allocation is not drawn yet.")
+    number = draw["list"] and draw["allocation"]["number"] or sys.exit("It is not drawn, or its tickets are deleted.")
     sha256(draw["list"]) == draw["allocation"]["list_sha256"] or sys.exit("The list has another SHA-256.")
     lines = [line.split(" ") for line in draw["list"].split("\n")]
     places, tickets = [line[1] for line in lines if line[0] == "place"], [line for line in lines if line[0] == "ticket"]

@@ -67,7 +67,7 @@ final class LoanColumns {
             number("allocation_id", Application::allocation),
             new Column<>("ticket", each -> drawn(each).map(Ticket::code)),
             new Column<>("wishes", each -> drawn(each).map(LoanColumns::wishes)),
-            number("weight", each -> each.ticket().weight()),
+            new Column<>("weight", each -> drawn(each).map(Ticket::weight)),
             text("status", each -> each.status().name()),
             new Column<>("place_id", each -> unlessZero(each.award().place())),
             optionalTime("answer_by_at", each -> each.award().answerBy()),

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /** Rules for what staff do with an allocation. */
 final class AllocationRules {
 
-    /** So many people's entries of the public number are kept until two agree. */
+    /** The entries of up to ten people are kept until two agree. */
     private static final int ENTRIES_MAX = 10;
 
     private final Policy policy;
@@ -95,7 +95,7 @@ final class AllocationRules {
     }
 
     private static Decision enter(LoanDraft draft, Allocation allocation, AllocationCommand.EnterNumber command) {
-        PublicNumber source = allocation.terms().numberAt(draft.now());
+        PublicNumber source = allocation.numberAt(draft.now());
         String form = source.count() == 0 ? "64 hexadecimal digits" : source.count() + " whole numbers";
         return refusesEntry(draft, allocation, command.substitute())
                 .map(Decision::of)
@@ -117,14 +117,14 @@ final class AllocationRules {
         if (allocation.isDrawn()) {
             return Optional.of(Refusal.ALREADY_DRAWN.rejected());
         }
-        if (!allocation.makesOffers(draft.now())) {
+        if (!allocation.makesOffers(draft.now()) || allocation.isFrozenAfter(terms.substitute())) {
             return Optional.of(Refusal.ALLOCATION_OVER.rejected());
         }
         if (draft.now().isBefore(exists) || allocation.draw().freeze().isEmpty()) {
             return Optional.of(Refusal.NUMBER_TOO_EARLY.rejected().from(exists));
         }
         return Optional.of(Refusal.SUBSTITUTE_COUNTS.rejected())
-                .filter(any -> !substitute && terms.isSubstituted(draft.now()));
+                .filter(any -> !substitute && allocation.isSubstituted(draft.now()));
     }
 
     private static Decision enter(LoanDraft draft, Allocation allocation, String number) {
@@ -159,8 +159,8 @@ final class AllocationRules {
         if (allocation.whyOut(command.place()).isPresent() == command.out()) {
             return draft.done(allocation);
         }
-        if (allocation.changes().size() >= LoanLimits.PLACE_CHANGES_MAX) {
-            return Decision.of(Refusal.limitReached("placeChangesMax", LoanLimits.PLACE_CHANGES_MAX));
+        if (allocation.changes().size() >= LoanLimits.CHOSEN_CHANGES_MAX) {
+            return Decision.of(Refusal.limitReached("chosenChangesMax", LoanLimits.CHOSEN_CHANGES_MAX));
         }
         LoanPlace place = draft.book().place(command.place()).orElseThrow();
         Optional<Outcome.Rejected> refused =

@@ -2,6 +2,7 @@ package dlsms.rules;
 
 import dlsms.lot.Sha256;
 import dlsms.lot.Ticket;
+import dlsms.seat.Actor;
 import dlsms.seat.Allocation;
 import dlsms.seat.AllocationCommand;
 import dlsms.seat.AllocationTerms;
@@ -110,7 +111,9 @@ final class ApplicationRules {
     }
 
     static Decision accept(LoanDraft draft, Allocation allocation, AllocationCommand.Accept command) {
-        if (!draft.context().actor().mayActFor(command.user())) {
+        // Staff who kept somebody at a place could steer a better one to a later ticket.
+        Actor actor = draft.context().actor();
+        if (!actor.mayActFor(command.user()) || command.keep() && !actor.user().equals(command.user())) {
             return Decision.of(Refusal.NOT_ALLOWED.rejected());
         }
         Optional<Application> found = draft.book()

@@ -12,6 +12,7 @@ import dlsms.seat.Policy;
 import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Seat;
+import dlsms.seat.SeatChange;
 import dlsms.seat.SeatEvent;
 import dlsms.seat.Slot;
 import java.time.Instant;
@@ -30,8 +31,8 @@ import java.util.stream.Stream;
  */
 final class LoanDraft {
 
-    /** A seat remembers so many times of loans for the reports. */
-    private static final int LENT_TIMES_MAX = 50;
+    /** A seat remembers up to 50 past times of loans for the reports. */
+    private static final int PAST_TIMES_MAX = 50;
 
     private final RuleContext context;
     private final LoanBook book;
@@ -40,6 +41,7 @@ final class LoanDraft {
     private final SortedMap<Integer, Allocation> allocations = new TreeMap<>();
     private final SortedMap<Integer, Application> applications = new TreeMap<>();
     private final SortedSet<Integer> touchedPlaces = new TreeSet<>();
+    private final SortedMap<Integer, Boolean> outOfOrder = new TreeMap<>(); // has the places that break or are repaired
 
     LoanDraft(RuleContext context) {
         this.context = context;
@@ -97,7 +99,10 @@ final class LoanDraft {
             }
             case Allocation allocation -> allocations.put(allocation.number(), allocation);
             case Application application -> applications.put(application.number(), application);
-            case LoanPlace place -> {}
+            case LoanPlace place -> {
+                outOfOrder.put(place.number(), place.outOfOrder());
+                touch(place.number());
+            }
         }
         return record;
     }
@@ -182,10 +187,23 @@ final class LoanDraft {
 
     private List<SeatEvent.Changed> changedSeats() {
         return touchedPlaces.stream()
-                .flatMap(place -> book.place(place).flatMap(this::seat).stream()
-                        .map(seat -> SeatEvent.Changed.updated(Cause.SEAT_LENT, seat, seat.lent(lent(seat, place)))))
+                .flatMap(place -> book.place(place).flatMap(this::seat).map(seat -> changed(seat, place)).stream())
                 .filter(changed -> !changed.before().equals(changed.after()))
                 .toList();
+    }
+
+    /** A seat is in maintenance while its place is out of order, so that nobody reserves a broken desk. */
+    private SeatEvent.Changed changed(Seat seat, int place) {
+        Seat after = seat.lent(lent(seat, place));
+        return outOfOrder.containsKey(place)
+                ? SeatEvent.Changed.updated(
+                        Cause.SEAT_CHANGED,
+                        seat,
+                        SeatChange.builder()
+                                .maintenance(outOfOrder.get(place))
+                                .build()
+                                .of(after))
+                : SeatEvent.Changed.updated(Cause.SEAT_LENT, seat, after);
     }
 
     /** The past stays as the seat has it, and the future follows from the records. */
@@ -201,6 +219,7 @@ final class LoanDraft {
                             && !slot.start().isAfter(joined.getLast().end());
                     joined.add(continues ? joined.removeLast().around(slot) : slot);
                 });
-        return joined.subList(Math.max(0, joined.size() - LENT_TIMES_MAX), joined.size());
+        int past = (int) joined.stream().filter(slot -> !future.overlaps(slot)).count();
+        return joined.subList(Math.max(0, past - PAST_TIMES_MAX), joined.size());
     }
 }

@@ -9,6 +9,7 @@ import dlsms.seat.LoanCommand;
 import dlsms.seat.LoanLimits;
 import dlsms.seat.LoanPlace;
 import dlsms.seat.Outcome;
+import dlsms.seat.Policy;
 import dlsms.seat.Refusal;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatEvent;
@@ -102,12 +103,19 @@ final class LoanPlaceRules {
                 .orElseGet(() -> String.join("\n", place.branch(), place.area(), TypedText.key(place.label())));
     }
 
-    static Decision setOutOfOrder(LoanDraft draft, LoanPlace before, boolean outOfOrder) {
+    static Decision setOutOfOrder(LoanDraft draft, LoanPlace before, boolean outOfOrder, Policy policy) {
         if (before.outOfOrder() == outOfOrder) {
             return draft.done(before);
         }
         if (outOfOrder && draft.context().actor().reason().isBlank()) {
             return Decision.of(Refusal.REASON_NEEDED.rejected());
+        }
+        if (!outOfOrder
+                && before.seat()
+                        .flatMap(draft.context().state()::seat)
+                        .filter(seat -> seat.details().retired())
+                        .isPresent()) {
+            return Decision.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
         }
         LoanPlace place = draft.change(Cause.LOAN_PLACE_CHANGED, before, before.withOutOfOrder(outOfOrder));
         List<Allocation> concerned = draft.book()
@@ -127,14 +135,13 @@ final class LoanPlaceRules {
                     .forEach(loan ->
                             LoanRules.giveBack(draft, draft.loan(loan.number()), Application.Why.REMOVED, reason));
         }
-        return draft.done(place);
+        return draft.done(place, outOfOrder, policy);
     }
 
-    /** A repaired place returns to the allocations that it left by breaking, unless its seat was reserved since. */
+    /** A repaired place returns to the allocations that it left by breaking. Nobody was promised it meanwhile. */
     private static boolean takesBack(LoanDraft draft, Allocation allocation, LoanPlace place) {
         return allocation.isRunning(draft.now())
-                && allocation.whyOut(place.number()).equals(Optional.of(Kind.OUT_OF_ORDER))
-                && draft.refusesOrReserved(place, allocation.period()).isEmpty();
+                && allocation.whyOut(place.number()).equals(Optional.of(Kind.OUT_OF_ORDER));
     }
 
     static Decision remove(LoanDraft draft, LoanPlace place) {

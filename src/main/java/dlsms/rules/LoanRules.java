@@ -41,7 +41,7 @@ final class LoanRules {
         return switch (command) {
             case LoanCommand.AddLoanPlaces add -> LoanPlaceRules.add(context, add);
             case LoanCommand.SetOutOfOrder set ->
-                at(draft, set, place -> LoanPlaceRules.setOutOfOrder(draft, place, set.outOfOrder()));
+                at(draft, set, place -> LoanPlaceRules.setOutOfOrder(draft, place, set.outOfOrder(), policy));
             case LoanCommand.RemoveLoanPlace remove -> at(draft, remove, place -> LoanPlaceRules.remove(draft, place));
             case LoanCommand.Lend lend -> at(draft, lend, place -> lend(draft, place, lend));
             case LoanCommand.HandOver key -> of(draft, key, loan -> handOver(draft, loan, key));
@@ -164,17 +164,16 @@ final class LoanRules {
         Loan.Term term = loan.term();
         LocalDate latest = term.latestDay();
         LocalDate last = wanted.orElse(latest);
-        Instant possible = loan.end().minus(LoanLimits.EXTEND_WITHIN);
+
         if (loan.isOver(draft.now())) {
             return Decision.of(Refusal.LOAN_OVER.rejected());
         }
         if (!term.canBeExtended()) {
             return Decision.of(Refusal.NO_EXTENSION.rejected());
         }
-        if (draft.now().isBefore(possible) && !draft.context().actor().staff()) {
-            return Decision.of(Refusal.EXTENSION_TOO_EARLY
-                    .rejected(LoanLimits.EXTEND_WITHIN.toDays())
-                    .from(possible));
+        Optional<Outcome.Rejected> notNow = refusesExtension(draft, loan);
+        if (notNow.isPresent()) {
+            return Decision.of(notNow.get());
         }
         if (!last.isAfter(term.days().last()) || last.isAfter(latest)) {
             return Decision.of(Refusal.EXTENSION_TOO_LONG.rejected(term.extensionDays()));
@@ -193,6 +192,24 @@ final class LoanRules {
                 });
     }
 
+    /** An earlier extension by staff would keep the holder from moving to a better wish. */
+    private static Optional<Outcome.Rejected> refusesExtension(LoanDraft draft, Loan loan) {
+        boolean isStaff = draft.context().actor().staff();
+        if (!isStaff
+                && draft.context()
+                        .state()
+                        .user(loan.user())
+                        .filter(user -> user.standing().blocked())
+                        .isPresent()) {
+            return Optional.of(Refusal.BLOCKED.rejected());
+        }
+        Instant possible = isStaff ? loan.term().slot().start() : loan.end().minus(LoanLimits.EXTEND_WITHIN);
+        return Optional.of(Refusal.EXTENSION_TOO_EARLY
+                        .rejected(LoanLimits.EXTEND_WITHIN.toDays())
+                        .from(possible))
+                .filter(any -> draft.now().isBefore(possible));
+    }
+
     private static Decision endEarly(LoanDraft draft, Loan loan, boolean atDesk) {
         Actor actor = draft.context().actor();
         boolean isOwn = actor.user().equals(loan.user()) && !atDesk;
@@ -208,7 +225,7 @@ final class LoanRules {
         if (!isOwn && !atDesk && actor.reason().isBlank()) {
             return Decision.of(Refusal.REASON_NEEDED.rejected());
         }
-        Loan ending = atDesk && loan.key().isOut() ? takeBack(draft, loan, false) : loan;
+        Loan ending = atDesk && loan.key().isToBring() ? takeBack(draft, loan, false) : loan;
         Application.Why why = isOwn
                 ? Application.Why.GAVE_BACK
                 : atDesk ? Application.Why.GAVE_BACK_AT_DESK : Application.Why.REMOVED;

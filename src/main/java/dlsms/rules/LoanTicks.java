@@ -77,9 +77,10 @@ final class LoanTicks {
 
     /** The weights follow the groups of this moment, so that they don't depend on the time of applying. */
     private void freeze(Allocation allocation, Applications all) {
-        List<Ticket> tickets = all.all()
-                .map(each -> weighed(allocation.terms(), each).ticket())
-                .toList();
+        // Events in the order of the codes would tell readers of the audit log whose ticket is whose.
+        all.in(Status.APPLIED).forEach(each -> weigh(allocation.terms(), each));
+        List<Ticket> tickets =
+                all.all().map(each -> draft.current(each).ticket()).toList();
         String list = FrozenList.text(allocation, draft.book().placesOf(allocation), tickets);
         var freeze = new DrawProgress.Freeze(draft.now(), new Sha256().hex(list), tickets.size());
         draft.change(
@@ -88,17 +89,16 @@ final class LoanTicks {
                 allocation.with(allocation.draw().frozen(freeze)));
     }
 
-    private Application weighed(AllocationTerms terms, Application application) {
-        return draft.context()
+    private void weigh(AllocationTerms terms, Application application) {
+        draft.context()
                 .state()
                 .user(application.user())
                 .map(terms.applicants()::weightOf)
                 .filter(weight -> weight != application.ticket().weight())
-                .map(weight -> draft.change(
+                .ifPresent(weight -> draft.change(
                         Cause.APPLICATION_WEIGHED,
                         application,
-                        application.with(application.ticket().withWeight(weight))))
-                .orElse(application);
+                        application.with(application.ticket().withWeight(weight))));
     }
 
     private void tell(Stream<Application> untold, Cause cause, Status status) {

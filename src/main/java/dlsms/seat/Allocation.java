@@ -1,5 +1,6 @@
 package dlsms.seat;
 
+import dlsms.lot.PublicNumber;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,22 @@ public record Allocation(
     /** Whether somebody who got an offer now could answer before the period ends. */
     public boolean makesOffers(Instant now) {
         return isRunning(now.plus(terms.answerTime()));
+    }
+
+    /** Whether the list was frozen when the number existed already, as after a long outage. It proves nothing then. */
+    public boolean isFrozenAfter(PublicNumber source) {
+        return draw.freeze()
+                .filter(freeze -> !freeze.time().isBefore(source.time()))
+                .isPresent();
+    }
+
+    /** Whether the substitute counts at this moment. Staff never have a choice between the two numbers. */
+    public boolean isSubstituted(Instant moment) {
+        return terms.isSubstituted(moment) || isFrozenAfter(terms.number());
+    }
+
+    public PublicNumber numberAt(Instant moment) {
+        return isSubstituted(moment) ? terms.substitute() : terms.number();
     }
 
     /** Returns the entries of the number that counts at this moment. */

@@ -103,13 +103,8 @@ public record AllocationTerms(
         return Duration.ofHours(answerHours);
     }
 
-    /** Whether the substitute counts for a number that is entered at this moment. */
+    /** Whether the time to enter the first number is over at this moment. */
     public boolean isSubstituted(Instant moment) {
         return !moment.isBefore(substitute.time());
-    }
-
-    /** Returns the number that counts at this moment. Staff never have a choice between the two. */
-    public PublicNumber numberAt(Instant moment) {
-        return isSubstituted(moment) ? substitute : number;
     }
 }

@@ -17,7 +17,11 @@ public final class LoanLimits {
     public static final int WISHES_MAX = 20;
     public static final int WEIGHT_MAX = 10;
     public static final int GROUPS_MAX = 20;
-    public static final int PLACE_CHANGES_MAX = 500;
+    public static final int PLACE_CHANGES_MAX = 1_000;
+
+    /** Beyond this many changes only broken and repaired places are noted. */
+    public static final int CHOSEN_CHANGES_MAX = 500;
+
     public static final int LOAN_DAYS_MAX = 731;
     public static final int EXTENSION_DAYS_MAX = 366;
     public static final int ANSWER_HOURS_MAX = 720;

@@ -221,7 +221,7 @@ public enum Refusal {
     ALLOCATION_FOR_GROUPS(Kind.PRECONDITION, "Only these groups can apply: %s"),
     /** The place is not one of the allocation's. */
     NOT_IN_ALLOCATION(Kind.PRECONDITION, "This place is not part of the allocation"),
-    /** The allocation is cancelled, or its period is over or ends before an offer could be answered. */
+    /** The allocation is cancelled or over, or it is too late for its draw. */
     ALLOCATION_OVER(Kind.PRECONDITION, "The allocation is over or cancelled"),
     /** The public number doesn't exist yet: names when it will. */
     NUMBER_TOO_EARLY(Kind.PRECONDITION, "This number does not exist yet"),

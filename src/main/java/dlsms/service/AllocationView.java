@@ -53,7 +53,7 @@ public record AllocationView(
         return new AllocationView(
                 allocation,
                 stage(allocation, now),
-                allocation.terms().isSubstituted(decided),
+                allocation.isSubstituted(decided),
                 withPlaces ? state.loans().placesOf(allocation) : List.of(),
                 counts,
                 state.calendars()
@@ -75,6 +75,6 @@ public record AllocationView(
         if (allocation.takesApplications(now)) {
             return Stage.OPEN;
         }
-        return now.isBefore(allocation.terms().number().time()) ? Stage.FROZEN : Stage.AWAITS_NUMBER;
+        return now.isBefore(allocation.numberAt(now).time()) ? Stage.FROZEN : Stage.AWAITS_NUMBER;
     }
 }

@@ -20,7 +20,7 @@ import java.util.SequencedMap;
  */
 public final class DrawRecords {
 
-    /** So many records are kept. */
+    /** The records of up to four allocations are kept. */
     public static final int KEPT_MAX = 4;
 
     private final SequencedMap<Integer, Kept> kept = new LinkedHashMap<>();

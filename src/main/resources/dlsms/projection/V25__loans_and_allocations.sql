@@ -57,9 +57,9 @@ CREATE TABLE applications (
     id            integer NOT NULL,
     user_id       integer,            -- is null once the name is too old
     allocation_id integer NOT NULL,
-    ticket        text,               -- is null, as are the wishes, until the draw: staff read these rows
+    ticket        text,               -- is null, as are wishes and weight, until the draw: staff read these rows
     wishes        text,
-    weight        integer NOT NULL,
+    weight        integer,
     status        text NOT NULL,
     place_id      integer,
     answer_by_at  timestamptz,

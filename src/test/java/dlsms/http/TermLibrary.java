@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -129,8 +130,20 @@ public final class TermLibrary {
         return by(student, allocation + ":apply", "{'wishes':%s}".formatted(wishes));
     }
 
-    /** Moves the node's clock, and waits until the cluster has done all that is due. */
+    /** Moves the node's clock, and waits until all is done that is due. It stops where an allocation closes. */
     public void later(Duration by) {
+        Instant end = node.one.clock.now().plus(by);
+        objects(anybodyReads("/v1/allocations"), "allocations").stream()
+                .map(each -> Instant.parse(
+                        each.getAsJsonObject("terms").get("apply_until_time").getAsString()))
+                .filter(end::isAfter)
+                .sorted()
+                .forEach(this::until);
+        until(end);
+    }
+
+    private void until(Instant moment) {
+        Duration by = Collections.max(List.of(Duration.ZERO, Duration.between(node.one.clock.now(), moment)));
         node.one.clock.forward(by);
         await("nothing is due")
                 .atMost(Duration.ofMinutes(1))
@@ -140,8 +153,7 @@ public final class TermLibrary {
 
     /** Goes on to the time of the number, and lets both members of staff enter it. */
     public void draw(String allocation, String number) {
-        later(Duration.ofDays(1));
-        later(Duration.ofDays(1));
+        later(Duration.ofDays(2));
         byDesk(1, allocation + ":enterNumber", "{'number':'%s'}".formatted(number));
         assertThat(byDesk(2, allocation + ":enterNumber", "{'number':'%s'}".formatted(number))
                         .toString())

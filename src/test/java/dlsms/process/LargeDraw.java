@@ -63,10 +63,10 @@ final class LargeDraw implements AutoCloseable {
     final Instant applyUntil;
 
     private final List<LogEntry> entries = new ArrayList<>();
-    private final Instant earlier = Instant.now().minus(Duration.ofHours(1));
+    private Instant stamp = Instant.now().minus(Duration.ofHours(1));
     private final Random dice = new Random(1);
 
-    /** The public number exists from the moment at which the list is frozen. */
+    /** @param untilFreeze may be negative; the public number exists three seconds after the list is frozen */
     LargeDraw(Duration untilFreeze) {
         applyUntil = Instant.now().plus(untilFreeze);
         furnish();
@@ -81,6 +81,10 @@ final class LargeDraw implements AutoCloseable {
             add(
                     new Actor(new UserId(user), Role.STUDENT, ""),
                     new AllocationCommand.Apply(1, RandomTickets.code(dice), wishes, user % 4 == 0));
+        }
+        if (untilFreeze.isNegative()) {
+            stamp = applyUntil;
+            add(Actor.SYSTEM, new SeatCommand.Tick());
         }
         writeLogs();
         cluster.started();
@@ -112,7 +116,7 @@ final class LargeDraw implements AutoCloseable {
     }
 
     private AllocationTerms terms() {
-        LocalDate today = LocalDate.ofInstant(earlier, ZoneOffset.UTC);
+        LocalDate today = LocalDate.ofInstant(stamp, ZoneOffset.UTC);
         return new AllocationTerms(
                 "Lockers",
                 "",
@@ -121,7 +125,7 @@ final class LargeDraw implements AutoCloseable {
                 new RuleTerms.Days(today.plusDays(30), today.plusDays(150)),
                 applyUntil,
                 new AllocationTerms.Applicants(List.of(), true, new TreeMap<>(Map.of("PhD", 3))),
-                new PublicNumber("Round 7", "https://beacon.example.org/7", applyUntil, 0),
+                new PublicNumber("Round 7", "https://beacon.example.org/7", applyUntil.plusSeconds(3), 0),
                 new PublicNumber("Round 8", "https://beacon.example.org/8", applyUntil.plus(Duration.ofDays(1)), 0),
                 72,
                 0);
@@ -131,7 +135,7 @@ final class LargeDraw implements AutoCloseable {
         long chain = entries.isEmpty() ? 0 : entries.getLast().chain();
         byte[] bytes = CommandCodec.encode(new Request("", actor, command));
         entries.add(LogEntry.chained(
-                chain, new LogPosition(1, entries.size() + 1), LogEntry.Kind.COMMAND, Micros.of(earlier), bytes));
+                chain, new LogPosition(1, entries.size() + 1), LogEntry.Kind.COMMAND, Micros.of(stamp), bytes));
     }
 
     private void writeLogs() {

@@ -9,7 +9,6 @@ import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.v1.Draw;
 import dlsms.wire.v1.ListAuditEntriesRequest;
 import dlsms.wire.v1.ListAuditEntriesResponse;
-import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -20,13 +19,10 @@ class LargeDrawIT {
 
     @Test
     void allNodesAndThePythonProgramComeToTheSamePlaces(@TempDir Path folder) throws Exception {
-        try (var large = new LargeDraw(Duration.ZERO);
+        try (var large = new LargeDraw(Duration.ofMinutes(-1));
                 var load = ReservationLoad.start(large.cluster, 2)) {
             RealCluster cluster = large.cluster;
-            await("the list is frozen")
-                    .atMost(Duration.ofMinutes(1))
-                    .ignoreException(StatusRuntimeException.class)
-                    .until(() -> !large.draw(cluster.node(0)).getList().isEmpty());
+
             RealNode first = cluster.awaitLeader();
             assertThat(LargeDraw.enterNumber(large.desk(1, first))).isFalse();
             first.kill();

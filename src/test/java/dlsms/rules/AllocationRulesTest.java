@@ -22,11 +22,13 @@ import dlsms.seat.AllocationTerms;
 import dlsms.seat.DrawProgress;
 import dlsms.seat.ExternalIdentity;
 import dlsms.seat.LoanCommand.EndLoan;
+import dlsms.seat.LoanCommand.ExtendLoan;
 import dlsms.seat.LoanCommand.SetOutOfOrder;
 import dlsms.seat.LoanPlace;
 import dlsms.seat.NamesCommand;
 import dlsms.seat.Outcome;
 import dlsms.seat.OwnIds;
+import dlsms.seat.Reservation;
 import dlsms.seat.Role;
 import dlsms.seat.RuleTerms;
 import dlsms.seat.SeatCommand;
@@ -161,6 +163,46 @@ class AllocationRulesTest {
         assertThat(term.line()).containsExactly("ERASED", "ERASED", "OFFERED 1");
         assertThat(term.allocation().draw().freeze()).contains(freeze);
         assertThat(freeze.tickets()).isEqualTo(3);
+    }
+
+    /** The cluster was down, so people saw the hash only when they could know the number. */
+    @Test
+    void aNumberThatIsOlderThanTheListDoesNotCount() {
+        term.announce(1);
+        library.later(DAY.multipliedBy(2));
+        library.tick();
+        assertThat(enters(DANA, NUMBER, false)).isEqualTo("SUBSTITUTE_COUNTS");
+        term.later(DAY.multipliedBy(2));
+        assertThat(enters(DANA, "1 2 3 4 5", true)).isEqualTo("done");
+
+        term.announce(2);
+        library.later(DAY.multipliedBy(4));
+        library.tick();
+        assertThat(said(library.does(DANA, new EnterNumber(2, "1 2 3 4 5", true))))
+                .isEqualTo("ALLOCATION_OVER");
+    }
+
+    @Test
+    void staffCanAcceptForSomebodyButNotKeepThemFromMoving() {
+        drawFourForThree();
+        assertThat(said(library.does(new Accept(1, new UserId(2), 0, true)))).isEqualTo("NOT_ALLOWED");
+        assertThat(said(library.does(new Accept(1, new UserId(2), 0, false)))).isEqualTo("done");
+        assertThat(said(library.does(new ExtendLoan(1, Optional.empty())))).isEqualTo("EXTENSION_TOO_EARLY");
+    }
+
+    @Test
+    void aBrokenSeatIsClosedUntilItReturns() {
+        term.announce(SEAT_PLACE);
+        term.apply(1);
+        term.draw();
+        Reservation before = library.reserved(2, 1, Library.hours(100, 101));
+        term.because("The lamp is broken", new SetOutOfOrder(SEAT_PLACE, true));
+        assertThat(library.status(before)).contains(Reservation.Status.CANCELLED);
+        assertThat(said(library.reserve(2, 1, Library.hours(1_000, 1_001)))).isEqualTo("SEAT_IN_MAINTENANCE");
+        library.does(new SetOutOfOrder(SEAT_PLACE, false));
+        assertThat(term.line()).containsExactly("OFFERED 5");
+        assertThat(said(library.reserve(2, 1, Library.hours(100, 101)))).isEqualTo("done");
+        assertThat(said(library.reserve(2, 1, Library.hours(1_000, 1_001)))).isEqualTo("SEAT_LENT");
     }
 
     private void drawFourForThree() {

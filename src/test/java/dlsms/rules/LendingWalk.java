@@ -157,6 +157,9 @@ public final class LendingWalk {
                         new SeatCommand.ChangeUser(
                                 student(),
                                 UserChange.described(Optional.empty(), Optional.empty(), Optional.of("PhD")));
+                    case 12, 13 ->
+                        new SeatCommand.ChangeSeat(
+                                seat, Library.closed(dice.nextBoolean()), SeatCommand.WhenReserved.CANCEL);
                     case 6, 7 ->
                         new SeatCommand.JoinWaitlist(
                                 student(),

@@ -69,10 +69,10 @@ class LoanRulesTest {
                 .containsExactly(Reservation.Status.CANCELLED);
         assertThat(Stream.of(1, 2, 90, 91).map(this::reserves))
                 .containsExactly("done", "SEAT_LENT", "SEAT_LENT", "done");
-        assertThat(said(library.does(new ExtendLoan(1, Optional.empty())))).isEqualTo("PLACE_PROMISED");
         var close = new SeatCommand.ChangeSeat(new SeatId(1), Library.closed(true), SeatCommand.WhenReserved.CANCEL);
         assertThat(said(library.does(close))).isEqualTo("SEAT_LENT");
         term.later(DAY.multipliedBy(10));
+        assertThat(said(library.does(new ExtendLoan(1, Optional.empty())))).isEqualTo("PLACE_PROMISED");
         term.by(1, new EndLoan(1, false));
         assertThat(reserves(11)).isEqualTo("done");
         assertThat(library.state.seat(new SeatId(1)).orElseThrow().details().lent())
@@ -120,7 +120,7 @@ class LoanRulesTest {
     void aCodeIsChangedByStaffAndItsHolderIsNotReminded() {
         lend(1, 1, 0, 90);
         library.does(new HandOver(1, "", true));
-        assertThat(said(term.by(1, new EndLoan(1, false)))).isEqualTo("done");
+        assertThat(said(library.does(new EndLoan(1, true)))).isEqualTo("done");
         term.later(DAY.multipliedBy(30));
         assertThat(term.loan(1).isOverdue(library.now())).isTrue();
         assertThat(term.count(Cause.KEY_REMINDED)).isZero();

@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -117,18 +118,18 @@ public final class Term {
                 new UserId(student), UserChange.described(Optional.empty(), Optional.empty(), Optional.of(group))));
     }
 
-    /** Lets time pass, and ticks until nothing is due. */
+    /** Lets time pass, and ticks whenever something is due. */
     void later(Duration time) {
-        library.later(time);
+        Instant end = library.now().plus(time);
         for (int ticks = 0;
-                library.state
-                        .nextDue()
-                        .filter(due -> !due.isAfter(library.now()))
-                        .isPresent();
+                library.state.nextDue().filter(due -> !due.isAfter(end)).isPresent();
                 ticks++) {
             assertThat(ticks).as("ticks come to an end").isLessThan(1_000);
+            library.waitUntil(Collections.max(
+                    List.of(library.now(), library.state.nextDue().orElseThrow())));
             library.tick();
         }
+        library.waitUntil(end);
     }
 
     /** Goes on to day 2, and draws allocation 1 with a number that orders the tickets by their students' numbers. */
