@@ -51,7 +51,8 @@ public final class StaffAtLoans {
         if (isOld || staff != signedIn || !Boolean.TRUE.equals(browser.ask(staysOnPage, "#" + address))) {
             leave(); // The browser stays at the node, so the pages' storage is within reach.
             browser.ask(
-                    "localStorage.setItem('dlsms.signed-in', 'yes'); localStorage.setItem('dlsms.branch', arguments[0])",
+                    "localStorage.setItem('dlsms.signed-in', 'yes');"
+                            + "localStorage.setItem('dlsms.branch', arguments[0])",
                     TermLibrary.BRANCH);
             signedIn = staff;
             loaded = node.one.clock.now();

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -303,5 +304,15 @@ class StaffLoansTest {
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(picture).isFalse();
         assertThat(browser.text()).as(picture).doesNotContain("lending.");
+        if (Boolean.TRUE.equals(browser.ask("return innerWidth > 320"))) {
+            setFontSize(32);
+            assertThat(browser.isWiderThanWindow()).as("%s at 200 %%", picture).isFalse();
+            setFontSize(16);
+        }
+    }
+
+    private void setFontSize(int pixels) {
+        browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", pixels)));
+        browser.awaitThat("return getComputedStyle(document.documentElement).fontSize === '" + pixels + "px'");
     }
 }

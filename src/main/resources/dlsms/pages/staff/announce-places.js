@@ -81,7 +81,7 @@ function groupChoice(group, term) {
       <label class="box grow"><input type="checkbox" data-group=${group.name} ?disabled=${!free.length}
           .checked=${ticked > 0 && ticked === free.length} .indeterminate=${ticked > 0 && ticked < free.length}
           @change=${tick(group.places)}>
-        <span>${group.name} <small>${say('lending.ticked', { count: ticked, all: free.length })}${
+        <span>${group.name}<br><small>${say('lending.ticked', { count: ticked, all: free.length })}${
           others ? ` · ${say('lending.not-free', { count: others })}` : ''}</small></span></label>
       <button type="button" class="quiet" aria-expanded=${isUnfolded} ?disabled=${!free.length}
         @click=${() => { state.unfolded[isUnfolded ? 'delete' : 'add'](group.name); show(); }}>${

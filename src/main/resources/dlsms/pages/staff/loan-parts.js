@@ -3,10 +3,11 @@
 import { html, nothing } from '../lib/lit-html.js';
 import { ask, Problem } from '../api.js';
 import { clock, date, time } from '../times.js';
-import { byName, locale, say } from '../words.js';
+import { byName, say } from '../words.js';
 import { refreshAttention } from './attention.js';
 import { areaName, close, desk, look, show } from './desk.js';
 import { box, field, value } from './parts.js';
+import { calendarDay } from './rule-draft.js';
 
 /** @typedef {import('./desk.js').Schemas} Schemas */
 /** @typedef {import('./desk.js').Drawn} Drawn */
@@ -24,19 +25,14 @@ const pageSizeMax = 2_000;
 const pageSize = 50;
 const restMillis = 120;
 
-const withYear = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', day: 'numeric', month: 'short', year: 'numeric' });
-
-/** @param {string} day such as `2027-04-01` */
-export const dayName = (day) => withYear.format(new Date(day));
-
 /** @param {string} day @param {number} days */
 export const daysAfter = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
 
 /** @param {{first_day: string, last_day: string}} term */
-export const termName = (term) => `${dayName(term.first_day)} – ${dayName(term.last_day)}`;
+export const termName = (term) => `${calendarDay(term.first_day)} – ${calendarDay(term.last_day)}`;
 
 /** @param {string | undefined} text a time of the API */
-export const momentName = (text) => `${dayName(date(time(text)))}, ${clock(time(text))}`;
+export const momentName = (text) => `${calendarDay(date(time(text)))}, ${clock(time(text))}`;
 
 /** Returns the text for a constant of the API. @param {string} list @param {string} constant */
 export const wordFor = (list, constant) => say(/** @type {Text} */ (`lending.${list}-${constant}`));

@@ -5,9 +5,10 @@ import { date, time } from '../times.js';
 import { say } from '../words.js';
 import { attempt, desk, open, show } from './desk.js';
 import {
-  change, dayName, daysAfter, facts, holderName, momentName, placeInArea, placeName, publicReason, termName, wordFor,
+  change, daysAfter, facts, holderName, momentName, placeInArea, placeName, publicReason, termName, wordFor,
 } from './loan-parts.js';
 import { box, field, form } from './parts.js';
+import { calendarDay } from './rule-draft.js';
 
 /** @typedef {import('./desk.js').Schemas['Loan']} Loan */
 
@@ -35,7 +36,7 @@ export function keyState(loan) {
 
 /** @param {Loan} loan */
 export const loanState = (loan) => (loan.ended_time
-  ? say('lending.ended-on', { day: dayName(date(time(loan.ended_time))) }) : wordFor('loan', loan.state));
+  ? say('lending.ended-on', { day: calendarDay(date(time(loan.ended_time))) }) : wordFor('loan', loan.state));
 
 /** Returns what staff most likely do next at the desk. @param {Loan} loan @returns {Action | undefined} */
 export function nextAction(loan) {
@@ -130,7 +131,7 @@ const lose = (loan) => open(() => form(say('lending.key-lost'), html`
 /** @param {Loan} loan */
 const extend = (loan) => open(() => form(say('lending.extend'), html`
   ${subject(loan)}
-  <p>${say('lending.extend-what', { day: dayName(loan.extend_until_day) })}</p>
+  <p>${say('lending.extend-what', { day: calendarDay(loan.extend_until_day) })}</p>
   <label class="field">${say('lending.last-day')}
     <input name="last_day" type="date" required value=${loan.extend_until_day} min=${daysAfter(loan.last_day, 1)}
       max=${loan.extend_until_day}></label>`, {
