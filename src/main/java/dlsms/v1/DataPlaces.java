@@ -9,6 +9,7 @@ import dlsms.wire.v1.DataPlace;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The places that store or receive personal data. A place without an address is off. */
 final class DataPlaces {
@@ -24,18 +25,20 @@ final class DataPlaces {
     }
 
     List<DataPlace> all() {
-        return List.of(
-                nodes(),
-                postgres(),
-                redis(),
-                mail(),
-                push(),
-                webhooks(),
-                signIn(),
-                backups(),
-                logs(),
-                pages(),
-                draws());
+        return Stream.concat(
+                        Stream.of(
+                                nodes(),
+                                postgres(),
+                                redis(),
+                                mail(),
+                                push(),
+                                webhooks(),
+                                signIn(),
+                                backups(),
+                                logs(),
+                                pages()),
+                        held.lends() ? Stream.of(draws()) : Stream.empty())
+                .toList();
     }
 
     private static DataPlace place(String id, String title, List<String> addresses, String what, String howLong) {
@@ -163,7 +166,7 @@ final class DataPlaces {
         return place(
                 "draws",
                 "Public pages of draws",
-                held.lends() ? List.of("/draw/N on the library's site") : List.of(),
+                List.of("/draw/N on the library's site"),
                 "Anybody sees each random ticket with its weight, wishes, rank and place, when and why it left, and the"
                         + " reasons that staff gave. The page names nobody, but somebody who knows who has a place can"
                         + " find that person's ticket.",

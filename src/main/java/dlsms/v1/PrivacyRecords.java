@@ -81,7 +81,9 @@ final class PrivacyRecords {
                 .setSees(
                         installation.guards().allowsAnybody()
                                 ? "They see all data if they can reach a node."
-                                : "They see no personal data. Screens in the hall show no names.")
+                                : "They see no personal data"
+                                        + (held.lends() ? " but the tickets of draws, which name nobody" : "")
+                                        + ". Screens in the hall show no names.")
                 .build();
     }
 

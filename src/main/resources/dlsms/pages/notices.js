@@ -12,10 +12,14 @@ const shownFor = 3 * 24 * 3_600_000;
 /** Further notices are only shown under "My seats". */
 const shownMax = 2;
 
+/** These have a card or a line of their own for as long as they hold. */
+const shownElsewhere = ['SEAT_FREE', 'PLACE_OFFERED', 'KEY_OVERDUE'];
+
 /** @param {Notice[]} notices the newest first */
 export function unseen(notices) {
   const since = Math.max(Date.now() - shownFor, Number(localStorage.getItem(lastSeen)));
-  return notices.filter((each) => time(each.create_time).getTime() > since && each.kind !== 'SEAT_FREE');
+  return notices
+    .filter((each) => time(each.create_time).getTime() > since && !shownElsewhere.includes(each.kind ?? ''));
 }
 
 /**

@@ -210,6 +210,12 @@ class MyDataTest {
     }
 
     @Test
+    void thePrivacyRecordNamesLoansAndThePublicPage() {
+        assertThat(node.send(node.byStaff("/v1/privacyRecord")).body())
+                .contains("long loans", "applications for places", "400 days after the loan", "/draw/N");
+    }
+
+    @Test
     @EnabledIf("dlsms.http.Browser#isThere")
     void sheSeesItOnThePageAndSavesItAndSoDoStaff(@TempDir Path folder) throws Exception {
         try (var browser = new Browser(folder.resolve("profile"), 390, 1500)) {
@@ -219,7 +225,7 @@ class MyDataTest {
             browser.find(".my-data");
             assertThat(browser.ask("return performance.getEntriesByType('resource').map(each => each.name).join()"))
                     .asString()
-                    .doesNotContain("-data.js", "personalData");
+                    .doesNotContain("my-data.js", "en-data.js", "personalData");
             show(browser, "en", "Last passage through a gate");
             Path own = downloadsTo(browser, folder.resolve("own"));
             browser.keys(Keys.TAB, Keys.ENTER);

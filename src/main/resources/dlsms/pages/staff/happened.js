@@ -38,6 +38,9 @@ const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged',
 /** The values of these fields mean nothing to readers, so the page only says that they have changed. */
 const opaque = ['plan', 'plan_x', 'messages'];
 
+/** These values of a sentence are names. */
+const names = ['actor', 'person', 'seat', 'from', 'lent'];
+
 /** These events follow from a change of somebody else's ticket, so its reason is not theirs. */
 const movingUp = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
 
@@ -234,7 +237,7 @@ export function tell(entry, placeName) {
     || optional(`did.some-${kind}`) || say('did.something');
   const whole = entry.reason && !movingUp.includes(event) ? say('did.because', { what: sentence }) : sentence;
   const parts = whole.split(/\{(\w+)\}/).map((text, at) => (at % 2
-    ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: /^(actor|person|seat|from|lent)$/.test(text) }
+    ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: names.includes(text) }
     : { text, isName: false }));
   const details = [
     ...(listing.includes(event) ? fieldsChanged(before, after, said, placeName) : []),
