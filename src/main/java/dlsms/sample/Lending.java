@@ -32,7 +32,7 @@ record Lending(Calls calls) {
             "https://api.drand.sh/8990e7a9aaed2ffed73dbd7092123d6f289930540d7651336225dc172e51b2ce/public/";
     private static final Duration DRAND_ROUND = Duration.ofSeconds(30);
 
-    /** So many of the first lockers and carrels are lent. The other lockers are given by lot. */
+    /** The first lockers and carrels are lent. The other lockers are given by lot. */
     private static final int LOCKERS_LENT = 8;
 
     private static final int CARRELS_LENT = 3;

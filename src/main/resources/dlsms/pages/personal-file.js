@@ -1,6 +1,7 @@
 /** Gets what the library stores about a person, and saves it as a file. */
 
 import { ask } from './api.js';
+import { saveFile } from './save-file.js';
 import { date, time } from './times.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['PersonalData']} PersonalData */
@@ -13,9 +14,6 @@ export const personalData = (user) => ask(`/v1/users/${user}/personalData`, { mi
 
 /** @param {PersonalData} data */
 export function saveData(data) {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }));
-  link.download = `library-data-${data.account.student_id}-${date(time(data.create_time))}.json`;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  saveFile(`library-data-${data.account.student_id}-${date(time(data.create_time))}.json`,
+    new Blob([`${JSON.stringify(data, null, 2)}\n`], { type: 'application/json' }));
 }

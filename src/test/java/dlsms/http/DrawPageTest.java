@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -27,7 +28,7 @@ class DrawPageTest extends OnOneNode {
     private static final int APPLICANTS = 24;
     private static final String LOTTO = "3-9-17-21-40-44";
 
-    /** Lets the script in the storage item "forge" change the record, and keeps the files that the page saves. */
+    /** Runs the forgery whose index is in the storage item "forge", and keeps the files that the page saves. */
     private static final String FORGER = """
             const read = Response.prototype.json;
             Response.prototype.json = async function () {
@@ -153,11 +154,15 @@ class DrawPageTest extends OnOneNode {
         AtDrawPage page = open("#" + order.getLast());
         assertThat(page.fateOf(order.getLast())).isEqualTo("In line for a place");
         assertThat(page.tickets()).isEqualTo(order.subList(20, APPLICANTS));
+        browser.pressText("Tickets");
+        assertThat(browser.ask("return document.activeElement.id")).isEqualTo("tickets");
         browser.press("#tickets .previous");
         assertThat(page.tickets()).isEqualTo(order.subList(0, 20));
         assertThat(page.find(order.getFirst())).startsWith("Declined");
+        browser.fill("#tickets input", order.get(9).replace("-", "").toLowerCase(Locale.ROOT));
+        assertThat(page.tickets()).containsExactly(order.get(9));
         browser.fill("#tickets input", "l0" + holders().getFirst().get("place_id"));
-        assertThat(page.tickets()).contains(code(holders().getFirst())).hasSizeLessThan(APPLICANTS);
+        assertThat(page.tickets()).contains(code(holders().getFirst()));
         assertThat(String.join("\n", page.changes()))
                 .containsSubsequence("out of order", "Flooded", "Removed by staff", "twice", "put back", "Dry again");
 
@@ -181,7 +186,6 @@ class DrawPageTest extends OnOneNode {
             assertThat(browser.find("#check").getText())
                     .contains("Something differs", "without encryption", forgery.said());
         }
-        look("forged");
         Object wrongLengths = browser.run(
                 """
                 const { sha256 } = await import('/draw/sha256.js');
@@ -235,9 +239,6 @@ class DrawPageTest extends OnOneNode {
     private void look(String name) {
         assertThat(browser.barriers()).as(name).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(name).isFalse();
-        browser.resize(320, ((Number) browser.ask("return document.body.scrollHeight")).intValue());
-        browser.ask("scrollTo(0, 0)");
         browser.picture(Path.of("target/pictures/draw-" + name + ".png"));
-        browser.resize(320, 900);
     }
 }

@@ -104,7 +104,6 @@ class LentSeatsTest {
             alice.open("/s/" + SEAT);
             browser.await(".desk .state", "long loan until");
 
-            browser.resize(1_280, 900);
             browser.tell("Network.clearBrowserCookies", Map.of());
             StaffPagesTest.signIn(alice.node, browser);
             staffSeeLoans(alice);
@@ -121,7 +120,8 @@ class LentSeatsTest {
         browser.await(".line[data-seat='" + SEAT + "'] .block.lent", "On long loan until");
         browser.await("main", "1 on long loan");
         assertThat(browser.texts(".block.blocked")).hasSize(1);
-        browser.picture(StaffPagesTest.PICTURES.resolve("staff-lent-today.png"));
+        browser.ask("document.querySelector('.block.lent').scrollIntoView({ block: 'center' })");
+        at.check("lent-today");
         at.open("/staff#seats");
         browser.find(".seat-chip[title*='On long loan from']");
         browser.press(".seat-chip.lent");
@@ -133,6 +133,7 @@ class LentSeatsTest {
         at.open("/staff#reports");
         browser.await("[data-question=lent]", "Places on long loan today: 1 of 5. Overdue keys: 0.");
         browser.await("[data-question=lent]", "Lent seats in this period");
+        browser.ask("document.querySelector('[data-question=lent]').scrollIntoView()");
         at.check("lent-report");
     }
 }

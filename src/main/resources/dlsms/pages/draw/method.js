@@ -9,10 +9,10 @@ import { sha256 } from './sha256.js';
 /** @typedef {import('./list.js').Listed} Listed */
 /** @typedef {(share: number) => void} Progress receives the share of a step that is done, from 0 to 1 */
 
-/** The browser gets a turn after so much work. */
+/** The work pauses after this time, so that the browser can draw and handle input. */
 const workMillisMax = 30;
 
-/** So many tickets are hashed between two looks at the clock. */
+/** Tickets are hashed in batches of this size, and the work can pause after each batch. */
 const ticketsAtOnce = 100;
 
 /** Returns a function that reports progress and lets the browser draw, if that is due. @param {Progress} progress */

@@ -17,7 +17,7 @@ import { figure, tell } from './words.js';
  * @property {string[]} differences has a sentence for each of the first differences, and is empty if all agrees
  */
 
-/** A finding names so many differences, and counts the others. */
+/** A finding names at most this number of differences, and counts the others. */
 const differencesMax = 5;
 
 /**

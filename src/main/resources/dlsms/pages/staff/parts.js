@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
+import { saveFile } from '../save-file.js';
 import { language, say } from '../words.js';
 import { csv } from './csv.js';
 import { areaName, attempt, close, desk, seatName, seats } from './desk.js';
@@ -105,12 +106,8 @@ export const reason = (hint = say('staff.reason-hint')) => field(say('staff.reas
  * @param {string} name @param {string[][]} rows
  */
 export function save(name, rows) {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(name.endsWith('.xlsx') ? xlsx(rows)
+  saveFile(name, name.endsWith('.xlsx') ? xlsx(rows)
     : new Blob([`\uFEFF${csv(rows, language === 'de' ? ';' : ',')}`], { type: 'text/csv' }));
-  link.download = name;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
 /** Returns a file in the form that the API expects. @param {Blob} file @returns {Promise<string>} */

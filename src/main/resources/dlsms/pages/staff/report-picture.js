@@ -1,6 +1,7 @@
 /** Draws the picture for an annual report, and saves it as SVG or PNG. The picture refers to no other file. */
 
 import { html } from '../lib/lit-html.js';
+import { saveFile } from '../save-file.js';
 import { locale, say } from '../words.js';
 import { attempt, branchName, desk } from './desk.js';
 import { gaps, mainFigures, peak, rankedAreas } from './report-answers.js';
@@ -164,11 +165,7 @@ const save = (report, svg, format) => attempt(async () => {
     desk.problem = say('report.no-png');
     return;
   }
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(file);
-  link.download = `${report.branch} ${report.first_day} ${report.last_day}.${format.toLowerCase()}`;
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  saveFile(`${report.branch} ${report.first_day} ${report.last_day}.${format.toLowerCase()}`, file);
 });
 
 /** @param {Report} report @param {Library} library */

@@ -42,7 +42,7 @@ export const texts = {
   'terms.no-extension': 'None',
 
   'history.title': 'What happened when',
-  'history.announced': 'The allocation was announced. Nobody can change its terms since then.',
+  'history.announced': 'The allocation was announced. Its terms cannot be changed.',
   'history.will-freeze': 'The time to apply ends, and the list of tickets is frozen.',
   'history.frozen': 'The list was frozen (tickets: {count}). Any change to it would change this fingerprint, its '
     + 'SHA-256:',
