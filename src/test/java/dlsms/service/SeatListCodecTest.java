@@ -77,9 +77,9 @@ class SeatListCodecTest {
             assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(cut));
         }
         byte[] later = bytes.clone();
-        later[0] = 6;
+        later[0] += 1;
         assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(later));
-        byte[] many = {5, 1, 0x7f, 0x7f, 0x7f, 0x7f};
+        byte[] many = {bytes[0], 1, 0x7f, 0x7f, 0x7f, 0x7f};
         assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(many));
     }
 
