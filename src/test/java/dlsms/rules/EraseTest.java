@@ -8,6 +8,9 @@ import dlsms.seat.AccountCommand;
 import dlsms.seat.Actor;
 import dlsms.seat.ExternalIdentity;
 import dlsms.seat.Guest;
+import dlsms.seat.LoanCommand;
+import dlsms.seat.LoanPlace;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.MessageChannel;
 import dlsms.seat.MessagingCommand;
 import dlsms.seat.NoticeId;
@@ -24,6 +27,7 @@ import dlsms.seat.Refusal;
 import dlsms.seat.Reservation;
 import dlsms.seat.Reservation.Status;
 import dlsms.seat.Role;
+import dlsms.seat.RuleTerms;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatId;
@@ -33,6 +37,8 @@ import dlsms.seat.User;
 import dlsms.seat.UserChange;
 import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -80,6 +86,7 @@ class EraseTest {
                 .isEmpty();
         assertThat(library.state.userByIdentity(IDENTITY)).isEmpty();
         assertThat(library.state.parties().invitationsOf(ann)).isEmpty();
+        assertThat(library.state.loans().loansOf(ann)).singleElement().matches(loan -> loan.isOver(library.now()));
         assertThat(library.status(visited)).contains(Status.CONFIRMED);
     }
 
@@ -100,6 +107,9 @@ class EraseTest {
         library.does(new SeatCommand.SetCode(user, "code-7", 3));
         library.does(new PresenceCommand.PassGate(user, new Passage("Main", library.now(), 1, true), List.of()));
         library.does(new AccountCommand.EndAccounts(List.of(user), 30));
+        library.does(new LoanCommand.AddLoanPlaces("Main", "Hall", LoanPlace.Kind.LOCKER, List.of("L1"), List.of()));
+        LocalDate today = LocalDate.ofInstant(library.now(), ZoneOffset.UTC);
+        library.does(new LoanCommand.Lend(1, user, new RuleTerms.Days(today, today.plusDays(90)), 0, false));
         library.waits(user.value(), 2);
     }
 
@@ -123,11 +133,18 @@ class EraseTest {
     /** Returns all records that can speak of a person. A new kind of record has to be considered here. */
     private String everything() {
         assertThat(StateRecord.class.getPermittedSubclasses())
-                .containsExactly(User.class, Seat.class, Reservation.class, WaitlistEntry.class, PlaceRecord.class);
+                .containsExactly(
+                        User.class,
+                        Seat.class,
+                        Reservation.class,
+                        WaitlistEntry.class,
+                        PlaceRecord.class,
+                        LoanRecord.class);
         return List.of(
                         List.copyOf(library.state.users()),
                         library.reservations(),
                         library.waitlist(),
+                        library.state.loans().all().toList(),
                         List.copyOf(library.state.messages().all()))
                 .toString();
     }
