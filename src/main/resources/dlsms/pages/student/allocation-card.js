@@ -146,7 +146,7 @@ const ticketFacts = (allocation, own) => [
     ? tell('weight-now', { weight: own.weight }) : own.weight],
   ['rank', own.rank && tell('rank-of', { rank: figure(own.rank), count: figure(allocation.ticket_count) })],
   ['wishes', html`
-    <ol>${own.wishes.map((each) => html`<li>${placeName(each)} · ${each.area}</li>`)}
+    <ol>${own.wishes.map((each) => html`<li>${placeName(each)}<small>${each.area}</small></li>`)}
       ${own.any_other ? html`<li>${tell(own.wishes.length ? 'any-other' : 'any')}</li>` : nothing}</ol>`],
   ['sha256', allocation.list_sha256 && html`<code>${allocation.list_sha256}</code>`],
   [allocation.substituted ? 'drawn-substitute' : 'drawn-number',

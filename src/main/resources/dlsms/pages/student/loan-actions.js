@@ -19,6 +19,11 @@ export function showTop() {
   requestAnimationFrame(() => document.querySelectorAll('.page, .loans').forEach((each) => each.scrollTo(0, 0)));
 }
 
+let lastDone = '';
+
+/** Returns what the last change has done. What is said while the user chooses wishes is for screen readers only. */
+export const outcome = () => (page.said === lastDone ? lastDone : '');
+
 /** The action whose question is shown. Going to another page withdraws the question. */
 let asking = { id: '', visit: 0 };
 
@@ -31,7 +36,7 @@ export const send = (path, body, done) => attempt(async () => {
   try {
     const answer = await ask(path, { verb: 'POST', body });
     await refreshLoans();
-    page.said = done(answer);
+    page.said = lastDone = done(answer);
   } catch (error) {
     refreshLoans();
     throw error;

@@ -4,6 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { say } from '../words.js';
 import { allocationCard, drawLink } from './allocation-card.js';
 import { asOf } from './card.js';
+import { outcome } from './loan-actions.js';
 import { loanCard, pastLoan } from './loan-card.js';
 import { loanProblem, overview, refreshLoans } from './loan-data.js';
 import { hasKey } from './loan-hints.js';
@@ -20,7 +21,7 @@ export function loansPage() {
     <main class="reads loans">
       <h1 tabindex="-1">${say('nav.loans')}</h1>
       ${asOf()}
-      ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
+      ${outcome() ? html`<p class="done">${outcome()}</p>` : nothing}
       ${problem ? html`
         <p class="offline" role="status">${all ? tell('old') : problem}</p>
         <button @click=${refreshLoans}>${say('here.again')}</button>` : nothing}
