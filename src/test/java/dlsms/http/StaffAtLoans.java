@@ -7,7 +7,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.Map;
 
 /**
  * Works at the staff's pages for long loans in the branch of {@link TermLibrary}, in whatever language the browser has.
@@ -33,18 +32,7 @@ public final class StaffAtLoans {
 
     /** Opens an address such as "loans/places". The session is new, because tests move the clock past its end. */
     public void visit(int staff, String address) {
-        String cookie = node.token(staff, Role.STAFF);
-        browser.tell(
-                "Network.setCookie",
-                Map.of(
-                        "name",
-                        SessionCookie.NAME,
-                        "value",
-                        cookie,
-                        "url",
-                        node.uri("/").toString(),
-                        "httpOnly",
-                        true));
+        node.giveSession(browser, staff, Role.STAFF);
         String staysOnPage = "return location.pathname === '/staff' && location.hash !== arguments[0]"
                 + " && document.querySelector('.menu') !== null";
         boolean isOld = loaded.plus(Duration.ofHours(1)).isBefore(node.one.clock.now());

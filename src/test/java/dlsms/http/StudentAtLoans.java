@@ -2,6 +2,7 @@ package dlsms.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.seat.Role;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -19,14 +20,29 @@ final class StudentAtLoans {
     }
 
     /** Follows the link in a mail, in a browser in which nobody is signed in, and signs in. */
-    void comes(int student) {
-        browser.open(node.uri("/icon.svg"));
-        browser.ask("localStorage.removeItem('dlsms.signed-in'); localStorage.removeItem('dlsms.kept')");
+    void signsIn(int student) {
+        leave();
+        browser.ask("localStorage.removeItem('dlsms.signed-in')");
         browser.open(node.uri("/#loans"));
         browser.fill("input[name=student_id]", "S202100" + student);
         browser.fill("input[name=password]", "password123");
         browser.press("button.main");
         browser.find(".loans h2");
+    }
+
+    /** Follows the link in a mail, in a browser in which the student is signed in. */
+    void comes(int student) {
+        leave();
+        node.giveSession(browser, student, Role.STUDENT);
+        browser.ask("localStorage.setItem('dlsms.signed-in', 'yes')");
+        browser.open(node.uri("/#loans"));
+        browser.find(".loans h2");
+    }
+
+    /** Closes the page, and forgets what it has kept of the last student. */
+    private void leave() {
+        browser.open(node.uri("/icon.svg"));
+        browser.ask("localStorage.removeItem('dlsms.kept')");
     }
 
     /** Applies for the places with these labels, the best one first. */

@@ -136,7 +136,6 @@ class StudentLoansTest {
     private void sheExtendsAndGivesBack() {
         LocalDate today = LocalDate.ofInstant(phone.node.one.clock.now(), ZoneOffset.UTC);
         library.staff("/v1/loans", LOAN.formatted(lockers.get(900), today, today.plusDays(10), 30));
-        browser.ask("document.dispatchEvent(new Event('visibilitychange'))");
         browser.await(".loan .key", "fetch it at the desk");
         browser.pressTwice(".extend", 150);
         browser.await(".loan", "This loan has had its one extension.");
@@ -184,7 +183,7 @@ class StudentLoansTest {
         browser.press(".allocation .accept");
         alice.awaits("ACCEPTED");
         library.staff(allocation + ":cancel", "{'reason':'The basement is flooded'}");
-        browser.ask("document.dispatchEvent(new Event('visibilitychange'))");
+        browser.ask("document.dispatchEvent(new Event('visibilitychange'))"); // Holders get no notice of this.
         browser.await(".standing", "The basement is flooded");
         browser.await(".standing", "Your loan is not affected.");
     }

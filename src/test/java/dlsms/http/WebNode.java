@@ -170,6 +170,14 @@ public final class WebNode implements AutoCloseable {
         return tokens.issue(new Actor(new UserId(user), role, "somebody"), "").orElseThrow();
     }
 
+    /** Gives the browser the cookie of a new session. */
+    void giveSession(Browser browser, int user, Role role) {
+        String url = uri("/").toString();
+        browser.tell(
+                "Network.setCookie",
+                Map.of("name", SessionCookie.NAME, "value", token(user, role), "url", url, "httpOnly", true));
+    }
+
     /** The path of a link in a mail to a user who has never signed out everywhere. */
     public String link(int user, ActionLink.Action action, int target, Instant moment) {
         var links = new ActionLinks(() -> one.secrets().get().getFirst());

@@ -15,7 +15,7 @@ import { attempt, page, show } from './page.js';
 
 const wishesMax = 20;
 
-/** So many places are shown at a time. */
+/** The page shows at most this number of places at a time. */
 const shownMax = 50;
 
 const draft = {
