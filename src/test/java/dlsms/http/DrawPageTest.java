@@ -54,6 +54,7 @@ class DrawPageTest extends OnOneNode {
                     "places"),
             new Forgery("draw.tickets.push({ ...draw.tickets[0], code: 'FAKE', place_id: 0 })", "FAKE", "tickets"),
             new Forgery("draw.allocation.substituted = false", "did not count", "number"),
+            new Forgery("draw.allocation.freeze_time = draw.allocation.draw_time", "before the list was", "number"),
             new Forgery("draw.tickets.reverse()", "Rank 1: your browser computed", "order"),
             new Forgery("draw.changes.pop()", "and this page shows L", "rounds"));
 

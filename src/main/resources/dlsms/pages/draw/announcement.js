@@ -1,9 +1,8 @@
 /** Shows what was announced, and what has happened since. */
 
 import { html, nothing } from '../lib/lit-html.js';
-import { time } from '../times.js';
 import { locale } from '../words.js';
-import { decidingSource } from './list.js';
+import { decidingSource, isFrozenAfter } from './list.js';
 import { figure, moment, periodOf, sourceLink, tell } from './words.js';
 
 /** @typedef {import('./list.js').Allocation} Allocation */
@@ -76,12 +75,14 @@ export const reasonOf = (reason) =>
   html`<span class="reason">${reason ? tell('changes.reason', { reason }) : tell('changes.no-reason')}</span>`;
 
 /** @param {Allocation} allocation @returns {Step[]} */
-function listSteps({ terms, freeze_time: at, cancel_time: cancelled, ticket_count: count, list_sha256: hash }) {
+function listSteps(allocation) {
+  const { terms, freeze_time: at, cancel_time: cancelled, ticket_count: count, list_sha256: hash } = allocation;
   if (!at) {
     return cancelled ? [] : [{ at: terms.apply_until_time, what: tell('history.will-freeze'), isAhead: true }];
   }
+  const late = isFrozenAfter(allocation, terms.substitute) ? 'history.frozen-too-late' : 'history.frozen-late';
   const what = html`${tell('history.frozen', { count: figure(count) })}<code class="sha256">${hash}</code>
-    ${time(at) < time(terms.number.time) ? nothing : html`<p class="warning">${tell('history.frozen-late')}</p>`}`;
+    ${isFrozenAfter(allocation, terms.number) ? html`<p class="warning">${tell(late)}</p>` : nothing}`;
   return [{ at, what }];
 }
 
@@ -89,7 +90,7 @@ function listSteps({ terms, freeze_time: at, cancel_time: cancelled, ticket_coun
 function numberSteps(allocation) {
   const { terms, substituted, draw_time: drawn } = allocation;
   const source = decidingSource(allocation);
-  const missed = substituted ? [{
+  const missed = substituted && !isFrozenAfter(allocation, terms.number) ? [{
     at: terms.substitute.time,
     what: html`${tell('history.substituted')} ${sourceLink(terms.number)}`,
   }] : [];
@@ -97,7 +98,7 @@ function numberSteps(allocation) {
     const what = html`${tell('history.drawn')} ${sourceLink(source)}<code class="number">${allocation.number}</code>`;
     return [...missed, { at: drawn, what }];
   }
-  if (!['OPEN', 'FROZEN', 'AWAITS_NUMBER'].includes(allocation.stage)) {
+  if (!['OPEN', 'FROZEN', 'AWAITS_NUMBER'].includes(allocation.stage) || isFrozenAfter(allocation, source)) {
     return missed;
   }
   const isAhead = allocation.stage !== 'AWAITS_NUMBER';

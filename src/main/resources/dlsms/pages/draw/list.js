@@ -71,6 +71,9 @@ export const placeLines = ({ places }) => places.map(({ id, area, label }) => li
 /** Returns the source of the number that decides. @param {Allocation} allocation */
 export const decidingSource = ({ terms, substituted }) => (substituted ? terms.substitute : terms.number);
 
+/** Whether a number existed before the list was frozen. @param {Allocation} allocation @param {NumberSource} source */
+export const isFrozenAfter = ({ freeze_time: frozen }, source) => Date.parse(frozen ?? '') >= Date.parse(source.time);
+
 /**
  * Returns the one spelling of a public number, or an empty text if the source has no such number.
  *

@@ -1,7 +1,7 @@
 /** Compares the library's record of an allocation with what this browser computes from the frozen list. */
 
 import { time } from '../times.js';
-import { canonical, decidingSource, placeLines, termLines } from './list.js';
+import { canonical, decidingSource, isFrozenAfter, placeLines, termLines } from './list.js';
 import { orderOf, placesOf } from './method.js';
 import { sha256 } from './sha256.js';
 import { figure, tell } from './words.js';
@@ -84,5 +84,6 @@ function numberDifferences(allocation) {
   return [
     number && canonical(number, source) === number ? '' : tell('differs.spelling'),
     drawn >= time(source.time) && isLate === substituted ? '' : tell('differs.source'),
+    isFrozenAfter(allocation, source) ? tell('differs.frozen-late') : '',
   ].filter(Boolean);
 }

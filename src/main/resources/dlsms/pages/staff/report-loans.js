@@ -6,7 +6,7 @@ import { areaName } from './desk.js';
 import { bar, bars, question } from './report-charts.js';
 import { hours, number, share, sum } from './report-figures.js';
 
-/** @param {import('./report-figures.js').Report} report @param {import('./desk.js').Drawn[]} files links to the table */
+/** @param {import('./report-figures.js').Report} report @param {import('./desk.js').Drawn[]} files */
 export function onLoan({ loans, areas }, files) {
   const lentAreas = areas.filter((each) => each.lent_seats);
   const answer = say('report.lent-answer', {

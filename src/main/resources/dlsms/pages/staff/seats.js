@@ -98,9 +98,10 @@ const described = (seat) => [
   ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
   ...(isClosed(seat) ? [say('staff.closed')] : []),
   ...(seat.closing?.reason ? [seat.closing.reason] : []),
-  ...seat.lent_periods.filter((each) => time(each.end_time) > libraryNow()).map(({ start_time: start, end_time: end }) =>
-    say(time(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until',
-      { first: fullDate(time(start)), day: lastDay(time(end)) })),
+  ...seat.lent_periods.filter((each) => time(each.end_time) > libraryNow())
+    .map(({ start_time: start, end_time: end }) =>
+      say(time(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until',
+        { first: fullDate(time(start)), day: lastDay(time(end)) })),
 ].join(', ');
 
 /** @param {Seat} seat */

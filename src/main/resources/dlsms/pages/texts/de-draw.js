@@ -49,8 +49,10 @@ export const texts = {
   'history.will-freeze': 'Die Bewerbungsfrist endet, und die Liste der Lose wird festgeschrieben.',
   'history.frozen': 'Die Liste wurde festgeschrieben (Lose: {count}). Jede Änderung ergäbe einen anderen '
     + 'Fingerabdruck (SHA-256) als diesen:',
-  'history.frozen-late': 'Die Liste wurde erst festgeschrieben, als es die öffentliche Zahl schon gab. Ihr '
-    + 'Fingerabdruck beweist also nicht, dass die Liste älter ist als die Zahl.',
+  'history.frozen-late': 'Die Liste wurde erst festgeschrieben, als es die erste Zahl schon gab. '
+    + 'Deshalb zählt nur die Ersatzzahl.',
+  'history.frozen-too-late': 'Die Liste wurde erst festgeschrieben, als es beide Zahlen schon gab. '
+    + 'Deshalb zählt keine, und die Bibliothek muss die Verlosung neu ankündigen.',
   'history.will-come': 'Die öffentliche Zahl entsteht. Vorher kennt sie niemand. Ihre Quelle ist:',
   'history.awaited': 'Die Zahl ist fällig, aber noch haben nicht zwei Mitarbeitende dieselbe eingegeben. Ihre Quelle '
     + 'ist:',
@@ -99,6 +101,7 @@ export const texts = {
   'differs.only-page': 'Nur auf dieser Seite steht: {line}',
   'differs.spelling': 'Sie ist nicht in der angekündigten Form geschrieben.',
   'differs.source': 'Ihre Quelle galt bei der Ziehung nicht.',
+  'differs.frozen-late': 'Es gab sie schon, bevor die Liste festgeschrieben wurde.',
   'differs.order': 'Rang {rank}: Ihr Browser hat {computed} berechnet, diese Seite zeigt {shown}.',
   'differs.place': 'Los {code}: Ihr Browser hat {computed} berechnet, diese Seite zeigt {shown}.',
   'differs.none': 'nichts',

@@ -46,8 +46,10 @@ export const texts = {
   'history.will-freeze': 'The time to apply ends, and the list of tickets is frozen.',
   'history.frozen': 'The list was frozen (tickets: {count}). Any change to it would change this fingerprint, its '
     + 'SHA-256:',
-  'history.frozen-late': 'The list was frozen only when the public number existed already. So its fingerprint does '
-    + 'not prove that the list is older than the number.',
+  'history.frozen-late': 'The list was frozen only when the first number existed already. '
+    + 'So only the substitute counts.',
+  'history.frozen-too-late': 'The list was frozen only when both numbers existed already. '
+    + 'So neither counts, and staff must announce the allocation anew.',
   'history.will-come': 'The public number comes to exist. Nobody knows it before. Its source is:',
   'history.awaited': 'The number is due, but two members of staff have not entered the same one yet. Its source is:',
   'history.will-substitute': 'If the number is not entered by then, the substitute of the announcement decides.',
@@ -92,6 +94,7 @@ export const texts = {
   'differs.only-page': 'Only this page has: {line}',
   'differs.spelling': 'It is not written in the announced form.',
   'differs.source': 'Its source did not count at the time of the draw.',
+  'differs.frozen-late': 'It existed before the list was frozen.',
   'differs.order': 'Rank {rank}: your browser computed {computed}, and this page shows {shown}.',
   'differs.place': 'Ticket {code}: your browser computed {computed}, and this page shows {shown}.',
   'differs.none': 'none',
