@@ -87,6 +87,7 @@ class StaffLoansTest {
         browser.press("dialog [data-does=lend]");
         browser.fill("dialog [name=who]", FOURTH);
         browser.press("dialog .people button");
+        browser.set("dialog [name=extension_days]", "2");
         browser.set(
                 "dialog [name=last_day]",
                 LocalDate.ofInstant(now, ZoneOffset.UTC).plusDays(40).toString());
@@ -96,6 +97,10 @@ class StaffLoansTest {
         looksWell("lend");
         staff.confirm();
         staff.handOverKey(FOURTH, "K-4");
+        browser.press(row(FOURTH) + " button.name");
+        browser.press("dialog [data-does=extend]");
+        staff.confirm();
+        assertThat(library.loan(4).get("extended").getAsBoolean()).isTrue();
     }
 
     private int announce() {
@@ -210,10 +215,6 @@ class StaffLoansTest {
         browser.press("dialog [data-does=lost]");
         staff.confirm();
         browser.await(row(ALICE), "Key is lost");
-        browser.press(row(ALICE) + " button.name");
-        browser.press("dialog [data-does=extend]");
-        staff.confirm();
-        assertThat(library.loan(1).get("extended").getAsBoolean()).isTrue();
         staff.takePlaceBack(ALICE);
         staff.endLoan(THIRD, "Food was kept in it");
         browser.await(row(THIRD), "Code must be changed");

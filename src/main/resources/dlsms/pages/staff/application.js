@@ -4,7 +4,7 @@ import { html, nothing } from '../lib/lit-html.js';
 import { say } from '../words.js';
 import { open } from './desk.js';
 import { change, holderName, momentName, placeInArea, placeName, publicReason, wordFor } from './loan-parts.js';
-import { box, form } from './parts.js';
+import { form } from './parts.js';
 
 /** @typedef {import('./desk.js').Schemas['Application']} Application */
 /** @typedef {import('./loan.js').Action} Action */
@@ -37,12 +37,11 @@ const subject = (application) => html`
 /** @param {Application} application @param {import('./loan-parts.js').Place} place */
 const accept = (application, place) => open(() => form(say('lending.accept-for'), html`
   ${subject(application)}
-  <p>${say('lending.accept-what')}</p>
-  ${application.wishes.length && application.wishes[0].id !== place.id ? box(say('lending.keep'), 'keep') : nothing}`, {
+  <p>${say('lending.accept-what')}</p>`, {
   text: say('lending.accept'),
   said: say('lending.said-lent', { name: holderName(application), place: placeName(place) }),
-  send: (values) => change(`/v1/allocations/${application.allocation_id}:accept`,
-    { user: String(application.user_id), place_id: place.id, keep: Boolean(values.keep) }),
+  send: () => change(`/v1/allocations/${application.allocation_id}:accept`,
+    { user: String(application.user_id), place_id: place.id }),
 }));
 
 /** @param {Application} application */

@@ -113,6 +113,7 @@ const repair = (place) => attempt(() => setOutOfOrder(place, { out_of_order: fal
 /** @param {Place} place @param {Loan[]} loans */
 const markBroken = (place, loans) => open(() => form(`${wordFor('place', 'broken')}: ${placeName(place)}`, html`
   <p>${say('lending.broken-what')}</p>
+  ${place.seat_id ? html`<p class="alert">${say('lending.broken-seat')}</p>` : nothing}
   ${loans.filter((each) => each.state !== 'OVER').map((each) => html`
     <p class="alert">${say('lending.broken-ends', { name: holderName(each) })}</p>`)}
   ${publicReason()}`, {

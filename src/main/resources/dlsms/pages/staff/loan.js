@@ -57,6 +57,7 @@ const takeBack = (loan) => ({
 /** @param {Loan} loan @returns {Action[]} */
 function actions(loan) {
   const lasts = loan.state !== 'OVER';
+  const mayExtend = loan.state === 'ACTIVE' && Boolean(loan.extend_until_day);
   const isOut = loan.key_state === 'OUT';
   const hasKey = isOut && !loan.is_code;
   const remind = () => attempt(() => post(loan, 'remind'), say('lending.said-reminded', names(loan)));
@@ -64,7 +65,7 @@ function actions(loan) {
     isOut ? takeBack(loan) : nextAction(loan),
     hasKey && { name: 'lost', text: say('lending.key-lost'), act: () => lose(loan) },
     hasKey && loan.overdue && { name: 'remind', text: say('lending.remind'), act: remind },
-    lasts && Boolean(loan.extend_until_day) && { name: 'extend', text: say('lending.extend'), act: () => extend(loan) },
+    mayExtend && { name: 'extend', text: say('lending.extend'), act: () => extend(loan) },
     lasts && { name: 'give-back', text: say('lending.give-back'), act: () => giveBack(loan) },
     lasts && { name: 'end', text: say('lending.end'), act: () => end(loan) },
   ].flatMap((each) => each || []);

@@ -1,6 +1,7 @@
 /** Lets a member of staff enter the public number of an allocation. Two of them must enter the same one. */
 
 import { html, nothing } from '../lib/lit-html.js';
+import { time } from '../times.js';
 import { say } from '../words.js';
 import { attempt, desk } from './desk.js';
 import { change, momentName } from './loan-parts.js';
@@ -15,11 +16,14 @@ const decidingSource = ({ terms, substituted }) => (substituted ? terms.substitu
 
 /** @param {Allocation} allocation @param {Entries} entries */
 export function numberEntry(allocation, entries) {
+  if (time(allocation.freeze_time) >= time(allocation.terms.substitute.time)) {
+    return html`<p class="alert">${say('lending.frozen-too-late')}</p>`;
+  }
   const source = decidingSource(allocation);
   const substituteTime = momentName(allocation.terms.substitute.time);
   return html`<section class="card number-entry"><h2>${say('lending.enter-number')}</h2>
     ${allocation.substituted ? html`
-      <p class="warning substituted">${say('lending.is-substituted', { time: substituteTime })}</p>` : nothing}
+      <p class="warning substituted">${say('lending.is-substituted')}</p>` : nothing}
     <p>${say('lending.look-up')} ${sourceLink(source)} · ${momentName(source.time)}</p>
     <form @submit=${(/** @type {SubmitEvent} */ event) => enter(allocation, event)}>
       <label class="field">

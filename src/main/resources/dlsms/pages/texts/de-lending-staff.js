@@ -127,6 +127,7 @@ export const texts = {
   'lending.said-some-added': 'Angelegte Plätze: {added}. Schon vorhanden: {skipped}.',
   'lending.broken-what': 'Bis zur Reparatur bekommt niemand diesen Platz. Wer ihn in einer Verlosung hat oder '
     + 'angeboten bekam, steht wieder auf dem alten Rang an.',
+  'lending.broken-seat': 'Der Sitzplatz ist so lange nicht reservierbar, und seine Reservierungen werden storniert.',
   'lending.broken-ends': 'Damit endet die Leihe von {name} sofort. Eine Reparatur stellt sie nicht wieder her.',
   'lending.mark-broken': 'Als defekt markieren',
   'lending.said-broken': '{place} ist defekt.',
@@ -247,8 +248,10 @@ export const texts = {
     + 'diese Seite.',
   'lending.number-late': 'Zeigt die Quelle die Zahl noch nicht, versuchen Sie es später wieder. Ab {time} gilt nur '
     + 'noch die Ersatzzahl, und die öffentliche Seite sagt das.',
-  'lending.is-substituted': 'Die erste Zahl wurde bis {time} nicht eingetragen, deshalb entscheidet die Ersatzzahl. '
-    + 'Frühere Einträge gelten nicht mehr.',
+  'lending.is-substituted': 'Die erste Zahl wurde nicht rechtzeitig eingetragen, oder die Liste wurde erst nach ihr '
+    + 'eingefroren. Deshalb entscheidet die Ersatzzahl, und frühere Einträge gelten nicht mehr.',
+  'lending.frozen-too-late': 'Die Liste wurde erst eingefroren, als beide Zahlen bekannt waren. Keine kann also '
+    + 'entscheiden. Sagen Sie die Verlosung ab, und kündigen Sie eine neue an.',
   'lending.substitute-late': 'Kommt auch die Ersatzzahl nie, sagen Sie die Verlosung ab und kündigen eine neue an.',
   'lending.said-entered': 'Ihr Eintrag ist gespeichert.',
   'lending.said-drawn': 'Die Einträge stimmen überein, und die Ziehung ist erfolgt.',
@@ -272,7 +275,6 @@ export const texts = {
   'lending.accept-for': 'Für die Person annehmen',
   'lending.accept-what': 'Nehmen Sie nur an, wenn die Person Sie darum bittet. Der Platz ist dann an sie verliehen, '
     + 'und Sie können den Schlüssel ausgeben.',
-  'lending.keep': 'Bleibt an diesem Platz, auch wenn ein besserer Wunsch frei wird',
   'lending.accept': 'Annehmen',
   'lending.remove-ticket': 'Los entfernen',
   'lending.remove-ticket-what': 'Das Los nimmt nicht mehr teil. Sein Angebot oder seine Leihe endet, und die nächste '

@@ -122,6 +122,7 @@ export const texts = {
   'lending.said-some-added': 'Places added: {added}. Already there: {skipped}.',
   'lending.broken-what': 'Nobody gets this place until it is repaired. In an allocation, whoever has it or its offer '
     + 'is in line again at their old rank.',
+  'lending.broken-seat': 'Nobody can reserve the seat meanwhile, and its reservations are cancelled.',
   'lending.broken-ends': 'This ends the loan of {name} at once. A repair doesn’t bring it back.',
   'lending.mark-broken': 'Mark as out of order',
   'lending.said-broken': '{place} is out of order.',
@@ -237,8 +238,10 @@ export const texts = {
   'lending.other-round': 'This is another round than the announced one. Open the link above, and copy that page.',
   'lending.number-late': 'If the source doesn’t show the number yet, try again later. From {time} only the substitute '
     + 'counts, and the public page says so.',
-  'lending.is-substituted': 'The first number wasn’t entered by {time}, so its substitute decides. Earlier entries no '
-    + 'longer count.',
+  'lending.is-substituted': 'The first number wasn’t entered in time, or the list was frozen after it. So its '
+    + 'substitute decides, and earlier entries no longer count.',
+  'lending.frozen-too-late': 'The list was frozen only when both numbers were known, so neither can decide. Cancel the '
+    + 'allocation, and announce a new one.',
   'lending.substitute-late': 'If the substitute never comes either, cancel the allocation and announce a new one.',
   'lending.said-entered': 'Your entry is saved.',
   'lending.said-drawn': 'The entries agree, and the allocation is drawn.',
@@ -262,7 +265,6 @@ export const texts = {
   'lending.accept-for': 'Accept for them',
   'lending.accept-what': 'Accept only if the person asks you to. The place is then lent to them, and you can hand over '
     + 'the key.',
-  'lending.keep': 'Stays at this place, even if a better wish becomes free',
   'lending.accept': 'Accept',
   'lending.remove-ticket': 'Remove ticket',
   'lending.remove-ticket-what': 'The ticket takes no further part. Its offer or loan ends, and the next in line gets '
