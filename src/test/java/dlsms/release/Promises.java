@@ -140,7 +140,7 @@ final class Promises {
         for (Path file : files("proto", ".proto")) {
             String path = home.resolve("proto").relativize(file).toString();
             if (!path.startsWith("google/")) {
-                FileDescriptor described = described(path);
+                FileDescriptor described = described(file, path);
                 described.getServices().forEach(this::addService);
                 described.getMessageTypes().forEach(this::addMessage);
                 described.getEnumTypes().forEach(this::addEnum);
@@ -148,11 +148,11 @@ final class Promises {
         }
     }
 
-    private static FileDescriptor described(String path) throws ReflectiveOperationException {
+    private static FileDescriptor described(Path file, String path) throws IOException, ReflectiveOperationException {
         String name = Stream.of(path.replaceAll(".*/|\\.proto", "").split("_"))
                 .map(word -> word.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + word.substring(1))
                 .collect(Collectors.joining());
-        String folder = "dlsms.wire." + (path.startsWith("dlsms/v1/") ? "v1" : path.replace(".proto", "")) + ".";
+        String folder = Files.readString(file).replaceFirst("(?s).*option java_package = \"([\\w.]+)\".*", "$1.");
         for (String each : List.of(name + "Proto", name + "OuterClass", name)) {
             try {
                 return (FileDescriptor)
