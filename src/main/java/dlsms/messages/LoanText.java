@@ -79,8 +79,11 @@ final class LoanText {
         put("title", terms.title());
         put("closes", moment(terms.applyUntil()));
         put("days", days(terms.days()));
-        values.put("source", source(terms.number()));
-        values.put("substitute", source(terms.substitute()));
+        boolean isLate = allocation.isFrozenAfter(terms.number());
+        values.put("source", source(isLate ? terms.substitute() : terms.number()));
+        if (!isLate) {
+            values.put("substitute", source(terms.substitute()));
+        }
         allocation.draw().freeze().ifPresent(freeze -> {
             put("hash", freeze.sha256());
             put("tickets", String.valueOf(freeze.tickets()));

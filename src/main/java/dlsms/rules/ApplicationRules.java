@@ -41,7 +41,8 @@ final class ApplicationRules {
             return Decision.of(Refusal.NOT_IN_ALLOCATION.rejected());
         }
         AllocationTerms.Applicants applicants = allocation.terms().applicants();
-        var ticket = new Ticket(command.code(), applicants.weightOf(user.get()), command.wishes(), command.anyOther());
+        var ticket = new Ticket(
+                command.code(), applicants.weightOf(User.groupOf(user)), command.wishes(), command.anyOther());
         return applicants
                 .refuses(user.get())
                 .map(Decision::of)

@@ -13,7 +13,10 @@ import dlsms.seat.FrozenList;
 import dlsms.seat.LoanChore;
 import dlsms.seat.LoanRecord;
 import dlsms.seat.SeatEvent;
+import dlsms.seat.User;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Takes the steps that time asks for in loans and allocations. Thousands of people are told in several ticks. */
@@ -78,7 +81,11 @@ final class LoanTicks {
     /** The weights follow the groups of this moment, so that they don't depend on the time of applying. */
     private void freeze(Allocation allocation, Applications all) {
         // Events in the order of the codes would tell readers of the audit log whose ticket is whose.
-        all.in(Status.APPLIED).forEach(each -> weigh(allocation.terms(), each));
+        if (!allocation.terms().applicants().weights().isEmpty()) {
+            var byGroup = new TreeMap<String, Integer>();
+            all.in(Status.APPLIED)
+                    .forEach(each -> weigh(each, byGroup, allocation.terms().applicants()));
+        }
         List<Ticket> tickets =
                 all.all().map(each -> draft.current(each).ticket()).toList();
         String list = FrozenList.text(allocation, draft.book().placesOf(allocation), tickets);
@@ -89,16 +96,16 @@ final class LoanTicks {
                 allocation.with(allocation.draw().frozen(freeze)));
     }
 
-    private void weigh(AllocationTerms terms, Application application) {
-        draft.context()
-                .state()
-                .user(application.user())
-                .map(terms.applicants()::weightOf)
-                .filter(weight -> weight != application.ticket().weight())
-                .ifPresent(weight -> draft.change(
-                        Cause.APPLICATION_WEIGHED,
-                        application,
-                        application.with(application.ticket().withWeight(weight))));
+    /** @param byGroup remembers the weights, because comparing the names of groups is slow */
+    private void weigh(Application application, Map<String, Integer> byGroup, AllocationTerms.Applicants applicants) {
+        String group = User.groupOf(draft.context().state().user(application.user()));
+        int weight = byGroup.computeIfAbsent(group, applicants::weightOf);
+        if (weight != application.ticket().weight()) {
+            draft.change(
+                    Cause.APPLICATION_WEIGHED,
+                    application,
+                    application.with(application.ticket().withWeight(weight)));
+        }
     }
 
     private void tell(Stream<Application> untold, Cause cause, Status status) {

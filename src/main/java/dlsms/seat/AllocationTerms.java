@@ -60,22 +60,21 @@ public record AllocationTerms(
             if (!unconfirmed && user.standing().identities().isEmpty()) {
                 return Optional.of(Refusal.ACCOUNT_NOT_CONFIRMED.rejected());
             }
-            return groups.isEmpty() || groups.stream().anyMatch(group -> isIn(user, group))
+            return groups.isEmpty()
+                            || groups.stream()
+                                    .anyMatch(group ->
+                                            TypedText.same(user.standing().group(), group))
                     ? Optional.empty()
                     : Optional.of(Refusal.ALLOCATION_FOR_GROUPS.rejected("groups", String.join(", ", groups)));
         }
 
-        public int weightOf(User user) {
+        public int weightOf(String group) {
             for (Map.Entry<String, Integer> weight : weights.entrySet()) {
-                if (isIn(user, weight.getKey())) {
+                if (TypedText.same(group, weight.getKey())) {
                     return weight.getValue();
                 }
             }
             return 1;
-        }
-
-        private static boolean isIn(User user, String group) {
-            return TypedText.same(user.standing().group(), group);
         }
     }
 

@@ -3,7 +3,6 @@ package dlsms.seat;
 import dlsms.lot.DrawOrder;
 import java.util.Collection;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -18,8 +17,7 @@ public final class Applications {
     private final Map<Application.Status, SortedMap<Integer, Cell>> byStatus = new EnumMap<>(Application.Status.class);
 
     // Sorting thousands of hashes takes milliseconds, so the order is kept until a ticket comes or goes.
-    private List<Cell> order = List.of();
-    private String orderedBy = "";
+    private Optional<DrawOrder<Cell>> order = Optional.empty();
 
     /** All indexes share this, so a change of an application doesn't change the order. */
     private static final class Cell {
@@ -38,7 +36,7 @@ public final class Applications {
 
     void put(Application application) {
         Cell cell = byCode.computeIfAbsent(application.ticket().code(), code -> {
-            orderedBy = "";
+            order = Optional.empty();
             return new Cell(application);
         });
         unindex(cell.application);
@@ -49,8 +47,7 @@ public final class Applications {
 
     void remove(Application application) {
         unindex(byCode.remove(application.ticket().code()).application);
-        order = List.of();
-        orderedBy = "";
+        order = Optional.empty();
     }
 
     private void unindex(Application application) {
@@ -92,11 +89,18 @@ public final class Applications {
 
     /** Returns them in the order that the public number gives. */
     public Stream<Application> inOrder(String number) {
-        if (!orderedBy.equals(number)) {
-            order = DrawOrder.of(number, byCode.values(), cell -> cell.application.ticket());
-            orderedBy = number;
-        }
-        return of(order);
+        return of(order(number).all());
+    }
+
+    /** Computes a part of the order in advance. Returns whether it is complete. */
+    boolean prepareOrder(String number, int hashesMax) {
+        return order(number).advance(hashesMax);
+    }
+
+    private DrawOrder<Cell> order(String number) {
+        order = order.filter(kept -> kept.number().equals(number))
+                .or(() -> Optional.of(new DrawOrder<>(number, byCode.values(), cell -> cell.application.ticket())));
+        return order.orElseThrow();
     }
 
     private static Stream<Application> of(Collection<Cell> cells) {

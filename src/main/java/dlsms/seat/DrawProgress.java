@@ -30,6 +30,12 @@ public record DrawProgress(
     /** Two people have entered this number. */
     public record Drawn(String number, Instant time) {}
 
+    /** Returns the number that has decided, or else the one that was entered last. */
+    Optional<String> likelyNumber() {
+        return drawn.map(Drawn::number)
+                .or(() -> entries.reversed().stream().map(Entry::number).findFirst());
+    }
+
     public DrawProgress frozen(Freeze next) {
         return new DrawProgress(Optional.of(next), entries, mismatches, drawn, rounds);
     }

@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /** Holds places for loans, loans, allocations and applications. Callers outside this package only read. One thread. */
 public final class LoanBook {
 
+    /** These take about a millisecond in a JVM that has not compiled the code yet. */
+    private static final int HASHES_PER_TURN = 100;
+
     private final NavigableMap<Integer, LoanPlace> places = new TreeMap<>();
     private final NavigableMap<Integer, Loan> loans = new TreeMap<>();
     private final NavigableMap<Integer, Allocation> allocations = new TreeMap<>();
@@ -27,6 +30,7 @@ public final class LoanBook {
     private final SortedMap<Integer, SortedSet<Integer>> loansByPlace = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByUser = new TreeMap<>();
     private final SortedMap<Integer, Long> versions = new TreeMap<>();
+    private final NavigableMap<Integer, String> unordered = new TreeMap<>(); // has the likely number of allocations
 
     private final NavigableSet<LoanChore> chores = new TreeSet<>();
     private final SortedMap<Integer, LoanChore> allocationChores = new TreeMap<>();
@@ -59,6 +63,7 @@ public final class LoanBook {
                 allocations.put(allocation.number(), allocation);
                 byAllocation.computeIfAbsent(allocation.number(), any -> new Applications());
                 changed(allocation.number());
+                allocation.draw().likelyNumber().ifPresent(number -> unordered.put(allocation.number(), number));
             }
             case Application application -> {
                 if (!allocations.containsKey(application.allocation())) {
@@ -102,6 +107,17 @@ public final class LoanBook {
         }
         changedAllocations.add(allocation);
         versions.merge(allocation, 1L, Long::sum);
+    }
+
+    /**
+     * Computes a small part of the order of tickets, as soon as one member of staff has entered the number. A busy node
+     * has it ready for the draw, so reservations don't wait for it. No answer depends on whether this was called.
+     */
+    public void prepareOrders() {
+        Map.Entry<Integer, String> next = unordered.firstEntry();
+        if (next != null && applications(next.getKey()).prepareOrder(next.getValue(), HASHES_PER_TURN)) {
+            unordered.pollFirstEntry();
+        }
     }
 
     /** Returns a number that grows with each change of the allocation or its applications in this book. */

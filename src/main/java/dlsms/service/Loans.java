@@ -136,7 +136,15 @@ public final class Loans {
     }
 
     public CompletableFuture<Result<LoanView>> lend(Call call, LoanCommand.Lend command) {
-        return Inputs.check(LoanInputs.days(command.days(), command.extensionDays()))
+        // A reason stands at all events of its entry, and those whose reservations end must not read the holder's.
+        boolean tellsOthers =
+                command.cancelReservations() && !call.actor().reason().isEmpty();
+        return Inputs.check(
+                        LoanInputs.days(command.days(), command.extensionDays()),
+                        Inputs.unless(
+                                !tellsOthers,
+                                "reason",
+                                "reason must be empty with cancel_reservations, because others would read it"))
                 .then(fine -> write(call, command));
     }
 

@@ -225,6 +225,7 @@ public final class SeatMachine implements StateMachine {
 
     private void publish() {
         accounts.publish(state);
+        state.loans().prepareOrders();
         published = published(dropDue.of(state, this::pastSoFar));
     }
 

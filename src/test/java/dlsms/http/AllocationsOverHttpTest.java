@@ -181,6 +181,9 @@ class AllocationsOverHttpTest extends OnOneNode {
         String loan = "/v1/loans/"
                 + term.staff("/v1/loans", lend.formatted(carrel, today.minusDays(1), today.plusDays(10)))
                         .get("id");
+        String withBoth =
+                lend.formatted(carrel, today, today).replace("}", ",'reason':'Ill','cancel_reservations':true}");
+        assertThat(term.byDesk(1, "/v1/loans", withBoth).toString()).contains("would read it");
         assertThat(loans("filter=WITHOUT_KEY&query=l03")).hasSize(1);
         assertThat(term.byDesk(1, loan + ":handOver", "{'key':'4711','is_code':true}")
                         .toString())

@@ -33,6 +33,7 @@ class DrawPageTest extends OnOneNode {
             const read = Response.prototype.json;
             Response.prototype.json = async function () {
               const draw = await read.call(this);
+              draw.tickets?.forEach((each) => { each.wishes = []; }); // Only the hashed list counts.
               if (draw.list) { [%s][sessionStorage.forge]?.(draw); }
               return draw;
             };
@@ -51,11 +52,16 @@ class DrawPageTest extends OnOneNode {
                     "draw.allocation.terms.weights = []; draw.allocation.places[0].label = 'X'",
                     "Only the list has: weight 3 PhD",
                     "terms",
-                    "places"),
+                    "places",
+                    "tickets"),
             new Forgery("draw.tickets.push({ ...draw.tickets[0], code: 'FAKE', place_id: 0 })", "FAKE", "tickets"),
             new Forgery("draw.allocation.substituted = false", "did not count", "number"),
             new Forgery("draw.allocation.freeze_time = draw.allocation.draw_time", "before the list was", "number"),
             new Forgery("draw.tickets.reverse()", "Rank 1: your browser computed", "order"),
+            new Forgery(
+                    "draw.rounds = 0; draw.tickets.forEach((each) => { each.place_id = 0; each.offered = false; })",
+                    "and this page shows none",
+                    "rounds"),
             new Forgery("draw.changes.pop()", "and this page shows L", "rounds"));
 
     private final Map<String, Integer> owners = new HashMap<>();
@@ -204,7 +210,7 @@ class DrawPageTest extends OnOneNode {
         browser.ask("localStorage.setItem('dlsms.language', 'de')");
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));
         AtDrawPage page = open("");
-        assertThat(page.changes().getLast()).contains("abgebrochen", "Grund: Building works");
+        assertThat(page.changes().getLast()).contains("abgesagt", "Grund: Building works");
         assertThat(page.differences()).isEmpty();
         look("cancelled-large");
 

@@ -112,6 +112,7 @@ class StudentLoansTest {
         assertThat(alice.fact("wishes")).containsSubsequence("Locker 777", "Locker A7", "Locker 51");
         assertThat(alice.fact("ticket"))
                 .isEqualTo(library.application(ALICE).get("ticket").getAsString());
+        browser.await(".no-mail", "No mail can reach you");
         alice.check("applied");
         browser.press(".change");
         browser.press(".order li:first-child .remove");

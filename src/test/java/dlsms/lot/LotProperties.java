@@ -66,6 +66,15 @@ class LotProperties {
                 .orElseThrow();
     }
 
+    @Property(tries = 50)
+    void anOrderThatIsComputedInPartsIsTheSame(@ForAll long seed) {
+        var dice = new Random(seed);
+        List<Ticket> tickets = tickets(dice, 50, 1);
+        var order = new DrawOrder<>("1", tickets, ticket -> ticket);
+        assertThat(order.advance(dice.nextInt(1, 50))).isFalse();
+        assertThat(order.all()).containsExactlyElementsOf(DrawOrder.of("1", tickets.reversed(), ticket -> ticket));
+    }
+
     @Property(tries = 300)
     void theFirstTicketThatCanGetABetterPlaceTakesIt(@ForAll long seed) {
         var dice = new Random(seed);

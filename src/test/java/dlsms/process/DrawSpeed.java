@@ -40,6 +40,7 @@ class DrawSpeed {
             IntStream.range(0, 3).forEach(any -> print("nothing else", reserve(client, WINDOW)));
             print("the freeze", reserve(client, WINDOW));
             LargeDraw.enterNumber(desks.getFirst());
+            print("the first number", reserve(client, WINDOW));
             var drawn = CompletableFuture.supplyAsync(
                     () -> {
                         long begin = System.nanoTime();

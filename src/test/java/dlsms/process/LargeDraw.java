@@ -1,5 +1,7 @@
 package dlsms.process;
 
+import static org.awaitility.Awaitility.await;
+
 import dlsms.auth.QuickPasswords;
 import dlsms.codec.CommandCodec;
 import dlsms.codec.Request;
@@ -31,6 +33,7 @@ import dlsms.wire.library.LoginRequest;
 import dlsms.wire.v1.Draw;
 import dlsms.wire.v1.EnterNumberRequest;
 import dlsms.wire.v1.GetAllocationRequest;
+import io.grpc.StatusRuntimeException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +45,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -165,23 +169,33 @@ final class LargeDraw implements AutoCloseable {
                 .setPassword("password123")
                 .build();
         return cluster.client(
-                node, Optional.of(cluster.operator(node).accounts().login(login).getToken()));
+                node,
+                Optional.of(answer(() -> cluster.operator(node).accounts().login(login))
+                        .getToken()));
     }
 
     /** Returns whether the allocation is drawn by it. */
     static boolean enterNumber(NodeClient desk) {
-        return desk.allocations()
-                .enterNumber(EnterNumberRequest.newBuilder()
-                        .setAllocationId(1)
-                        .setNumber(NUMBER)
-                        .build())
-                .getDrawn();
+        var request = EnterNumberRequest.newBuilder()
+                .setAllocationId(1)
+                .setNumber(NUMBER)
+                .build();
+        return answer(() -> desk.allocations("the number").enterNumber(request)).getDrawn();
     }
 
     Draw draw(RealNode node) {
-        return cluster.operator(node)
-                .allocations()
-                .getDraw(GetAllocationRequest.newBuilder().setAllocationId(1).build());
+        var request = GetAllocationRequest.newBuilder().setAllocationId(1).build();
+        return answer(() -> cluster.operator(node).allocations("").getDraw(request));
+    }
+
+    /** Asks again while there is no leader, as on a busy machine. */
+    private static <T> T answer(Callable<T> call) {
+        return await("an answer")
+                .atMost(Duration.ofMinutes(2))
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .ignoreException(StatusRuntimeException.class)
+                .until(call, any -> true);
     }
 
     @Override

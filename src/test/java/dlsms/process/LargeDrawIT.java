@@ -9,6 +9,7 @@ import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.v1.Draw;
 import dlsms.wire.v1.ListAuditEntriesRequest;
 import dlsms.wire.v1.ListAuditEntriesResponse;
+import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,7 @@ class LargeDrawIT {
             await("all who wait are told")
                     .atMost(Duration.ofMinutes(1))
                     .pollInterval(Duration.ofMillis(500))
+                    .ignoreException(StatusRuntimeException.class)
                     .until(() -> told(cluster.operator(first)) == LargeDraw.APPLICANTS - LargeDraw.LOCKERS);
             assertThat(cluster.awaitSameState().stream()
                             .map(GetStatusResponse::getStateHash)

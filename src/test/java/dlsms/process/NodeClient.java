@@ -27,6 +27,7 @@ import dlsms.wire.v1.AllocationServiceGrpc.AllocationServiceBlockingStub;
 import dlsms.wire.v1.AuditServiceGrpc;
 import dlsms.wire.v1.AuditServiceGrpc.AuditServiceBlockingStub;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -96,15 +97,22 @@ public final class NodeClient implements AutoCloseable {
 
     /** Today's API of reservations. @param requestId of a write */
     public dlsms.wire.v1.ReservationServiceGrpc.ReservationServiceBlockingStub timetable(String requestId) {
-        var headers = new Metadata();
-        headers.put(REQUEST_ID, requestId);
         return dlsms.wire.v1.ReservationServiceGrpc.newBlockingStub(channel)
-                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .withInterceptors(repeatable(requestId))
                 .withDeadlineAfter(deadline);
     }
 
-    public AllocationServiceBlockingStub allocations() {
-        return AllocationServiceGrpc.newBlockingStub(channel).withDeadlineAfter(deadline);
+    private static ClientInterceptor repeatable(String requestId) {
+        var headers = new Metadata();
+        headers.put(REQUEST_ID, requestId);
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
+    }
+
+    /** @param requestId of a write */
+    public AllocationServiceBlockingStub allocations(String requestId) {
+        return AllocationServiceGrpc.newBlockingStub(channel)
+                .withInterceptors(repeatable(requestId))
+                .withDeadlineAfter(deadline);
     }
 
     public AuditServiceBlockingStub audit() {

@@ -63,6 +63,9 @@ public final class LendingWalk {
     public Request step() {
         Request request = next();
         library.does(request.actor(), request.command());
+        if (dice.nextBoolean()) {
+            term.book().prepareOrders();
+        }
         return request;
     }
 

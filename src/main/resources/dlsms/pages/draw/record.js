@@ -27,9 +27,9 @@ export class DrawRecord {
     this.isDrawn = Boolean(draw.allocation.draw_time);
     this.list = readList(draw.list);
     const listed = new Map(this.list.tickets.map((ticket) => [ticket.code, ticket]));
-    /** @type {Ticket[]} */
+    /** Weights and wishes come from the hashed list alone. @type {Ticket[]} */
     this.tickets = draw.tickets.map((ticket, at) => ({
-      weight: 0, wishes: [], anyOther: false, ...listed.get(ticket.code), ...ticket, rank: this.isDrawn ? at + 1 : 0,
+      ...ticket, weight: 0, wishes: [], anyOther: false, ...listed.get(ticket.code), rank: this.isDrawn ? at + 1 : 0,
     }));
     this.byCode = new Map(this.tickets.map((ticket) => [digitsOf(ticket.code), ticket]));
     this.holders = new Map(this.tickets.filter((each) => each.place_id).map((each) => [each.place_id, each]));

@@ -61,6 +61,8 @@ export class Tickets {
       <p>${rank ? tell('ticket.rank', { rank: figure(rank), all: figure(record.tickets.length) }) : nothing}
         ${tell('ticket.weighs', { weight: ticket.weight })}
         ${this.isRunning && !ticket.place_id && !leaving ? tell('ticket.ahead', { count: figure(ahead) }) : nothing}</p>
+      ${ticket.kept_after.map((round) => html`<p>${tell('ticket.kept', { round })}</p>`)}
+      ${leaving?.after_round ? html`<p>${tell('ticket.left-after', { round: leaving.after_round })}</p>` : nothing}
       <h3>${tell('ticket.wishes')}</h3>
       <ol class="wishes">
         ${ticket.wishes.map((wish) => html`<li><b>${record.nameOf(wish)}</b> ${this.holder(wish, ticket)}</li>`)}

@@ -1,6 +1,6 @@
 /** Compares the library's record of an allocation with what this browser computes from the frozen list. */
 
-import { time } from '../times.js';
+import { libraryNow, time } from '../times.js';
 import { canonical, decidingSource, isFrozenAfter, placeLines, termLines } from './list.js';
 import { orderOf, placesOf } from './method.js';
 import { sha256 } from './sha256.js';
@@ -20,6 +20,8 @@ import { figure, tell } from './words.js';
 /** A finding names at most this number of differences, and counts the others. */
 const differencesMax = 5;
 
+const hourMillis = 3_600_000;
+
 /**
  * @param {DrawRecord} record
  * @param {import('./method.js').Progress} progress
@@ -33,13 +35,14 @@ export async function verify(record, progress) {
     finding('list', hash === allocation.list_sha256 ? [] : [tell('differs.list', { hash })]),
     finding('terms', unmatched(list.termLines, termLines(allocation))),
     finding('places', unmatched(list.placeLines, placeLines(allocation))),
-    finding('tickets', unmatched(list.tickets.map((ticket) => ticket.code), codes)),
+    finding('tickets', [...unmatched(list.tickets.map((ticket) => ticket.code), codes), ...wrongWeights(record)]),
   ];
   if (!allocation.draw_time) {
     return findings;
   }
   const order = await orderOf(allocation.number, list.tickets, (share) => progress(share / 2));
-  const places = await placesOf(draw, order, list.places, (share) => progress((1 + share) / 2));
+  const due = { ...draw, rounds: roundsDue(draw) };
+  const places = await placesOf(due, order, list.places, (share) => progress((1 + share) / 2));
   const placeName = (/** @type {number} */ id) => (id ? record.nameOf(id) : tell('differs.none'));
   return [
     ...findings,
@@ -52,6 +55,26 @@ export async function verify(record, progress) {
         : [tell('differs.place', { code, computed: placeName(computed), shown: placeName(shown) })];
     })),
   ];
+}
+
+/** @param {DrawRecord} record */
+function wrongWeights({ list, allocation }) {
+  const announced = [1, ...allocation.terms.weights.map(({ weight }) => weight)];
+  return list.tickets.filter(({ weight }) => !announced.includes(weight))
+    .map(({ code, weight }) => tell('differs.weight', { code, weight }));
+}
+
+/**
+ * Returns the rounds that must have taken place. While no offer is open and the line still moves, no ticket can be
+ * waiting for a free place, so one more round must change nothing. That shows a round that was left out.
+ *
+ * @param {import('./list.js').Draw} draw
+ */
+function roundsDue({ allocation: { stage, terms }, tickets, rounds }) {
+  const marginMillis = 24 * hourMillis; // The last day ends at another moment in each time zone.
+  const lastOffer = Date.parse(terms.last_day) - terms.answer_hours * hourMillis - marginMillis;
+  const moves = stage === 'DRAWN' && libraryNow().getTime() < lastOffer;
+  return rounds + (moves && !tickets.some((ticket) => ticket.offered) ? 1 : 0);
 }
 
 /** @param {Step} step @param {string[]} all @returns {Finding} */

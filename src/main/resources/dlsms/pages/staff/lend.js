@@ -30,6 +30,9 @@ export const lendAny = () => attempt(async () => {
   }
 });
 
+/** People who lose their reservations would read the reason too, so the form never asks for both. */
+const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reason());
+
 /** @param {Place[]} places staff choose one of them */
 export function lend(places) {
   const groups = inGroups(places);
@@ -41,8 +44,7 @@ export function lend(places) {
         <option value=${each.id}>${placeInArea(each)}</option>`)}</optgroup>`)}</select></label>
     ${termFields(date(libraryNow()))}
     ${extensionField()}
-    ${reason()}
-    ${reservationsBox()}`, { text: say('lending.lend-now'), send }));
+    ${reservationsOrReason()}`, { text: say('lending.lend-now'), send }));
 }
 
 /** @param {Record<string, string>} values */

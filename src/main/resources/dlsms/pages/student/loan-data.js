@@ -11,7 +11,7 @@ import { page, show } from './page.js';
 /** @typedef {import('dlsms/api').components['schemas']['Application']} Application */
 /** @typedef {import('dlsms/api').components['schemas']['Loan']} Loan */
 /** @typedef {import('dlsms/api').components['schemas']['LoanPlace']} Place */
-/** @typedef {{allocations: Allocation[], applications: Application[], loans: Loan[]}} Overview */
+/** @typedef {{allocations: Allocation[], applications: Application[], loans: Loan[], lacksMail: boolean}} Overview */
 
 /** Most people never open the page of loans, so the hints on other pages are renewed less often. */
 const hintMillis = 300_000;
@@ -34,8 +34,9 @@ export async function refreshLoans() {
   try {
     const [{ allocations }, { loans }] = await Promise.all([ask('/v1/allocations'), ask('/v1/users/me/loans')]);
     const { applications } = allocations.length ? await ask('/v1/users/me/applications') : { applications: [] };
+    const lacksMail = allocations.length > 0 && page.tab === 'loans' && await getsNoMail();
     if (asked === request) {
-      known = { user, overview: { allocations, applications, loans } };
+      known = { user, overview: { allocations, applications, loans, lacksMail } };
       problem = '';
     }
   } catch (error) {
@@ -45,6 +46,12 @@ export async function refreshLoans() {
     problem = asked === request ? error.message : problem;
   }
   show();
+}
+
+/** Whether the library sends mails, but has no address of the user that works. */
+async function getsNoMail() {
+  const settings = await ask('/v1/users/me/messageSettings');
+  return settings.sends_mail && (!settings.email || Boolean(settings.email_bounce_time));
 }
 
 /** `page.mine` is replaced every minute and whenever the browser's tab comes back. */

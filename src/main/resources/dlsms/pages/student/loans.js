@@ -30,14 +30,18 @@ export function loansPage() {
 }
 
 /** @param {import('./loan-data.js').Overview} all */
-function sections({ allocations, applications, loans }) {
+function sections({ allocations, applications, loans, lacksMail }) {
   const own = (/** @type {Allocation} */ { id }) => applications.find((each) => each.allocation_id === id);
   const card = (/** @type {Allocation} */ each) => allocationCard(each, own(each));
   const part = (/** @type {ReturnType<typeof partOf>} */ name) =>
     allocations.filter((each) => partOf(each, own(each)) === name);
   const held = loans.filter((each) => each.state !== 'OVER' || hasKey(each));
   const past = loans.filter((each) => !held.includes(each));
+  const mayGetOffer = allocations.some((each) => each.stage === 'OPEN'
+    || (['LISTED', 'WAITING'].includes(own(each)?.status ?? '') && !['OVER', 'CANCELLED'].includes(each.stage)));
   return html`
+    ${lacksMail && mayGetOffer ? html`
+      <p class="offline no-mail">${tell('no-mail')} <a href="#me">${tell('add-mail')}</a></p>` : nothing}
     ${allocations.length || loans.length ? nothing : html`<p>${tell('none')}</p>`}
     ${section('offers', part('offers').map(card))}
     ${section('held', held.map((loan) => loanCard(loan, allocations.find(({ id }) => id === loan.allocation_id),

@@ -16,9 +16,9 @@ export const texts = {
   'stage.OPEN': 'Sie können sich bewerben.',
   'stage.FROZEN': 'Die Bewerbungsfrist ist vorbei. Die öffentliche Zahl gibt es noch nicht.',
   'stage.AWAITS_NUMBER': 'Die Ziehung wartet, bis zwei Mitarbeitende die öffentliche Zahl eingegeben haben.',
-  'stage.DRAWN': 'Die Lose sind gezogen. Die Plätze werden in ihrer Reihenfolge vergeben.',
+  'stage.DRAWN': 'Die Lose sind gezogen. Die Plätze werden in der Reihenfolge der Lose vergeben.',
   'stage.OVER': 'Der Zeitraum der Leihen ist vorbei.',
-  'stage.CANCELLED': 'Die Bibliothek hat diese Verlosung abgebrochen.',
+  'stage.CANCELLED': 'Die Bibliothek hat diese Verlosung abgesagt.',
   'stage.ARCHIVED': 'Diese Verlosung endete vor mehr als 400 Tagen. Ihre Lose sind deshalb gelöscht.',
 
   'terms.title': 'Die Ankündigung',
@@ -32,7 +32,7 @@ export const texts = {
     + 'haben.',
   'terms.weights': 'Gewichte',
   'terms.weight': '{group}: {weight}',
-  'terms.weights-mean': 'Ein Los mit Gewicht 2 wird doppelt so wahrscheinlich das erste. Alle anderen Gruppen haben '
+  'terms.weights-mean': 'Ein Los mit Gewicht 2 hat die doppelte Chance auf Rang 1. Alle anderen Gruppen haben '
     + 'Gewicht 1.',
   'terms.no-weights': 'Alle Lose haben dieselbe Chance.',
   'terms.number': 'Öffentliche Zahl',
@@ -46,12 +46,12 @@ export const texts = {
 
   'history.title': 'Was wann geschah',
   'history.announced': 'Die Verlosung wurde angekündigt. Ihre Bedingungen kann seitdem niemand ändern.',
-  'history.will-freeze': 'Die Bewerbungsfrist endet, und die Liste der Lose wird festgeschrieben.',
-  'history.frozen': 'Die Liste wurde festgeschrieben (Lose: {count}). Jede Änderung ergäbe einen anderen '
+  'history.will-freeze': 'Die Bewerbungsfrist endet, und die Liste der Lose wird eingefroren.',
+  'history.frozen': 'Die Liste wurde eingefroren (Lose: {count}). Jede Änderung ergäbe einen anderen '
     + 'Fingerabdruck (SHA-256) als diesen:',
-  'history.frozen-late': 'Die Liste wurde erst festgeschrieben, als es die erste Zahl schon gab. '
+  'history.frozen-late': 'Die Liste wurde erst eingefroren, als es die erste Zahl schon gab. '
     + 'Deshalb zählt nur die Ersatzzahl.',
-  'history.frozen-too-late': 'Die Liste wurde erst festgeschrieben, als es beide Zahlen schon gab. '
+  'history.frozen-too-late': 'Die Liste wurde erst eingefroren, als es beide Zahlen schon gab. '
     + 'Deshalb zählt keine, und die Bibliothek muss die Verlosung neu ankündigen.',
   'history.will-come': 'Die öffentliche Zahl entsteht. Vorher kennt sie niemand. Ihre Quelle ist:',
   'history.awaited': 'Die Zahl ist fällig, aber noch haben nicht zwei Mitarbeitende dieselbe eingegeben. Ihre Quelle '
@@ -62,7 +62,7 @@ export const texts = {
   'history.drawn': 'Zwei Mitarbeitende haben dieselbe Zahl eingegeben, und sie hat die Reihenfolge bestimmt. Ihre '
     + 'Quelle ist:',
   'history.mismatches': 'So oft haben Mitarbeitende voneinander abweichende Zahlen eingegeben: {count}.',
-  'history.cancelled': 'Die Bibliothek hat die Verlosung abgebrochen. Angebote und Nachrücken endeten, die Leihen '
+  'history.cancelled': 'Die Bibliothek hat die Verlosung abgesagt. Angebote und Nachrücken endeten, die Leihen '
     + 'laufen weiter.',
   'history.zone': 'Alle Zeiten sind die der Bibliothek ({zone}).',
 
@@ -101,9 +101,10 @@ export const texts = {
   'differs.only-page': 'Nur auf dieser Seite steht: {line}',
   'differs.spelling': 'Sie ist nicht in der angekündigten Form geschrieben.',
   'differs.source': 'Ihre Quelle galt bei der Ziehung nicht.',
-  'differs.frozen-late': 'Es gab sie schon, bevor die Liste festgeschrieben wurde.',
+  'differs.frozen-late': 'Es gab sie schon, bevor die Liste eingefroren wurde.',
   'differs.order': 'Rang {rank}: Ihr Browser hat {computed} berechnet, diese Seite zeigt {shown}.',
   'differs.place': 'Los {code}: Ihr Browser hat {computed} berechnet, diese Seite zeigt {shown}.',
+  'differs.weight': 'Los {code} hat das Gewicht {weight}, das nicht ausgeschrieben war.',
   'differs.none': 'nichts',
   'differs.more': 'Weitere Abweichungen: {count}.',
 
@@ -130,10 +131,13 @@ export const texts = {
 
   'ticket.title': 'Los {code}',
   'ticket.unknown': 'In der Liste gibt es kein Los mit diesem Code.',
-  'ticket.not-public': 'Lose stehen hier erst, wenn die Liste festgeschrieben ist.',
+  'ticket.not-public': 'Lose stehen hier erst, wenn die Liste eingefroren ist.',
   'ticket.rank': 'Es hat Rang {rank} von {all}.',
   'ticket.weighs': 'Sein Gewicht ist {weight}.',
   'ticket.ahead': 'Frühere Lose, die auch warten: {count}.',
+  'ticket.kept': 'Nach Runde {round} rückte es nicht mehr auf höhere Wünsche nach: Der Platz wurde behalten, der '
+    + 'Schlüssel ausgegeben, oder der Zeitraum hat begonnen.',
+  'ticket.left-after': 'Es ist nach Runde {round} ausgeschieden.',
   'ticket.wishes': 'Wünsche',
   'ticket.any': 'jeder andere Platz',
   'tickets.drawn': 'Die Lose in der gezogenen Reihenfolge',
@@ -152,7 +156,7 @@ export const texts = {
   'left.GAVE_BACK_AT_DESK': 'Hat den Platz laut Theke zurückgegeben',
   'left.REMOVED': 'Von der Bibliothek entfernt',
   'left.ERASED': 'Ausgeschieden, weil die Bibliothek das Konto gelöscht hat',
-  'left.CANCELLED': 'Ausgeschieden, weil die Verlosung abgebrochen wurde',
+  'left.CANCELLED': 'Ausgeschieden, weil die Verlosung abgesagt wurde',
 
   'places.search': 'Platz nach Nummer oder Bereich suchen',
   'place.free': 'Kein Los hat ihn',
@@ -181,7 +185,7 @@ export const texts = {
 
   'method.title': 'So wird gezogen',
   'method.list': 'Jede Bewerbung erhält ein Los mit einem zufälligen Code. Am Ende der Frist wird die Liste der Lose, '
-    + 'Wünsche, Plätze und Bedingungen festgeschrieben und ihr Fingerabdruck veröffentlicht.',
+    + 'Wünsche, Plätze und Bedingungen eingefroren und ihr Fingerabdruck veröffentlicht.',
   'method.number': 'Mindestens einen Tag später erscheint eine Zahl bei einer öffentlichen Quelle, die die '
     + 'Ankündigung nennt.',
   'method.order': 'Jedes Los erhält den SHA-256 des Textes „ZAHL CODE 1“. Ein Los mit Gewicht 2 erhält auch den von '
@@ -192,5 +196,6 @@ export const texts = {
     + 'und ab Beginn des Zeitraums gilt das für alle. Deshalb kann ein späteres Los einen Platz haben, den sich ein '
     + 'früheres gewünscht hat.',
   'method.limits': 'Keine Rechnung kann zeigen, dass jedes Los einer anderen Person gehört und das richtige Gewicht '
-    + 'hat, oder dass jemand wirklich abgelehnt hat. Prüfen Sie deshalb bitte, ob Ihr eigenes Los richtig dasteht.',
+    + 'hat, oder dass jemand wirklich abgelehnt oder einen Platz behalten hat. Prüfen Sie deshalb bitte, ob Ihr '
+    + 'eigenes Los richtig dasteht.',
 };

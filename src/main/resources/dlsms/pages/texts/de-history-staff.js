@@ -195,7 +195,7 @@ export const texts = {
   'did.PlaceOffered': '{lent} wurde {person} bis {deadline} angeboten',
   'did.PlaceAccepted': '{person} hat {lent} angenommen',
   'did.PlaceAccepted-by': '{actor} hat {lent} für {person} angenommen',
-  'did.PlaceImproved': '{person} hat mit {lent} einen besseren Wunsch bekommen',
+  'did.PlaceImproved': '{person} hat mit {lent} einen höheren Wunsch bekommen',
   'did.PlaceKept': '{person} behält {lent} und rückt nicht mehr nach',
   'did.PlaceLost': '{person} hat {lent} verloren und kann wieder nachrücken',
   'did.ApplicationLeft': '{person} hat in „{title}“ verzichtet',

@@ -68,7 +68,7 @@ export const texts = {
   'lending.code-how': 'Nennen Sie der Person den Code. Tippen Sie ihn nirgends ein: Er wird nie gespeichert.',
   'lending.key-settles': 'Mit Schlüssel oder Code bleibt die Person an diesem Platz und rückt auf keinen besseren '
     + 'Wunsch mehr nach.',
-  'lending.has-moved': '{name} ist gerade auf einen besseren Wunsch nachgerückt: {place}. Geben Sie Schlüssel oder '
+  'lending.has-moved': '{name} ist gerade auf einen höheren Wunsch nachgerückt: {place}. Geben Sie Schlüssel oder '
     + 'Code dieses Platzes aus, und berichtigen Sie wenn nötig die Schlüsselnummer.',
   'lending.said-key-given': '{name} hat den Schlüssel: {place}.',
   'lending.said-code-given': '{name} kennt den Code: {place}.',
@@ -88,7 +88,8 @@ export const texts = {
   'lending.give-back': 'Rückgabe an der Theke',
   'lending.give-back-now': 'Platz zurücknehmen',
   'lending.with-key': 'Damit gilt auch der Schlüssel als zurück. Ist er verloren, vermerken Sie das zuerst.',
-  'lending.with-code': 'Damit gilt auch der Code als geändert. Ändern Sie ihn also jetzt.',
+  'lending.with-code': 'Ändern Sie den Code, und vermerken Sie das dann bei dieser Leihe. Vorher bekommt die nächste '
+    + 'Person keinen Code.',
   'lending.ends-now': 'Die Leihe endet sofort. Das lässt sich nicht rückgängig machen.',
   'lending.ends-for-next': 'Die Leihe endet sofort, und der Platz wird der nächsten Person angeboten. Das lässt sich '
     + 'nicht rückgängig machen.',
@@ -170,7 +171,7 @@ export const texts = {
   'lending.weights': 'Gewichte',
   'lending.weight': 'Gewicht',
   'lending.equal': 'Alle Lose zählen gleich',
-  'lending.weights-how': 'Ein Los mit Gewicht 2 steht doppelt so wahrscheinlich an erster Stelle. Gruppen ohne Gewicht '
+  'lending.weights-how': 'Ein Los mit Gewicht 2 hat die doppelte Chance auf Rang 1. Gruppen ohne Gewicht '
     + 'haben 1.',
   'lending.add-weight': 'Einer Gruppe ein Gewicht geben',
   'lending.deadline': 'Bewerbung bis',
@@ -217,7 +218,7 @@ export const texts = {
   'lending.stage-OVER': 'Vorbei',
   'lending.stage-CANCELLED': 'Abgesagt',
   'lending.stage-ARCHIVED': 'Archiviert',
-  'lending.now-OPEN': 'Bewerbungen sind bis {deadline} möglich. Wer sich beworben hat, sehen Mitarbeitende erst nach '
+  'lending.now-OPEN': 'Bewerbungen sind bis {deadline} möglich. Wem ein Los gehört, sehen Mitarbeitende erst nach '
     + 'der Ziehung.',
   'lending.now-FROZEN': 'Niemand kann mehr hinzukommen oder entfernt werden. Ab {number} tragen zwei Mitarbeitende '
     + 'hier die öffentliche Zahl ein.',

@@ -24,7 +24,7 @@ export const texts = {
   'stage-AWAITS_NUMBER': 'Die Ziehung wartet auf die öffentliche Zahl.',
   'stage-DRAWN': 'Die Plätze sind verlost.',
   'stage-OVER': 'Der Zeitraum ist vorbei.',
-  'stage-CANCELLED': 'Die Bibliothek hat sie abgebrochen.',
+  'stage-CANCELLED': 'Die Bibliothek hat sie abgesagt.',
   'stage-ARCHIVED': 'Die Lose sind gelöscht.',
   no: 'Nein, zurück',
   reason: 'Der Grund: {reason}',
@@ -53,6 +53,8 @@ export const texts = {
   // Where a ticket stands.
   open: 'Sie können sich bis {time} bewerben.',
   'open-how': 'Die Plätze werden verlost. Eine frühe Bewerbung bringt keinen Vorteil.',
+  'no-mail': 'Mails erreichen Sie nicht. Sie könnten also ein Angebot und seine Frist verpassen.',
+  'add-mail': 'Mailadresse eintragen',
   'not-my-group': 'Ihr Konto gehört zu keiner der Gruppen, die teilnehmen dürfen. Wenn das nicht stimmt, fragen Sie '
     + 'an der Theke.',
   applied: 'Sie haben sich beworben.',
@@ -61,7 +63,7 @@ export const texts = {
   'number-comes': 'Die öffentliche Zahl, die entscheidet, erscheint am {time}.',
   'number-due': 'Die öffentliche Zahl war für {time} angekündigt. Die Ziehung folgt, sobald zwei Mitarbeitende sie '
     + 'eingetragen haben. Geschieht das nicht bis {later}, entscheidet die Ersatzzahl.',
-  'number-substituted': 'Die öffentliche Zahl wurde nicht rechtzeitig eingetragen. Darum entscheidet die Ersatzzahl '
+  'number-substituted': 'Die öffentliche Zahl oder die Liste kam zu spät. Darum entscheidet die Ersatzzahl '
     + 'vom {later}. Die Ziehung folgt, sobald zwei Mitarbeitende sie eingetragen haben.',
   waiting: 'Sie haben bisher keinen Platz und können nachrücken.',
   'ahead-none': 'Vor Ihnen wartet niemand.',
@@ -81,7 +83,7 @@ export const texts = {
   'left-GAVE_BACK_AT_DESK': 'Sie haben Ihren Platz am {time} an der Theke zurückgegeben.',
   'left-REMOVED': 'Die Bibliothek hat am {time} Ihr Los entfernt oder seine Leihe beendet.',
   'left-ERASED': 'Das Konto wurde am {time} gelöscht.',
-  cancelled: 'Die Bibliothek hat diese Verlosung abgebrochen.',
+  cancelled: 'Die Bibliothek hat diese Verlosung abgesagt.',
   'cancelled-loan': 'Ihre Leihe bleibt davon unberührt.',
   'cancelled-ticket': 'Sie vergibt keine Plätze mehr.',
   ticket: 'Ihr Los',

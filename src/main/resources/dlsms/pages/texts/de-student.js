@@ -323,7 +323,7 @@ export const texts = {
   'news.APPLICATION_WAITS': 'Die Ziehung hat Ihnen bisher keinen Platz gebracht. Sie können noch nachrücken.',
   'news.PLACE_OFFERED': 'Ihnen wurde ein Platz zugelost. Bitte bis {until} antworten.',
   'news.PLACE_REPLACED': 'Statt Ihres Platzes wird Ihnen ein anderer angeboten. Bitte bis {until} antworten.',
-  'news.PLACE_IMPROVED': 'Sie bekommen in der Verlosung einen besseren Wunsch.',
+  'news.PLACE_IMPROVED': 'Sie bekommen in der Verlosung einen höheren Wunsch.',
   'news.PLACE_LOST': 'Ihr Platz wurde aus der Verlosung genommen. Sie können nachrücken.',
   'news.OFFER_LAPSED': 'Sie haben den angebotenen Platz nicht rechtzeitig angenommen.',
   'news.TICKET_REMOVED': 'Die Bibliothek hat Ihr Los ausgeschlossen.',

@@ -97,6 +97,7 @@ export const texts = {
   'differs.frozen-late': 'It existed before the list was frozen.',
   'differs.order': 'Rank {rank}: your browser computed {computed}, and this page shows {shown}.',
   'differs.place': 'Ticket {code}: your browser computed {computed}, and this page shows {shown}.',
+  'differs.weight': 'Ticket {code} has the weight {weight}, which was not announced.',
   'differs.none': 'none',
   'differs.more': 'Further differences: {count}.',
 
@@ -124,6 +125,9 @@ export const texts = {
   'ticket.rank': 'It has rank {rank} of {all}.',
   'ticket.weighs': 'Its weight is {weight}.',
   'ticket.ahead': 'Earlier tickets that wait too: {count}.',
+  'ticket.kept': 'After round {round} it stopped moving to better wishes: its owner kept the place or got the key, or '
+    + 'the period began.',
+  'ticket.left-after': 'It left after round {round}.',
   'ticket.wishes': 'Wishes',
   'ticket.any': 'any other place',
   'tickets.drawn': 'The tickets in the order of the draw',
@@ -180,5 +184,5 @@ export const texts = {
     + 'that. Holders no longer move once they keep their place, get the key, or the period begins. So a later ticket '
     + 'can have a place that an earlier one wished for.',
   'method.limits': 'No computation can show that each ticket belongs to another person with the right weight, or that '
-    + 'its owner really declined. So please check that your own ticket is shown correctly.',
+    + 'its owner really declined or kept a place. So please check that your own ticket is shown correctly.',
 };

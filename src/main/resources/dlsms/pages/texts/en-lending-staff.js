@@ -85,7 +85,7 @@ export const texts = {
   'lending.give-back': 'Gives back at the desk',
   'lending.give-back-now': 'Take the place back',
   'lending.with-key': 'This also notes that the key is back. If it is lost, note that first.',
-  'lending.with-code': 'This also notes that the code is changed, so change it now.',
+  'lending.with-code': 'Change the code, and then note that at this loan. The next holder can’t get a code before.',
   'lending.ends-now': 'The loan ends now. This can’t be undone.',
   'lending.ends-for-next': 'The loan ends now, and the next in line is offered the place. This can’t be undone.',
   'lending.end': 'End the loan',
@@ -209,7 +209,7 @@ export const texts = {
   'lending.stage-OVER': 'Over',
   'lending.stage-CANCELLED': 'Cancelled',
   'lending.stage-ARCHIVED': 'Archived',
-  'lending.now-OPEN': 'People can apply until {deadline}. Staff see who has applied only after the draw.',
+  'lending.now-OPEN': 'People can apply until {deadline}. Staff see whose ticket is whose only after the draw.',
   'lending.now-FROZEN': 'Nobody can be added or removed any more. From {number} two members of staff enter the public '
     + 'number here.',
   'lending.now-AWAITS_NUMBER': 'It is drawn as soon as two members of staff have entered the same number.',

@@ -53,6 +53,8 @@ export const texts = {
   // Where a ticket stands.
   open: 'You can apply until {time}.',
   'open-how': 'The places are drawn by lot. Applying early gives no advantage.',
+  'no-mail': 'No mail can reach you, so you could miss an offer and its deadline.',
+  'add-mail': 'Add your mail address',
   'not-my-group': 'Your account is in none of the groups that may apply. If that is wrong, ask at the desk.',
   applied: 'You have applied.',
   'applied-how': 'You can change your wishes or withdraw until {time}.',
@@ -60,7 +62,7 @@ export const texts = {
   'number-comes': 'The public number that decides comes on {time}.',
   'number-due': 'The public number was due on {time}. The draw follows once two members of staff have entered it. '
     + 'If they have not by {later}, the substitute decides.',
-  'number-substituted': 'The public number was not entered in time, so the substitute of {later} decides. The draw '
+  'number-substituted': 'The public number or the list came too late, so the substitute of {later} decides. The draw '
     + 'follows once two members of staff have entered it.',
   waiting: 'You have no place so far, and you are in line.',
   'ahead-none': 'Nobody waits ahead of you.',

@@ -17,7 +17,7 @@ export const texts = {
   'stage.AWAITS_NUMBER': '等待两名馆员录入公开随机数后开签。',
   'stage.DRAWN': '已开签，位置按签号顺序分配。',
   'stage.OVER': '借用期已结束。',
-  'stage.CANCELLED': '馆员已终止本次抽签。',
+  'stage.CANCELLED': '馆员已取消本次抽签。',
   'stage.ARCHIVED': '本次抽签已结束超过 400 天，签号已删除。',
 
   'terms.title': '公告',
@@ -25,12 +25,12 @@ export const texts = {
   'terms.period': '借用期',
   'terms.apply-until': '申请截止',
   'terms.who': '申请资格',
-  'terms.everybody': '所有群组',
+  'terms.everybody': '所有用户组',
   'terms.confirmed': '账户须经学校确认。',
   'terms.all-accounts': '未经学校确认的账户也可申请。同一个人可能拥有多个此类账户。',
   'terms.weights': '权重',
   'terms.weight': '{group}：{weight}',
-  'terms.weights-mean': '权重为 2 的签号排在首位的概率是两倍。其他群组的权重均为 1。',
+  'terms.weights-mean': '权重为 2 的签号排在首位的概率是两倍。其他用户组的权重均为 1。',
   'terms.no-weights': '所有签号机会均等。',
   'terms.number': '公开随机数',
   'terms.substitute': '备用随机数',
@@ -53,7 +53,7 @@ export const texts = {
   'history.substituted': '第一个随机数未按时录入，因此只以备用随机数为准。第一个随机数的来源：',
   'history.drawn': '两名馆员录入了相同的随机数，签号顺序由此确定。来源：',
   'history.mismatches': '馆员录入的数与同事不一致的次数：{count}。',
-  'history.cancelled': '馆员终止了抽签。待接受的位置和候补随之结束，已有的借用继续有效。',
+  'history.cancelled': '馆员取消了抽签。待接受的位置和候补随之结束，已有的借用继续有效。',
   'history.zone': '所有时间均为图书馆当地时间（{zone}）。',
 
   'check.title': '自行核验',
@@ -90,6 +90,7 @@ export const texts = {
   'differs.frozen-late': '它在名单冻结之前就已产生。',
   'differs.order': '第 {rank} 位：浏览器算得 {computed}，本页显示 {shown}。',
   'differs.place': '签号 {code}：浏览器算得 {computed}，本页显示 {shown}。',
+  'differs.weight': '签号 {code} 的权重为 {weight}，公告中没有这一权重。',
   'differs.none': '无',
   'differs.more': '另有 {count} 处不一致。',
 
@@ -116,6 +117,8 @@ export const texts = {
   'ticket.rank': '排在第 {rank} 位，共 {all} 个签号。',
   'ticket.weighs': '权重为 {weight}。',
   'ticket.ahead': '前面还有 {count} 个签号在候补。',
+  'ticket.kept': '第 {round} 轮之后不再递补到更靠前的志愿：持有人已选择保留、已领取钥匙，或借用期已开始。',
+  'ticket.left-after': '在第 {round} 轮之后退出。',
   'ticket.wishes': '志愿',
   'ticket.any': '其他任意位置',
   'tickets.drawn': '按开签顺序排列的签号',
@@ -134,7 +137,7 @@ export const texts = {
   'left.GAVE_BACK_AT_DESK': '已退还位置（由馆员在服务台登记）',
   'left.REMOVED': '已被馆员移除',
   'left.ERASED': '因馆员删除账户而退出',
-  'left.CANCELLED': '因抽签终止而退出',
+  'left.CANCELLED': '因抽签取消而退出',
 
   'places.search': '按编号或区域查找位置',
   'place.free': '未分配',
@@ -169,6 +172,6 @@ export const texts = {
   'method.places': '按此顺序，每个签号获得其志愿中仍空闲的最优位置。',
   'method.rounds': '有位置空出时，按相同顺序再分配一轮，任何人都不会因此换到更靠后的志愿。'
     + '选择保留位置、领取钥匙或借用期开始后，持有人不再调换。因此，靠后的签号可能持有靠前签号想要的位置。',
-  'method.limits': '计算无法证明每个签号属于不同的人且权重正确，也无法证明某人确实已放弃。'
+  'method.limits': '计算无法证明每个签号属于不同的人且权重正确，也无法证明某人确实已放弃或选择保留位置。'
     + '因此请核对您自己的签号是否显示无误。',
 };

@@ -178,7 +178,7 @@ export const texts = {
   'did.KeyLost': '{actor} 登记了 {person} 遗失 {lent} 的钥匙',
   'did.KeyReminded': '已提醒 {person} 归还 {lent} 的钥匙',
   'did.AllocationAnnounced': '{actor} 发布了抽签“{title}”（{days}）',
-  'did.AllocationFrozen': '“{title}”的名单已封存',
+  'did.AllocationFrozen': '“{title}”的名单已冻结',
   'did.NumberEntered': '{actor} 为“{title}”录入了公开随机数',
   'did.AllocationDrawn': '{actor} 确认了公开随机数，“{title}”已开签',
   'did.PlacesComputed': '已计算“{title}”的位置分配',
