@@ -669,6 +669,7 @@
           </includes>
           <systemPropertyVariables>
             <jqwik.database>${project.build.directory}/jqwik-database-${surefire.forkNumber}</jqwik.database>
+            <dlsms.withoutPictures>true</dlsms.withoutPictures>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
         </configuration>

@@ -260,11 +260,13 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** A picture of the page, for people who look at what a test has seen. */
+    /** A picture of the page, for people who look at what a test has seen. Maven makes none, to save a minute. */
     public void picture(Path file) {
         try {
             Files.createDirectories(file.getParent());
-            Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
+            if (!Boolean.getBoolean("dlsms.withoutPictures")) {
+                Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -349,7 +351,6 @@ public final class Browser implements AutoCloseable {
                 "return document.documentElement.scrollWidth > document.documentElement.clientWidth"));
     }
 
-    /** A picture of one element. */
     byte[] pictureOf(WebElement element) {
         return element.getScreenshotAs(OutputType.BYTES);
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The server demands what the OpenAPI document calls required, and nothing else. */
 class DemandsTest {
 
-    /** JSON by field; texts of their own stand for the others. */
+    /** JSON by field, or by method and field; texts of their own stand for the others. */
     private static final Map<String, String> SAMPLES = new HashMap<>(Map.of(
             "seat_id", "3",
             "reservation_id", "1",
@@ -53,6 +53,16 @@ class DemandsTest {
         SAMPLES.put("start_time", from);
         SAMPLES.put("end_time", until);
         SAMPLES.put("user_ids", "[9]");
+        Stream.of("place_id", "loan_id", "allocation_id").forEach(field -> SAMPLES.put(field, "1"));
+        SAMPLES.putAll(Map.of("place_ids", "[1]", "out_of_order", "true", "AddLoanPlaces.kind", "\"SEAT\""));
+        SAMPLES.putAll(Map.of("first_day", "\"2027-04-01\"", "last_day", "\"2027-09-30\""));
+        String source = "{'name':'Lotto','url':'https://example.org','time':%s}".formatted(until);
+        String terms = "{'title':'T','branch':'B','first_day':'2027-04-01','last_day':'2027-09-30',";
+        SAMPLES.put(
+                "terms",
+                (terms + "'apply_until_time':%s,'number':%s,'substitute':%s}")
+                        .formatted(from, source, source)
+                        .replace('\'', '"'));
         SAMPLES.put("reservations", "[{\"seat_id\":5,\"start_time\":%s,\"end_time\":%s}]".formatted(from, until));
     }
 
@@ -98,12 +108,12 @@ class DemandsTest {
     private static HttpResponse<String> ask(HttpBinding binding, Optional<FieldDescriptor> without) {
         String path = binding.path();
         for (String field : binding.pathFields()) {
-            path = path.replace("{" + field + "}", encoded(sample(field)));
+            path = path.replace("{" + field + "}", encoded(sample(binding, field)));
         }
         var given = new JsonObject();
         required(binding).stream()
                 .filter(field -> without.filter(field::equals).isEmpty())
-                .forEach(field -> given.add(field.getName(), sample(field.getName())));
+                .forEach(field -> given.add(field.getName(), sample(binding, field.getName())));
         if (binding.body().isEmpty()) {
             String query = given.entrySet().stream()
                     .map(each -> each.getKey() + "=" + encoded(each.getValue()))
@@ -115,8 +125,9 @@ class DemandsTest {
                 .method(binding.verb().name(), BodyPublishers.ofString(given.toString())));
     }
 
-    private static JsonElement sample(String field) {
-        return Documented.sample(field, SAMPLES);
+    private static JsonElement sample(HttpBinding binding, String field) {
+        String own = binding.method().getName() + "." + field;
+        return Documented.sample(SAMPLES.containsKey(own) ? own : field, SAMPLES);
     }
 
     private static String encoded(JsonElement value) {

@@ -15,6 +15,7 @@ import dlsms.seat.Loan;
 import dlsms.seat.LoanBook;
 import dlsms.seat.LoanCommand;
 import dlsms.seat.LoanPlace;
+import dlsms.seat.LoanRecord;
 import dlsms.seat.Outcome;
 import dlsms.seat.Policy;
 import dlsms.seat.Role;
@@ -65,6 +66,19 @@ public final class Term {
                 "Main", "Basement", LoanPlace.Kind.LOCKER, List.of("L1", "L2", "L3", "L4"), List.of()));
         library.does(new LoanCommand.AddLoanPlaces(
                 "Main", "", LoanPlace.Kind.SEAT, List.of(), List.of(new SeatId(1), new SeatId(2))));
+    }
+
+    /** Returns places, an allocation, an application and a loan. They refer to no seat. */
+    public static Stream<LoanRecord> lockerRecords() {
+        var term = new Term();
+        term.announce(1);
+        term.apply(1);
+        term.draw();
+        term.accept(1, false);
+        return term.book()
+                .all()
+                .filter(each ->
+                        !(each instanceof LoanPlace place && place.seat().isPresent()));
     }
 
     LoanBook book() {

@@ -10,6 +10,7 @@ import dlsms.node.SnapshotReader;
 import dlsms.raft.HardState;
 import dlsms.raft.LogEntry;
 import dlsms.raft.NodeId;
+import dlsms.rules.Term;
 import dlsms.seat.BookingRules;
 import dlsms.seat.OpeningHours;
 import dlsms.seat.PlaceDetails;
@@ -221,7 +222,7 @@ class FolderVerificationTest {
 
     @Test
     void everyKindOfRecordIsKnown() {
-        List<StateRecord> records = List.of(
+        List<StateRecord> ofPlaces = List.of(
                 new BookingRules(1, Scope.ALL, new TreeMap<>()),
                 new OpeningHours(1, Scope.ALL, Optional.empty(), new Hours(new TreeMap<>(), new TreeMap<>())),
                 new PlaceDetails(
@@ -234,6 +235,8 @@ class FolderVerificationTest {
                         new TreeMap<>(),
                         Optional.empty(),
                         new TreeMap<>()));
+        List<StateRecord> records =
+                Stream.concat(ofPlaces.stream(), Term.lockerRecords()).toList();
         assertThat(records.stream().map(RecordKind::of))
                 .as("one of each that lies beside the single records")
                 .containsAll(RecordKind.ALL.stream()
