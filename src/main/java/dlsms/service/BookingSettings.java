@@ -74,7 +74,7 @@ public final class BookingSettings {
                         Inputs.text(TextRule.EXPLANATION, terms.explanation()),
                         terms.days()
                                 .filter(days -> days.last().isBefore(days.first()))
-                                .map(days -> bad("last_day", "last_day must not lie before first_day")))
+                                .map(days -> Inputs.bad("last_day", "last_day must not lie before first_day")))
                 .flatMap(fine -> Result.each(
                         List.copyOf(terms.texts().keySet()),
                         rule -> clean(rule, terms.texts().get(rule))
@@ -91,7 +91,8 @@ public final class BookingSettings {
         return form.clean(typed)
                 .map(text -> Inputs.check(form == RuleText.NETWORKS ? wrongNetwork(text) : Optional.empty())
                         .map(fine -> text))
-                .orElseGet(() -> Result.failed(bad(rule.field(), rule.field() + " must be " + form.expected() + most)));
+                .orElseGet(() ->
+                        Result.failed(Inputs.bad(rule.field(), rule.field() + " must be " + form.expected() + most)));
     }
 
     private static Optional<Failure> wrongNetwork(String list) {
@@ -100,9 +101,9 @@ public final class BookingSettings {
             return RuleText.items(list).stream()
                     .filter(item -> Network.parse(item).prefixBits() > PREFIX_BITS_MAX)
                     .findFirst()
-                    .map(item -> bad(field, field + ": '" + item + "' must end in /0 to /" + PREFIX_BITS_MAX));
+                    .map(item -> Inputs.bad(field, field + ": '" + item + "' must end in /0 to /" + PREFIX_BITS_MAX));
         } catch (IllegalArgumentException e) {
-            return Optional.of(bad(field, field + ": " + e.getMessage()));
+            return Optional.of(Inputs.bad(field, field + ": " + e.getMessage()));
         }
     }
 
@@ -111,11 +112,7 @@ public final class BookingSettings {
                 .filter(each -> each.getValue() < each.getKey().min()
                         || each.getValue() > each.getKey().max())
                 .map(Map.Entry::getKey)
-                .map(rule -> bad(rule.field(), rule.field() + " is " + rule.min() + " to " + rule.max()))
+                .map(rule -> Inputs.bad(rule.field(), rule.field() + " is " + rule.min() + " to " + rule.max()))
                 .findFirst();
-    }
-
-    private static Failure bad(String field, String text) {
-        return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text);
     }
 }

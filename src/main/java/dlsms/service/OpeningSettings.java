@@ -82,7 +82,7 @@ public final class OpeningSettings {
     private static Optional<Failure> unknownZone(String zone, Optional<ZoneOffsets> found) {
         return found.isPresent() || zone.isBlank()
                 ? Optional.empty()
-                : Optional.of(bad("time_zone", "'" + zone + "' is no time zone, such as Europe/Berlin"));
+                : Optional.of(Inputs.bad("time_zone", "'" + zone + "' is no time zone, such as Europe/Berlin"));
     }
 
     /**
@@ -122,11 +122,7 @@ public final class OpeningSettings {
 
     private static Optional<Failure> tooMany(String field, java.util.Collection<List<OpenSpan>> days) {
         return days.stream().anyMatch(open -> open.size() > SPANS_MAX)
-                ? Optional.of(bad(field, "a day has at most " + SPANS_MAX + " times of opening"))
+                ? Optional.of(Inputs.bad(field, "a day has at most " + SPANS_MAX + " times of opening"))
                 : Optional.empty();
-    }
-
-    private static Failure bad(String field, String text) {
-        return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text);
     }
 }

@@ -3,7 +3,6 @@ package dlsms.v1;
 import dlsms.hours.ClockTime;
 import dlsms.hours.OpenSpan;
 import dlsms.hours.ZoneOffsets;
-import dlsms.service.Failure;
 import dlsms.service.Holidays;
 import dlsms.service.Result;
 import dlsms.wire.v1.FindHolidaysResponse;
@@ -33,10 +32,6 @@ import java.util.stream.Stream;
 final class HoursMessages {
 
     private HoursMessages() {}
-
-    static <T> Result<T> bad(String field, String text) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
-    }
 
     static <T> CompletableFuture<Result<T>> later(Result<T> result) {
         return CompletableFuture.completedFuture(result);
@@ -87,7 +82,8 @@ final class HoursMessages {
     /** Days without a time of opening are absent, unless all are closed. */
     static Result<SortedMap<DayOfWeek, List<OpenSpan>>> week(OpeningHours hours) {
         if (hours.getClosedAllWeek() && hours.getWeekCount() > 0) {
-            return bad("closed_all_week", "closed_all_week is for places without a time of opening: leave out week");
+            return Convert.badValue(
+                    "closed_all_week", "closed_all_week is for places without a time of opening: leave out week");
         }
         return Result.each(hours.getWeekList(), HoursMessages::weekly).map(all -> {
             SortedMap<DayOfWeek, List<OpenSpan>> week = new TreeMap<>();
@@ -105,7 +101,7 @@ final class HoursMessages {
                 || hours.getDaysList().contains(Weekday.WEEKDAY_UNSPECIFIED)
                 || hours.getDaysList().contains(Weekday.UNRECOGNIZED);
         return noDays
-                ? bad("days", "days must name some of MONDAY to SUNDAY")
+                ? Convert.badValue("days", "days must name some of MONDAY to SUNDAY")
                 : span(hours.getOpens(), hours.getCloses()).map(open -> new Weekly(open, hours.getDaysList()));
     }
 
@@ -145,7 +141,7 @@ final class HoursMessages {
         try {
             return Result.ok(LocalDate.parse(text.strip()));
         } catch (DateTimeParseException e) {
-            return bad(field, "'" + text + "' is no date, such as 2026-12-25");
+            return Convert.badValue(field, "'" + text + "' is no date, such as 2026-12-25");
         }
     }
 
@@ -153,7 +149,7 @@ final class HoursMessages {
         return time("opens", opens)
                 .flatMap(from -> time("closes", closes)
                         .flatMap(until -> from == 24 * 60
-                                ? bad("opens", "opens is 00:00 to 23:59")
+                                ? Convert.badValue("opens", "opens is 00:00 to 23:59")
                                 : Result.ok(OpenSpan.of(from, until))));
     }
 
@@ -162,7 +158,7 @@ final class HoursMessages {
         OptionalInt minutes = ClockTime.minutes(text);
         return minutes.isPresent()
                 ? Result.ok(minutes.getAsInt())
-                : bad(field, "'" + text + "' is no time of day, such as 08:30");
+                : Convert.badValue(field, "'" + text + "' is no time of day, such as 08:30");
     }
 
     /** A date that may be left out. */

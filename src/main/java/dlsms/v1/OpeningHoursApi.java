@@ -53,7 +53,7 @@ final class OpeningHoursApi extends OpeningHoursServiceImplBase {
         Replies.send(
                 to,
                 incoming -> days < 1 || days > DAYS_MAX
-                        ? HoursMessages.later(HoursMessages.bad("day_count", "day_count is 1 to " + DAYS_MAX))
+                        ? HoursMessages.later(Convert.badValue("day_count", "day_count is 1 to " + DAYS_MAX))
                         : settings.at(incoming.read(), request.getBranch(), request.getArea())
                                 .thenApply(result -> result.flatMap(here -> first(request.getFromDate(), here)
                                         .map(first -> days(here.calendar(), first, days)))),

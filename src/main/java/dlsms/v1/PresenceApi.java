@@ -8,7 +8,6 @@ import dlsms.grpc.CallContext;
 import dlsms.grpc.Replies;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatId;
-import dlsms.service.Failure;
 import dlsms.service.Gates;
 import dlsms.service.Result;
 import dlsms.service.Screens;
@@ -81,13 +80,9 @@ final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
             case GATE ->
                 request.getArea().isEmpty()
                         ? Result.ok(DeviceKeys.Kind.GATE)
-                        : bad("area", "area must be empty: a gate belongs to a whole branch");
-            case KIND_UNSPECIFIED, UNRECOGNIZED -> bad("kind", "kind must be SCREEN or GATE");
+                        : Convert.badValue("area", "area must be empty: a gate belongs to a whole branch");
+            case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind must be SCREEN or GATE");
         };
-    }
-
-    private static <T> Result<T> bad(String field, String text) {
-        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
     }
 
     @Override
@@ -134,7 +129,7 @@ final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
         Result<Boolean> entered = switch (request.getDirection()) {
             case IN -> Result.ok(true);
             case OUT -> Result.ok(false);
-            case DIRECTION_UNSPECIFIED, UNRECOGNIZED -> bad("direction", "direction must be IN or OUT");
+            case DIRECTION_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("direction", "direction must be IN or OUT");
         };
         Replies.send(
                 to,
