@@ -68,6 +68,9 @@ public final class Bench implements Callable<Integer> {
     @Mixin
     private Watchers watchers;
 
+    @Mixin
+    private Restarts restarts;
+
     @Option(names = "--node-option", description = "of each node that it starts, such as --node-option=--sample-data")
     private List<String> nodeOptions = List.of();
 
@@ -138,6 +141,7 @@ public final class Bench implements Callable<Integer> {
         rush.check();
         onlookers.check();
         against.check(wanted());
+        restarts.check(nodes.isEmpty() && !against.isWanted() && !inTurns);
         var known = new ArrayList<>(LibraryWorkloads.NAMES);
         known.addAll(LibraryWorkloads.STUDENTS);
         known.add(RUSH);
@@ -240,6 +244,7 @@ public final class Bench implements Callable<Integer> {
             var crowd = watchers.begin(library, servers);
             try (var beside = onlookers.begin(library)) {
                 boolean steady = runner.warmUp(workload, WARMUP);
+                var measured = new ArrayList<Series>();
                 for (var step : measure.steps()) {
                     beside.forget();
                     crowd.ifPresent(Watchers.Crowd::forget);
@@ -257,13 +262,15 @@ public final class Bench implements Callable<Integer> {
                         }
                     }
                     beside.rest();
-                    report.add(new Series(subject(workload, onlookers.text()), step, steady, List.copyOf(windows)));
+                    measured.add(new Series(subject(workload, onlookers.text()), step, steady, List.copyOf(windows)));
+                    report.add(measured.getLast());
                     beside.tell(report);
                     if (beside.isAnybody()) {
                         report.add(new Series(subject(workload, ""), step, steady, List.copyOf(alone)));
                     }
                     crowd.ifPresent(watching -> watching.tell(report));
                 }
+                restarts.measure(servers, workload, measured.getFirst(), report);
             } finally {
                 crowd.ifPresent(Watchers.Crowd::close);
             }

@@ -36,6 +36,7 @@ class BenchOptionsTest {
         "--warmup, -1, 0 or more",
         "--nice, 20, 0 to 19",
         "--nice, -1, 0 to 19",
+        "--restarts, -1, 0 or more",
         "--rush-slots, 0, 1 or more",
         "--beside-lists, 0, clients or calls per second",
         "--beside-lists, -5/s, clients or calls per second",
@@ -47,7 +48,8 @@ class BenchOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--workload, rush, measures only", "--beside-lists, 5, nobody beside"})
+    @CsvSource({"--workload, rush, measures only", "--restarts, 1, be combined with", "--beside-lists, 5, nobody beside"
+    })
     void againstAnotherCommit(String option, String value, String answer) {
         assertThat(refused(new Bench(), "--against=HEAD", option + "=" + value)).contains(answer);
     }

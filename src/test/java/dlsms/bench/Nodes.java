@@ -35,7 +35,7 @@ final class Nodes implements Contender {
 
     private final String name;
     private final Connections connections;
-    private final List<Endpoint> places;
+    private List<Endpoint> places;
     private final String token;
     private final Optional<RealCluster> own;
     private Optional<Nginx> nginx = Optional.empty();
@@ -105,6 +105,13 @@ final class Nodes implements Contender {
     @Override
     public boolean compiles() {
         return true;
+    }
+
+    /** Stops all of its own nodes and starts them again with their data. Waits until they have a leader. */
+    void restart() {
+        RealCluster cluster = own.orElseThrow();
+        cluster.nodes().forEach(RealNode::terminate);
+        places = cluster.started().nodes().stream().map(Nodes::place).toList();
     }
 
     /** From now on its nodes get the processor after others, such as the generator. @param niceness 0: no change */

@@ -98,6 +98,21 @@ final class Runner {
         }
     }
 
+    /** Measures a load from its very first call. */
+    static Window fromFirstCall(Contender contender, Workload workload, Step step, int seconds)
+            throws InterruptedException {
+        var before = contender.samples();
+        long begun = System.nanoTime();
+        var cpu = cpu();
+        try (var load = step.start(workload)) {
+            TimeUnit.SECONDS.sleep(seconds);
+            var reading = load.meter().read();
+            double took = (System.nanoTime() - begun) / NANOS;
+            double own = cpu().minus(cpu).toNanos() / NANOS;
+            return new Window(took, reading, own, load.backlog(), Usage.between(before, contender.samples()));
+        }
+    }
+
     /** So many calls as fast as these clients can make them, measured from the first to the last answer. */
     Window burst(Contender contender, Workload workload, int clients, long calls) throws InterruptedException {
         var before = contender.samples();
