@@ -1,8 +1,5 @@
 package dlsms.cli;
 
-import com.google.protobuf.Timestamp;
-import com.google.protobuf.util.Durations;
-import com.google.protobuf.util.Timestamps;
 import dlsms.client.ClientSettings;
 import dlsms.client.ClusterError;
 import dlsms.client.LibraryClient;
@@ -12,27 +9,19 @@ import dlsms.server.NodeOption;
 import dlsms.server.NodeProcess;
 import dlsms.server.Server;
 import dlsms.server.ServerConfig;
-import dlsms.wire.v1.CancelReservationRequest;
 import dlsms.wire.v1.CreateMemberRequest;
-import dlsms.wire.v1.CreateReservationRequest;
 import dlsms.wire.v1.DeleteMemberRequest;
-import dlsms.wire.v1.GetAvailabilityRequest;
 import dlsms.wire.v1.ListBranchesRequest;
 import dlsms.wire.v1.OperatorServiceGrpc;
 import dlsms.wire.v1.PromoteMemberRequest;
-import dlsms.wire.v1.ReservationServiceGrpc;
 import dlsms.wire.v1.SeatServiceGrpc;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,18 +40,17 @@ import picocli.CommandLine.Parameters;
 
 /**
  * Runs once during each build, so that the JVM records which classes a node needs and how its methods are used. Nodes
- * that start with this archive start faster. It runs three nodes under some load, a fourth that joins them, and a node
- * that restarts. {@code bin/dlsms} is trained in a process of its own.
+ * that start with this archive start faster. It runs three nodes under a {@link TrainingRush}, a fourth that joins
+ * them, and a node that restarts. {@code bin/dlsms} is trained in a process of its own.
  */
 @Command(hidden = true, description = "Runs a few nodes for a while, for a build to look on.")
 final class TrainingCommand implements Callable<Integer> {
 
     private static final int FOUNDERS = 3;
     private static final int LATECOMER = FOUNDERS;
-    private static final String LOG_ENTRIES_MAX = "100"; // so few that the latecomer needs a snapshot
-    private static final int CALLERS = 6;
-    private static final int ROUNDS = 50; // of each caller
-    private static final int SEATS = 50; // of the sample data
+    private static final String LOG_ENTRIES_MAX = "400"; // so few that the latecomer needs a snapshot
+    private static final int ROUNDS_MIN = 20; // of each caller
+    private static final Duration RUSH = Duration.ofSeconds(8);
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final Duration PATIENCE_WITH_LATECOMER = Duration.ofSeconds(10);
     /** The installation of a package waits for the run, so it must end. */
@@ -118,19 +106,14 @@ final class TrainingCommand implements Callable<Integer> {
                 .mapToObj(node -> threads.submit(() -> NodeProcess.start(config(node))))
                 .toList());
         try {
-            List<String> addresses = servers.stream()
-                    .map(server -> server.readyLine().replaceFirst(".* grpc=([^ ]+) .*", "$1"))
-                    .toList();
+            List<String> addresses =
+                    servers.stream().map(TrainingCommand::grpcAddress).toList();
             String together = String.join(",", addresses);
             awaitToken();
             awaitSampleData(addresses.getFirst());
-            for (Server server : servers) {
-                openPage(server);
-            }
+
             Future<Integer> tool = threads.submit(() -> toolArchive == null ? 0 : trainTool(together));
-            all(IntStream.range(0, CALLERS)
-                    .mapToObj(caller -> threads.submit(() -> reserve(caller, addresses.get(caller % FOUNDERS))))
-                    .toList());
+            rush(servers);
             join(together);
             tool.get();
             servers.removeLast().close();
@@ -275,57 +258,24 @@ final class TrainingCommand implements Callable<Integer> {
         }
     }
 
-    private void openPage(Server server) throws IOException {
-        String port = server.readyLine().replaceFirst(".* http=[^ ]+:([0-9]+) .*", "$1");
-        for (String path : List.of("/", "/v1/branches", "/seats")) {
-            String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer "
-                    + token().orElseThrow() + "\r\nConnection: close\r\n\r\n";
-            try (var socket = new Socket(InetAddress.getLoopbackAddress(), Integer.parseInt(port))) {
-                socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-                socket.getInputStream().transferTo(OutputStream.nullOutputStream());
-            }
+    private void rush(List<Server> servers) throws Exception {
+        List<TrainingRush.Target> nodes = servers.stream()
+                .map(server -> target(server, client(grpcAddress(server))))
+                .toList();
+        try {
+            all(new TrainingRush(ROUNDS_MIN, RUSH)
+                    .callers(nodes).stream().map(threads::submit).toList());
+        } finally {
+            nodes.forEach(node -> node.client().close());
         }
     }
 
-    /** @return the number of attempted reservations */
-    private int reserve(int caller, String address) {
-        Instant begin = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
-        try (LibraryClient client = client(address)) {
-            for (int round = 0; round < ROUNDS; round++) {
-                int number = caller * ROUNDS + round;
-                Instant start = begin.plus(number / SEATS, ChronoUnit.HOURS);
-                try {
-                    reserve(client, number % SEATS + 1, start);
-                } catch (ClusterError e) {
-                    // Some calls may fail on a busy machine. The others are enough.
-                    continue;
-                }
-            }
-        }
-        return ROUNDS;
+    static TrainingRush.Target target(Server server, LibraryClient client) {
+        String httpPort = server.readyLine().replaceFirst(".* http=[^ ]+:([0-9]+) .*", "$1");
+        return new TrainingRush.Target(NodeAddress.parse(grpcAddress(server)), client, Integer.parseInt(httpPort));
     }
 
-    private static void reserve(LibraryClient client, int seat, Instant start) {
-        Timestamp from = Timestamps.fromMillis(start.toEpochMilli());
-        Timestamp to = Timestamps.add(from, Durations.fromHours(1));
-        client.call(
-                SeatServiceGrpc.getGetAvailabilityMethod(),
-                GetAvailabilityRequest.newBuilder()
-                        .setSeatId(seat)
-                        .setStartTime(from)
-                        .setEndTime(to)
-                        .build());
-        var request = CreateReservationRequest.newBuilder()
-                .setUser("1")
-                .setSeatId(seat)
-                .setStartTime(from)
-                .setEndTime(to);
-        int id = client.call(ReservationServiceGrpc.getCreateReservationMethod(), request.build())
-                .getId();
-        if (id % 2 == 0) {
-            client.call(
-                    ReservationServiceGrpc.getCancelReservationMethod(),
-                    CancelReservationRequest.newBuilder().setReservationId(id).build());
-        }
+    static String grpcAddress(Server server) {
+        return server.readyLine().replaceFirst(".* grpc=([^ ]+) .*", "$1");
     }
 }

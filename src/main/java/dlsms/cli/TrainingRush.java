@@ -1,0 +1,139 @@
+package dlsms.cli;
+
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import dlsms.client.ClusterError;
+import dlsms.client.LibraryClient;
+import dlsms.client.NodeAddress;
+import dlsms.wire.library.CheckAvailabilityRequest;
+import dlsms.wire.v1.CancelReservationRequest;
+import dlsms.wire.v1.CreateReservationRequest;
+import dlsms.wire.v1.GetAvailabilityRequest;
+import dlsms.wire.v1.ReservationServiceGrpc;
+import dlsms.wire.v1.SeatServiceGrpc;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The load of the trial run. It resembles a library's opening minute: students reserve on the page, and programs
+ * through both APIs. The JVM records which methods it had to compile, so each of these ways needs hundreds of calls.
+ */
+final class TrainingRush {
+
+    private static final int CALLERS_OF_EACH_API = 4; // at each node
+    private static final int SEATS = 50; // of the sample data
+
+    /** A student makes this many reservations for each time that the page is opened. */
+    private static final int RESERVATIONS_PER_VIEW = 4;
+
+    private final int roundsMin;
+    private final long untilNanos;
+    private final Instant firstHour =
+            Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+    private final AtomicInteger slots = new AtomicInteger();
+
+    /** A node with the sample data, and an operator's client that knows only this node. */
+    record Target(NodeAddress address, LibraryClient client, int httpPort) {}
+
+    /** One attempt at a reservation. */
+    private interface Round {
+        void run(int number, int seat, Instant start, Instant end) throws IOException;
+    }
+
+    /** @param roundsMin each caller makes so many attempts, even if that takes longer than {@code time} */
+    TrainingRush(int roundsMin, Duration time) {
+        this.roundsMin = roundsMin;
+        this.untilNanos = System.nanoTime() + time.toNanos();
+    }
+
+    /** Returns the callers, who should run at the same time. Each returns the number of its successful attempts. */
+    List<Callable<Integer>> callers(List<Target> nodes) {
+        var callers = new ArrayList<Callable<Integer>>();
+        for (Target node : nodes) {
+            int student = 2 + nodes.indexOf(node); // the programs reserve for the first one
+            callers.add(() -> repeat(onPage(new TrainingBrowser(node.httpPort()), student)));
+            for (int i = 0; i < CALLERS_OF_EACH_API; i++) {
+                callers.add(() -> repeat(throughApi(node.client())));
+                callers.add(() -> repeat(throughOriginalApi(node)));
+            }
+        }
+        return callers;
+    }
+
+    private int repeat(Round round) {
+        int done = 0;
+        for (int number = 0; number < roundsMin || System.nanoTime() - untilNanos < 0; number++) {
+            int slot = slots.getAndIncrement();
+            Instant start = firstHour.plus(slot / SEATS, ChronoUnit.HOURS);
+            try {
+                round.run(number, slot % SEATS + 1, start, start.plus(1, ChronoUnit.HOURS));
+                done += 1;
+            } catch (ClusterError | IOException e) {
+                continue; // Some calls may fail on a busy machine. The others are enough.
+            }
+        }
+        return done;
+    }
+
+    private static Round onPage(TrainingBrowser browser, int student) {
+        return (number, seat, start, end) -> {
+            if (number == 0) {
+                browser.signIn(student);
+            }
+            if (number % RESERVATIONS_PER_VIEW == 0) {
+                browser.open();
+            }
+            browser.reserveAndCancel(seat, start, end);
+        };
+    }
+
+    private static Round throughApi(LibraryClient client) {
+        return (number, seat, start, end) -> {
+            Timestamp from = Timestamps.fromMillis(start.toEpochMilli());
+            Timestamp to = Timestamps.fromMillis(end.toEpochMilli());
+            var asked = GetAvailabilityRequest.newBuilder()
+                    .setSeatId(seat)
+                    .setStartTime(from)
+                    .setEndTime(to);
+            client.call(SeatServiceGrpc.getGetAvailabilityMethod(), asked.build());
+            var wanted = CreateReservationRequest.newBuilder()
+                    .setUser("1")
+                    .setSeatId(seat)
+                    .setStartTime(from)
+                    .setEndTime(to);
+            int id = client.call(ReservationServiceGrpc.getCreateReservationMethod(), wanted.build())
+                    .getId();
+            if (number % 2 == 0) {
+                var cancel = CancelReservationRequest.newBuilder().setReservationId(id);
+                client.call(ReservationServiceGrpc.getCancelReservationMethod(), cancel.build());
+            }
+        };
+    }
+
+    /** Its clients send no request ids. */
+    private static Round throughOriginalApi(Target node) {
+        return (number, seat, start, end) -> {
+            if (number % 2 == 0) {
+                var asked = CheckAvailabilityRequest.newBuilder()
+                        .setSeatId(seat)
+                        .setStartTime(start.toString())
+                        .setEndTime(end.toString());
+                var check = dlsms.wire.library.SeatServiceGrpc.getCheckAvailabilityMethod();
+                node.client().callAt(node.address(), check, asked.build());
+            }
+            var wanted = dlsms.wire.library.CreateReservationRequest.newBuilder()
+                    .setUserId(1)
+                    .setSeatId(seat)
+                    .setStartTime(start.toString())
+                    .setEndTime(end.toString());
+            var reserve = dlsms.wire.library.ReservationServiceGrpc.getCreateReservationMethod();
+            node.client().callAt(node.address(), reserve, wanted.build());
+        };
+    }
+}
