@@ -70,6 +70,6 @@ public final class LoanBacklog {
     private static boolean awaitsNumber(Allocation allocation, Instant now) {
         return !allocation.isDrawn()
                 && allocation.makesOffers(now)
-                && !now.isBefore(allocation.terms().number().time());
+                && !now.isBefore(allocation.numberAt(now).time());
     }
 }

@@ -36,6 +36,22 @@ class LoanBacklogTest {
         }
     }
 
+    @Test
+    void aListThatWasFrozenAfterItsNumberDoesNotCountUntilTheSubstituteExists(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.withSampleData(folder)) {
+            var term = new TermLibrary(node);
+            term.lockers("L01-L02");
+            term.apply(1, term.announce(List.of(1)), List.of(1));
+            term.later(Duration.ofHours(25));
+            term.apply(2, term.announce(List.of(2)), List.of(2));
+
+            node.one.clock.forward(Duration.ofHours(49)); // as if no node had run when the second list closed
+            term.later(Duration.ZERO);
+
+            counts(new LoanBacklog(node.one.gateway), 1, 0);
+        }
+    }
+
     private static void counts(LoanBacklog backlog, int numbers, int keys) {
         await().untilAsserted(() -> {
             backlog.look();
