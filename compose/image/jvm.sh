@@ -1,20 +1,48 @@
 # shellcheck shell=bash
 # Options of the JVM, the same from a checkout, in the image and in the packages. DLSMS_JAVA_OPTS comes after them.
 #
-# Measured and not used, because they gained nothing certain: 24 or 56 MB more for short-lived objects; returning native
-# memory every 10 s (-XX:TrimNativeHeapInterval; it is in use again before the next time); an archive that nodes of one
-# machine share (-XX:ArchiveRelocationMode=0; a start takes 50 ms longer); compiling methods later
-# (-XX:CompileThresholdScaling=4; a start takes 100 ms less, but five nodes on two cores reach their full speed half a
-# minute later). G1 needs a third less memory under full load and has shorter pauses, but in one trial it cost a fifth of
-# the throughput. A trial run with 15 or 30 s of full load doesn't speed up a node's first ten seconds, and its archive
-# takes 7 MiB more. Starting with 8 MB for short-lived objects and without huge pages saves an idle node 8 MiB, but that
-# part of the heap then grows only after a full collection.
+# These were measured and are not used, because they gained nothing certain:
+# - 24 or 56 MB more for short-lived objects.
+# - Returning native memory every 10 s (-XX:TrimNativeHeapInterval). It is in use again before the next time.
+# - An archive that nodes of one machine share (-XX:ArchiveRelocationMode=0). A start takes 50 ms longer.
+# - Compiling methods later (-XX:CompileThresholdScaling=4, -XX:Tier2InvokeNotifyFreqLog=13). The first seconds are
+#   faster, but five nodes on two cores reach their full speed later.
+# - Compiling them earlier (-XX:Tier2ProfileDelayFactor=1), or with a lower priority. The first seconds are slower.
+# - Compiling at the start what the trial run has compiled (-XX:+AOTCompileEagerly). An idle node takes 11 MiB more, and
+#   most of the second compiler's work still waits for the load.
+# - A trial run with 35 s of full load. It doesn't speed up a node's first ten seconds, and its archive is larger.
+# - Starting with 8 MB for short-lived objects and without huge pages. An idle node saves 8 MiB, but that part of the
+#   heap then grows only after a full collection.
 
 # A start takes 30 ms less, for 5 MiB more. The JVM warns if the system never provides huge pages.
 ask_for_huge_pages() {
   local given
   read -r given 2>/dev/null </sys/kernel/mm/transparent_hugepage/enabled || return 0
   [[ $given == *'[never]'* ]] || jvm_options+=(-XX:+UseTransparentHugePages)
+}
+
+# Usage: choose_collector NAME. Both can use the same archive.
+choose_collector() {
+  case $1 in
+    serial)
+      # Several nodes may share two cores, so this one has no threads and memory for concurrent collection. Short-lived
+      # objects get 40 MB however large the heap is; the rest grows as needed.
+      jvm_options+=(-XX:+UseSerialGC -Xmn40m)
+      ;;
+    g1)
+      jvm_options+=(
+        -XX:+UseG1GC -Xmn32m -XX:ParallelGCThreads=1 -XX:ConcGCThreads=1 -XX:G1ConcRefinementThreads=0
+        # In a tight heap G1 would mark the old objects every few seconds.
+        -XX:MinHeapFreeRatio=60 -XX:MaxHeapFreeRatio=80
+        # A node never drops its classes, and the search for unused ones caused G1's longest pauses.
+        -XX:-ClassUnloadingWithConcurrentMark
+      )
+      ;;
+    *)
+      echo "DLSMS_COLLECTOR is serial or g1, not $1" >&2
+      exit 2
+      ;;
+  esac
 }
 
 # Sets the array jvm_options, the variable heap and the environment. Usage: set_jvm_options COMMAND NATIVE ARCHIVES,
@@ -26,10 +54,11 @@ set_jvm_options() {
   compgen -G '/lib/ld-musl-*' >/dev/null || export ROCKSDB_MUSL_LIBC=${ROCKSDB_MUSL_LIBC:-false}
   heap=128m
   jvm_options=()
-  local archive=$3/dlsms.aot
+  local archive=$3/dlsms.aot collector=serial
   case $1 in
     node | recover) # both apply the log to the whole state
       heap=${DLSMS_HEAP:-256m}
+      collector=${DLSMS_COLLECTOR:-serial}
       ask_for_huge_pages
       ;;
     training) heap=256m ;;
@@ -45,12 +74,11 @@ set_jvm_options() {
   if [[ -f $archive ]]; then
     jvm_options+=("-XX:AOTCache=$archive")
   fi
+  choose_collector "$collector"
   jvm_options+=(
-    # Several nodes may share two cores, so no threads and memory for concurrent collection. Headers: the same state
-    # takes a tenth less heap. The archive needs both options.
-    -XX:+UseSerialGC -XX:+UseCompactObjectHeaders
-    # Short-lived objects get 40 MB however large the heap is; the rest grows as needed.
-    "-Xmx$heap" -Xms48m -Xmn40m
+    # The same state takes a tenth less heap. The archive needs this option.
+    -XX:+UseCompactObjectHeaders
+    "-Xmx$heap" -Xms48m
     # An object that survives one collection usually lives long, so it isn't copied again and again.
     -XX:MaxTenuringThreshold=1
     # Heap that each thread gets at first. The JVM would give 0.6 MB to each of the many threads of a start.

@@ -18,6 +18,7 @@ final class Environment {
             JWT_SECRET,
             PREFIX + "JAVA_HOME",
             PREFIX + "HEAP",
+            PREFIX + "COLLECTOR",
             PREFIX + "JAVA_OPTS",
             PREFIX + "LOG_LEVEL",
             PREFIX + "CLUSTER_DIR",

@@ -22,7 +22,8 @@ public final class RealNode {
 
     private static final Pattern HTTP_PORT = Pattern.compile("^READY .* http=\\S+:([0-9]+) ");
 
-    private static final Set<String> ABOUT_THE_JVM = Set.of("DLSMS_JAVA_HOME", "DLSMS_JAVA_OPTS", "DLSMS_HEAP");
+    private static final Set<String> ABOUT_THE_JVM =
+            Set.of("DLSMS_JAVA_HOME", "DLSMS_JAVA_OPTS", "DLSMS_HEAP", "DLSMS_COLLECTOR");
 
     private final NodePlan plan;
     private volatile Optional<Process> process = Optional.empty();

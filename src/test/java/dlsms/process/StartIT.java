@@ -50,6 +50,24 @@ class StartIT {
     }
 
     @Test
+    void aNodeWithTheOtherCollectorTakesTheSameArchive() throws IOException {
+        Path log = RealCluster.newFolder("start-collector").resolve("gc");
+        String options = "DLSMS_JAVA_OPTS=-XX:AOTMode=on -Xlog:gc:file=" + log;
+        startAlone(
+                "start-g1",
+                List.of("/usr/bin/env", "DLSMS_COLLECTOR=g1", "DLSMS_HEAP=64m", options),
+                node -> assertThat(log).content().contains("Using G1"));
+    }
+
+    @Test
+    void anUnknownCollectorIsRefused() {
+        var refused = Tool.run("bin/dlsms-node", List.of("--help"), Map.of("DLSMS_COLLECTOR", "zgc"));
+
+        assertThat(refused.exitCode()).isEqualTo(2);
+        assertThat(refused.output()).contains("DLSMS_COLLECTOR is serial or g1, not zgc");
+    }
+
+    @Test
     void theScriptsAreFoundFromWithinTheirFolderToo() {
         var inside = Tool.run("/usr/bin/env", List.of("--chdir=bin", "bash", "dlsms", "--version"));
         assertThat(inside.output()).startsWith("DL-SMS ");
