@@ -74,15 +74,17 @@ final class SeatReservations {
 
     /** Returns a copy with this reservation. @throws IllegalStateException if it overlaps another */
     SeatReservations with(LiveReservation live) {
-        if (overlapping(live.start, live.end).isPresent()) {
-            throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " overlaps another");
-        }
         if (isEmpty()) {
             long[] starts = {live.start};
             return new SeatReservations(new Run[] {new Run(starts, new LiveReservation[] {live})}, starts);
         }
         int at = runOf(live.start);
-        Run run = runs[at].with(runs[at].floor(live.start) + 1, live);
+        int before = runs[at].floor(live.start);
+        Optional<LiveReservation> next = firstAfter(at, before, live.start);
+        if (next.isPresent() && next.get().start < live.end) {
+            throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " overlaps another");
+        }
+        Run run = runs[at].with(before + 1, live);
         if (run.size() <= RUN_MAX) {
             return replaced(at, run);
         }
@@ -164,7 +166,11 @@ final class SeatReservations {
             return Optional.empty();
         }
         int at = runOf(micros);
-        int place = runs[at].floor(micros);
+        return firstAfter(at, runs[at].floor(micros), micros);
+    }
+
+    /** @param place of the last reservation in the run that begins at that moment or before; -1 if there is none */
+    private Optional<LiveReservation> firstAfter(int at, int place, long micros) {
         return from(at, place >= 0 && runs[at].reservations()[place].end > micros ? place : place + 1);
     }
 

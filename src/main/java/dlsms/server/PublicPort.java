@@ -36,6 +36,8 @@ final class PublicPort implements AutoCloseable {
                 .compressorRegistry(Gzip.registry())
                 .addStreamTracerFactory(api.streamWatch())
                 .intercept(metrics)
+                // With a fixed window, gRPC sends no pings to measure each connection.
+                .flowControlWindow(NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW)
                 .maxInboundMessageSize(GrpcLimits.REQUEST_BYTES_MAX)
                 .maxInboundMetadataSize(GrpcLimits.METADATA_BYTES_MAX)
                 .maxConcurrentCallsPerConnection(GrpcLimits.CALLS_PER_CONNECTION_MAX)

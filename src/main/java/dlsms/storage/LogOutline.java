@@ -35,6 +35,9 @@ record LogOutline(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
         if (index <= base.index()) {
             return base.position().term();
         }
+        if (!terms.isEmpty() && index >= terms.getLast().index()) {
+            return terms.getLast().term(); // each append asks for the last entry
+        }
         int at = Collections.binarySearch(
                 terms, new LogPosition(0, index), Comparator.comparingLong(LogPosition::index));
         int run = at >= 0 ? at : -at - 2;

@@ -89,8 +89,11 @@ public final class RocksLogStore implements LogStore {
 
     private void count(LogOutline before, List<LogEntry> entries) {
         if (!entries.isEmpty()) {
-            long kept = share(before, before.base().index(), entries.getFirst().index() - 1);
-            bytes = kept + entries.stream().mapToLong(LogEntry::size).sum();
+            long total = share(before, before.base().index(), entries.getFirst().index() - 1);
+            for (LogEntry entry : entries) {
+                total += entry.size();
+            }
+            bytes = total;
         }
     }
 
