@@ -21,12 +21,12 @@ ask_for_huge_pages() {
   [[ $given == *'[never]'* ]] || jvm_options+=(-XX:+UseTransparentHugePages)
 }
 
-# Usage: choose_collector NAME. Both can use the same archive.
+# Adds the options of a garbage collector. All of them can use the same archive. Usage: choose_collector NAME
 choose_collector() {
   case $1 in
     serial)
-      # Several nodes may share two cores, so this one has no threads and memory for concurrent collection. Short-lived
-      # objects get 40 MB however large the heap is; the rest grows as needed.
+      # Several nodes may share two cores, and this collector needs no threads and memory for concurrent work.
+      # Short-lived objects get 40 MB however large the heap is; the rest grows as needed.
       jvm_options+=(-XX:+UseSerialGC -Xmn40m)
       ;;
     g1)

@@ -27,12 +27,12 @@ final class TrainingBrowser {
             "/v1/users/me/notices",
             "/v1/branches/Main%20Library/seats",
             "/v1/bookingRules",
-            "/seats"); // as the original system's pages ask
+            "/seats"); // The original system's pages ask for this one.
 
     private final int port;
     private String token = "";
 
-    /** @param port a node's HTTP port on this machine */
+    /** Calls the node that has this HTTP port on this machine. */
     TrainingBrowser(int port) {
         this.port = port;
     }
@@ -41,6 +41,10 @@ final class TrainingBrowser {
     void signIn(int student) throws IOException {
         String body = "{\"student_id\":\"S%d\",\"password\":\"password123\"}".formatted(2_021_000 + student);
         token = post("/v1/sessions", body).get("token").getAsString();
+    }
+
+    boolean isSignedIn() {
+        return !token.isEmpty();
     }
 
     /** Asks for what the page needs when it is opened. */

@@ -83,7 +83,7 @@ final class TrainingRush {
 
     private static Round onPage(TrainingBrowser browser, int student) {
         return (number, seat, start, end) -> {
-            if (number == 0) {
+            if (!browser.isSignedIn()) {
                 browser.signIn(student);
             }
             if (number % RESERVATIONS_PER_VIEW == 0) {

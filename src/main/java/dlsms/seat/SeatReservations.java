@@ -169,7 +169,7 @@ final class SeatReservations {
         return firstAfter(at, runs[at].floor(micros), micros);
     }
 
-    /** @param place of the last reservation in the run that begins at that moment or before; -1 if there is none */
+    /** Returns the first reservation that ends after that moment. {@code place} is the moment's floor in the run. */
     private Optional<LiveReservation> firstAfter(int at, int place, long micros) {
         return from(at, place >= 0 && runs[at].reservations()[place].end > micros ? place : place + 1);
     }

@@ -141,7 +141,7 @@ public final class Bench implements Callable<Integer> {
         rush.check();
         onlookers.check();
         against.check(wanted());
-        restarts.check(nodes.isEmpty() && !against.isWanted() && !inTurns);
+        restarts.check(isPlain());
         var known = new ArrayList<>(LibraryWorkloads.NAMES);
         known.addAll(LibraryWorkloads.STUDENTS);
         known.add(RUSH);
@@ -160,6 +160,13 @@ public final class Bench implements Callable<Integer> {
             }
         }
         checkCombinations();
+    }
+
+    /** Whether it measures only its own nodes, directly, with one steady workload at a time. */
+    private boolean isPlain() {
+        boolean alone = onlookers.text().isEmpty() && watchers.text().isEmpty();
+        boolean own = nodes.isEmpty() && !against.isWanted() && niceness == 0;
+        return alone && own && !inTurns && through.equals(List.of("all")) && !wanted().contains(RUSH);
     }
 
     private void checkCombinations() {
@@ -270,7 +277,7 @@ public final class Bench implements Callable<Integer> {
                     }
                     crowd.ifPresent(watching -> watching.tell(report));
                 }
-                restarts.measure(servers, workload, measured.getFirst(), report);
+                restarts.measure(servers, workload, measured.getLast(), report);
             } finally {
                 crowd.ifPresent(Watchers.Crowd::close);
             }

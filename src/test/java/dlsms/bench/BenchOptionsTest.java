@@ -37,6 +37,7 @@ class BenchOptionsTest {
         "--nice, 20, 0 to 19",
         "--nice, -1, 0 to 19",
         "--restarts, -1, 0 or more",
+        "--idle, 5, --idle needs --restarts",
         "--rush-slots, 0, 1 or more",
         "--beside-lists, 0, clients or calls per second",
         "--beside-lists, -5/s, clients or calls per second",
@@ -52,6 +53,12 @@ class BenchOptionsTest {
     })
     void againstAnotherCommit(String option, String value, String answer) {
         assertThat(refused(new Bench(), "--against=HEAD", option + "=" + value)).contains(answer);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--nice, 5", "--through, leader", "--beside-lists, 5", "--beside-watchers, 5", "--workload, rush"})
+    void restartsWithWhatTheyWouldUndo(String option, String value) {
+        assertThat(refused(new Bench(), "--restarts=1", option + "=" + value)).contains("--restarts can't be combined");
     }
 
     @ParameterizedTest

@@ -15,19 +15,24 @@ final class Restarts {
 
     @Option(
             names = "--restarts",
-            description = "then restarts all its nodes so many times, and measures their first 10 s each time")
+            description = "then restarts all its nodes so many times, and measures their first 10 s each time, with"
+                    + " the last of --clients or --rate")
     private int count;
 
     @Option(names = "--idle", description = "seconds between such a restart and the first call")
     private int idleSeconds;
 
-    /** @param possible whether one workload is measured at a time, on one cluster that this process has started */
-    void check(boolean possible) {
+    /** @param isPlain whether nothing is asked for that a restart would undo or the ratio would leave out */
+    void check(boolean isPlain) {
         if (count < 0 || idleSeconds < 0) {
             throw new IllegalArgumentException("--restarts and --idle are 0 or more");
         }
-        if (count > 0 && !possible) {
-            throw new IllegalArgumentException("--restarts can't be combined with --nodes, --against or --in-turns");
+        if (count == 0 && idleSeconds > 0) {
+            throw new IllegalArgumentException("--idle needs --restarts");
+        }
+        if (count > 0 && !isPlain) {
+            throw new IllegalArgumentException("--restarts can't be combined with --nodes, --against, --in-turns,"
+                    + " --nice, --through, --beside-lists, --beside-watchers or the workload rush");
         }
     }
 
