@@ -45,10 +45,6 @@ public final class ChangeCodec {
     private ChangeCodec() {}
 
     static void put(Event.Builder event, Changed changed) {
-        if (changed.cause() == Cause.RESERVED && changed.record() instanceof Reservation made) {
-            event.setReserved(ReservationCodec.encode(made)); // the most frequent event needs no reflection
-            return;
-        }
         FieldDescriptor field = FIRST_FORM.get(changed.cause());
         if (field != null) {
             event.setField(field, encode(changed.record()));
@@ -72,7 +68,6 @@ public final class ChangeCodec {
     /** The record as it is after {@code event}, which {@link #put} has filled. */
     public static Message recordAfter(Event event) {
         return switch (event.getKindCase()) {
-            case RESERVED -> event.getReserved();
             case WAITER_NOTIFIED -> event.getWaiterNotified().getEntry();
             case CHANGED -> only(event.getChanged().getAfter());
             default -> (Message) event.getField(event.getOneofFieldDescriptor(KIND));
