@@ -17,12 +17,14 @@ import dlsms.seat.WaitlistEntry;
 import dlsms.seat.WaitlistId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Tells people on the waitlist when staff close what they wait for, or no longer allow it. They keep their place,
@@ -44,7 +46,7 @@ final class HopelessWaits {
         if (context.isFrom(Level.TWO)
                 && context.state().waitlistEntries() > 0
                 && events.stream().anyMatch(HopelessWaits::mayClose)) {
-            var look = new Look(context, new TreeMap<>());
+            var look = new Look(context);
             for (WaitlistEntry entry : context.state().waitlist().all()) {
                 if (look.isThere(entry)) {
                     waits.couldWait.add(entry.id());
@@ -89,7 +91,7 @@ final class HopelessWaits {
         if (couldWait.isEmpty()) {
             return List.of();
         }
-        var look = new Look(context, new TreeMap<>());
+        var look = new Look(context);
         var events = new ArrayList<SeatEvent>();
         for (WaitlistId id : couldWait) {
             context.state()
@@ -106,15 +108,20 @@ final class HopelessWaits {
         return events;
     }
 
-    /** At one state. @param known by what is waited for: worked out once */
-    private record Look(RuleContext context, Map<String, Boolean> known) {
+    /** Answers questions about one state. It reads the seats once for each place, however many people wait for it. */
+    private static final class Look {
+
+        private final RuleContext context;
+        private final Map<String, Collection<List<Seat>>> areas = new TreeMap<>(); // by the place that is waited for
+        private final Map<String, Boolean> possible = new TreeMap<>(); // by the place, the time and the kind of user
+
+        Look(RuleContext context) {
+            this.context = context;
+        }
 
         /** Whether any such seat is still in use. */
         boolean isThere(WaitlistEntry entry) {
-            return known.computeIfAbsent(
-                    placeOf(entry),
-                    same -> SpanOffers.seats(context.state(), entry)
-                            .anyMatch(seat -> !seat.details().retired()));
+            return !areasOf(entry).isEmpty();
         }
 
         /** Whether such a seat is open then, and the rules ever let the user have it for that time. */
@@ -128,22 +135,33 @@ final class HopelessWaits {
             User user = context.state().user(entry.user()).orElseThrow();
             String key = placeOf(entry) + "\n" + wanted + user.role() + User.groupOf(Optional.of(user));
             Slot rest = context.rest(wanted.get());
-            var areas = new TreeSet<String>(); // of one branch; hours and rules are the same for all seats of one
-            return known.computeIfAbsent(
+            // Hours and rules are the same for all seats of an area, so one seat stands for them.
+            return possible.computeIfAbsent(
                     key,
-                    same -> SpanOffers.seats(context.state(), entry)
-                            .filter(seat -> isInUse(seat, rest) && areas.add(seat.area()))
+                    same -> areasOf(entry).stream()
+                            .flatMap(
+                                    seats -> seats.stream().filter(seat -> !isBlocked(seat, rest)).findFirst().stream())
                             .anyMatch(seat -> context.calendar(seat).isOpen(rest.start(), rest.end())
                                     && entry.span().stream().allMatch(span -> isAllowed(seat, user.id(), span))));
+        }
+
+        /** Returns the seats that the entry waits for and that are not retired, in one list for each area. */
+        private Collection<List<Seat>> areasOf(WaitlistEntry entry) {
+            return areas.computeIfAbsent(
+                    placeOf(entry),
+                    same -> SpanOffers.seats(context.state(), entry)
+                            .filter(seat -> !seat.details().retired())
+                            .collect(Collectors.groupingBy(Seat::area, TreeMap::new, Collectors.toList()))
+                            .values());
         }
 
         private static String placeOf(WaitlistEntry entry) {
             return entry.seat() + "\n" + entry.branch() + "\n" + entry.area();
         }
 
-        /** A seat in maintenance may open again at any time. */
-        private static boolean isInUse(Seat seat, Slot slot) {
-            return !seat.details().retired() && seat.details().blocked().noneMatch(slot::overlaps);
+        /** Maintenance doesn't count, because it may end at any time. */
+        private static boolean isBlocked(Seat seat, Slot slot) {
+            return seat.details().blocked().anyMatch(slot::overlaps);
         }
 
         private boolean isAllowed(Seat seat, UserId user, Slot span) {

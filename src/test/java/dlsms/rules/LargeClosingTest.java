@@ -2,14 +2,17 @@ package dlsms.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import dlsms.hours.SpecialDay;
 import dlsms.seat.AccountStanding;
+import dlsms.seat.Cause;
 import dlsms.seat.Policy;
 import dlsms.seat.Role;
 import dlsms.seat.Scope;
 import dlsms.seat.Seat;
 import dlsms.seat.SeatCommand;
 import dlsms.seat.SeatDetails;
+import dlsms.seat.SeatEvent;
 import dlsms.seat.SeatId;
 import dlsms.seat.Slot;
 import dlsms.seat.User;
@@ -17,8 +20,6 @@ import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
 import dlsms.seat.WaitlistId;
 import java.lang.management.ManagementFactory;
-import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
@@ -27,20 +28,38 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** A node answers nobody while it closes a day. */
+/**
+ * A node answers nobody while it closes a day, so the work must grow with the sum of seats and waiting people, not with
+ * their product. The allocated bytes stand for the work, because they don't depend on the speed of the machine.
+ */
 class LargeClosingTest {
 
     private static final int SEATS = 5_000;
     private static final int AREAS = 20;
-    private static final int WAITING = 500;
-    private static final Duration AT_MOST = Duration.ofSeconds(3);
-
-    private final Library library = new Library(Policy.DEFAULT);
 
     @Test
-    void aDayForWhichHundredsWaitIsClosedSoon() {
+    void hundredsWhoWaitAddLittleToTheWorkOfClosingADay() {
+        long withOne = bytesToClose(libraryWith(1));
+        Library library = libraryWith(500);
+        long withHundreds = bytesToClose(library);
+
+        assertThat(library.told()).isEmpty();
+        assertThat(library.events).filteredOn(LargeClosingTest::isHopeless).hasSize(500);
+
+        assertThat(withHundreds).isLessThan(3 * withOne);
+    }
+
+    private static boolean isHopeless(SeatEvent event) {
+        return event.changed()
+                .filter(changed -> changed.cause() == Cause.WAIT_HOPELESS)
+                .isPresent();
+    }
+
+    /** All its seats are reserved tomorrow. */
+    private static Library libraryWith(int waiting) {
+        var library = new Library(Policy.DEFAULT);
         library.raiseLevel();
-        for (int id = 1; id <= SEATS + WAITING; id++) {
+        for (int id = 1; id <= SEATS + waiting; id++) {
             library.state.restore(new User(
                     new UserId(id), "S" + id, "Student", "hash", Role.STUDENT, Library.MORNING, AccountStanding.NEW));
         }
@@ -49,16 +68,13 @@ class LargeClosingTest {
                     new Seat(new SeatId(id), "Main", "Area " + id % AREAS, true, false, false, "", SeatDetails.USUAL));
             library.reserved(id, id, Library.hours(24, 38));
         }
-        for (int id = 1; id <= WAITING; id++) {
+        for (int id = 1; id <= waiting; id++) {
             library.state.restore(waiting(id, Library.minutes(24 * 60 + id, 25 * 60 + id)));
         }
-        Duration taken = close(Library.hour(24));
-        System.out.printf("%,d seats closed for which %,d people wait: %d ms%n", SEATS, WAITING, taken.toMillis());
-        assertThat(library.told()).isEmpty();
-        assertThat(taken).isLessThan(AT_MOST);
+        return library;
     }
 
-    /** Each for another time. */
+    /** Each person waits for another time. */
     private static WaitlistEntry waiting(int id, Slot span) {
         return new WaitlistEntry(
                 new WaitlistId(id),
@@ -73,17 +89,13 @@ class LargeClosingTest {
                 "");
     }
 
-    /** @return the processor's time, which others on this machine don't change */
-    private Duration close(Instant day) {
-        var threads = ManagementFactory.getThreadMXBean();
-        long start = threads.getCurrentThreadCpuTime();
+    private static long bytesToClose(Library library) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        var tomorrow = Library.hour(24).atZone(ZoneOffset.UTC).toLocalDate();
         var closed = new SpecialDay(List.of(), "No heating");
         library.does(new SeatCommand.SetOpeningHours(
-                Scope.ALL,
-                Optional.empty(),
-                new TreeMap<>(Map.of(day.atZone(ZoneOffset.UTC).toLocalDate(), closed)),
-                new TreeSet<>(),
-                true));
-        return Duration.ofNanos(threads.getCurrentThreadCpuTime() - start);
+                Scope.ALL, Optional.empty(), new TreeMap<>(Map.of(tomorrow, closed)), new TreeSet<>(), true));
+        return threads.getCurrentThreadAllocatedBytes() - before;
     }
 }
