@@ -2,6 +2,7 @@ package dlsms.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,14 +50,12 @@ class PasswordsTest {
     }
 
     @Test
-    void whoeverIsNotThereTakesAsLongAsABadPassword() {
-        long unknown = nanosOf(
-                () -> assertThat(matches("password123", Optional.empty())).isFalse());
-        long bad = nanosOf(
-                () -> assertThat(matches("password124", Optional.of(SAMPLE))).isFalse());
+    void thePasswordOfAnUnknownUserIsHashedToo() {
+        long start = System.nanoTime();
+        assertThat(matches("password123", Optional.empty())).isFalse();
 
-        // At cost 12 both are hundreds of milliseconds, or tens on a fast machine; without the work it is microseconds.
-        assertThat(unknown).isGreaterThan(bad / 5);
+        // No processor hashes faster at cost 12, so a slow machine can't make this fail.
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(40));
     }
 
     @Test
@@ -109,12 +108,6 @@ class PasswordsTest {
             Thread.currentThread().interrupt();
             return false;
         }
-    }
-
-    private static long nanosOf(Runnable work) {
-        long start = System.nanoTime();
-        work.run();
-        return System.nanoTime() - start;
     }
 
     private boolean matches(String password, Optional<String> hash) {

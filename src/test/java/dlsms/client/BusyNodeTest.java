@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** A node that has too much to do, and says when to come again. */
 class BusyNodeTest {
@@ -62,20 +63,20 @@ class BusyNodeTest {
     }
 
     @Test
+    @Timeout(60)
     void whoCannotWaitSoLongIsToldAtOnce() {
         node.refusals = List.of(busy(RetryInfo.newBuilder()
-                .setRetryDelay(com.google.protobuf.Duration.newBuilder().setSeconds(60))
+                .setRetryDelay(com.google.protobuf.Duration.newBuilder().setSeconds(3_600))
                 .build()));
-        long start = System.nanoTime();
 
-        try (var client = client(Duration.ofSeconds(30))) {
+        try (var client = client(Duration.ofMinutes(30))) {
             assertThatExceptionOfType(ClusterError.class)
                     .isThrownBy(() -> client.submit("x"))
                     .matches(error -> error.code().equals("RESOURCE_EXHAUSTED"))
-                    .matches(error -> error.retryAfter().orElseThrow().equals(Duration.ofMinutes(1)))
+                    .matches(error -> error.retryAfter().orElseThrow().equals(Duration.ofHours(1)))
                     .matches(error -> !error.unreachable());
         }
-        assertThat(System.nanoTime() - start).isLessThan(Duration.ofSeconds(20).toNanos());
+
         assertThat(node.asked).hasSize(1);
     }
 

@@ -46,6 +46,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class LibraryClientTest {
 
@@ -103,18 +104,17 @@ class LibraryClientTest {
     }
 
     @Test
-    void aNodeThatHangsIsLeftSoon() throws IOException {
+    @Timeout(60)
+    void aNodeThatHangsIsLeftBeforeTheAttemptEnds() throws IOException {
         try (var hanging = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             var first = new NodeAddress("127.0.0.1", hanging.getLocalPort());
             NodeAddress answering = node(attempt -> Optional.empty());
-            Duration minute = Duration.ofMinutes(1);
-            var settings = new ClientSettings(List.of(first, answering), Optional::empty, minute, minute);
-            long start = System.nanoTime();
+            Duration hour = Duration.ofHours(1);
+            var settings = new ClientSettings(List.of(first, answering), Optional::empty, hour, hour);
 
             try (var client = new LibraryClient(settings)) {
                 assertThat(client.submit("hello").getResult()).isEqualTo("hello by 0");
             }
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(30));
         }
     }
 
@@ -177,9 +177,9 @@ class LibraryClientTest {
     }
 
     @Test
-    void nobodyThereIsSaidInTime() {
+    @Timeout(60)
+    void nobodyThereIsSaidWhenTheTimeIsOver() {
         var settings = ClientSettings.of(List.of(DOWN)).withTimeout(Duration.ofMillis(300));
-        long start = System.nanoTime();
 
         try (var client = new LibraryClient(settings)) {
             assertThatExceptionOfType(ClusterError.class)
@@ -188,7 +188,6 @@ class LibraryClientTest {
                     .matches(ClusterError::unreachable);
             assertThat(client.serves(DOWN)).isFalse();
         }
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(20));
     }
 
     @Test

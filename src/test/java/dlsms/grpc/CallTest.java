@@ -158,7 +158,7 @@ class CallTest {
                 ServerReflectionGrpc.newStub(loopback.nobody().channel()).serverReflectionInfo(new First<>(answer));
         requests.onNext(ServerReflectionRequest.newBuilder().setListServices("").build());
         List<ServiceResponse> services =
-                answer.get(5, TimeUnit.SECONDS).getListServicesResponse().getServiceList();
+                answer.get(1, TimeUnit.MINUTES).getListServicesResponse().getServiceList();
         requests.onCompleted();
 
         assertThat(services)

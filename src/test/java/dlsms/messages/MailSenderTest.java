@@ -1,6 +1,7 @@
 package dlsms.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dlsms.messages.Delivery.Later;
 import dlsms.messages.Delivery.Never;
@@ -9,6 +10,7 @@ import dlsms.tls.Authority;
 import dlsms.tls.ServerTrust;
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -132,9 +134,7 @@ class MailSenderTest {
                 Delivery second = sender.send(SampleLetters.offer(2), "bob@uni.example");
                 assertThat(((Later) second).pause()).isEqualTo(Duration.ofSeconds(30));
                 back.setSoTimeout(1);
-                assertThat(org.assertj.core.api.Assertions.catchThrowable(back::accept))
-                        .as("nobody called")
-                        .isInstanceOf(java.net.SocketTimeoutException.class);
+                assertThat(catchThrowable(back::accept)).as("nobody called").isInstanceOf(SocketTimeoutException.class);
             }
             nanos.addAndGet(Duration.ofSeconds(31).toNanos());
             Delivery third = sender.send(SampleLetters.offer(1), "ann@uni.example");
@@ -149,10 +149,14 @@ class MailSenderTest {
             assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
                     .contains("doesn't answer")
                     .contains("smtps://");
-            long start = System.nanoTime();
+            silent.accept().close();
+
             assertThat(problem(sender.send(SampleLetters.offer(2), "ben@uni.example")))
                     .contains("doesn't answer");
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(WAIT_MAX);
+            silent.setSoTimeout(100);
+            assertThat(catchThrowable(silent::accept))
+                    .as("the second mail opens no connection")
+                    .isInstanceOf(SocketTimeoutException.class);
         }
     }
 

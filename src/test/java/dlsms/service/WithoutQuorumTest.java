@@ -26,13 +26,14 @@ class WithoutQuorumTest {
     @Test
     void writesAndReadsEndInTimeAndSayHowMuchIsKnown() {
         try (var one = OneNode.withoutQuorum(folder)) {
-            long start = System.nanoTime();
+            var patient = new Call(STAFF, "", Duration.ofHours(1), Call.Freshness.LINEARIZABLE);
+            var earlier = one.useCases.reservations().cancel(patient, new ReservationId(2));
             var write = one.useCases.reservations().cancel(CALL, new ReservationId(1));
             var read = one.useCases.seats().branches(CALL);
 
             assertThat(reason(write.join())).isEqualTo(Failure.Reason.NO_LEADER);
             assertThat(reason(read.join())).isEqualTo(Failure.Reason.NOT_CONFIRMED);
-            assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(2));
+            assertThat(earlier).as("each call has its own deadline").isNotDone();
             assertThat(one.gateway.readiness().lacks()).contains(Readiness.Lack.LEADER);
             assertThat(one.secrets().get()).isEmpty();
         }

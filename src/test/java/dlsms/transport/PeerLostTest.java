@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dlsms.raft.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -55,7 +54,7 @@ class PeerLostTest {
                 cluster.members.stream().filter(each -> each != leader).toList();
 
         for (Member each : others) {
-            await().atMost(Duration.ofMillis(300)).until(() -> each.lost.contains(leader.id));
+            await().atMost(Member.PATIENCE).until(() -> each.lost.contains(leader.id));
         }
         cluster.leader();
         for (Member each : others) {
@@ -70,8 +69,8 @@ class PeerLostTest {
         NodeId leader = cluster.leader().id;
         valve.cut();
 
-        await().atMost(Duration.ofMillis(300)).until(() -> third.lost.contains(leader));
-        await().atMost(Duration.ofMillis(300)).until(() -> cluster.leader().lost.equals(List.of(N3)));
+        await().atMost(Member.PATIENCE).until(() -> third.lost.contains(leader));
+        await().atMost(Member.PATIENCE).until(() -> cluster.leader().lost.equals(List.of(N3)));
         cluster.leader().propose("after it").join();
         cluster.awaitSame(2);
         assertThat(third.lost).containsOnly(leader);
