@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Tells people on the waitlist when staff close what they wait for, or no longer allow it. They keep their place,
@@ -147,12 +146,14 @@ final class HopelessWaits {
 
         /** Returns the seats that the entry waits for and that are not retired, in one list for each area. */
         private Collection<List<Seat>> areasOf(WaitlistEntry entry) {
-            return areas.computeIfAbsent(
-                    placeOf(entry),
-                    same -> SpanOffers.seats(context.state(), entry)
-                            .filter(seat -> !seat.details().retired())
-                            .collect(Collectors.groupingBy(Seat::area, TreeMap::new, Collectors.toList()))
-                            .values());
+            return areas.computeIfAbsent(placeOf(entry), same -> {
+                var byArea = new TreeMap<String, List<Seat>>();
+                SpanOffers.seats(context.state(), entry)
+                        .filter(seat -> !seat.details().retired())
+                        .forEach(seat -> byArea.computeIfAbsent(seat.area(), area -> new ArrayList<>())
+                                .add(seat));
+                return byArea.values();
+            });
         }
 
         private static String placeOf(WaitlistEntry entry) {

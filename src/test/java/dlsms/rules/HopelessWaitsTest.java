@@ -102,6 +102,28 @@ class HopelessWaitsTest {
         assertThat(library.waitlist()).isEmpty();
     }
 
+    @Test
+    void whoWaitsForABranchIsToldOnlyWhenItsLastSeatCloses() {
+        library.does(new SeatCommand.AddSeat("Main", "Group", false, false, false));
+        for (int seat = 1; seat <= 3; seat++) {
+            library.reserved(1, seat, hours(1, 3));
+        }
+        waits(2, Optional.empty(), Optional.of(hours(2, 4)), "");
+        paint(FIRST);
+        paint(new SeatId(3));
+        assertThat(keepTheirPlace())
+                .as("the second seat of the first area is left")
+                .isEmpty();
+
+        paint(SECOND);
+        assertThat(keepTheirPlace()).containsExactly(true);
+    }
+
+    private void paint(SeatId seat) {
+        var closed = SeatChanges.closed(hours(3, 8), "Paint");
+        library.does(new SeatCommand.ChangeSeat(seat, closed, SeatCommand.WhenReserved.REFUSE));
+    }
+
     private void retire(SeatId seat) {
         var retired = SeatChange.builder().retired(true).build();
         library.does(new SeatCommand.ChangeSeat(seat, retired, SeatCommand.WhenReserved.CANCEL));
