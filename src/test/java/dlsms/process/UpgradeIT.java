@@ -21,8 +21,8 @@ class UpgradeIT {
     private static final Path TODAY = Path.of("").toAbsolutePath();
     private static final Duration SOON = Duration.ofSeconds(60);
 
-    /** So few that nodes which were away for a while, and new ones, need a snapshot. */
-    private static final List<String> OPTIONS = List.of("--sample-data", "--log-entries-max", "300");
+    private static final int LOG_ENTRIES_MAX = 300;
+    private static final List<String> OPTIONS = List.of("--sample-data", "--log-entries-max", "" + LOG_ENTRIES_MAX);
 
     @ParameterizedTest
     @EnumSource
@@ -67,9 +67,7 @@ class UpgradeIT {
         try (var load = ReservationLoad.start(cluster, 4)) {
             move(cluster, 0, TODAY, load);
             assertThat(dlsms(cluster, "upgrade", "hold").exitCode()).isZero();
-            cluster.empty(cluster.node(1)); // gets a snapshot from whoever leads, and starts as today's
-            cluster.node(1).launch();
-            cluster.node(1).awaitReady();
+            upgradeBySnapshot(cluster, load);
             for (int node = 2; node < 5; node++) {
                 move(cluster, node, TODAY, load);
             }
@@ -90,6 +88,17 @@ class UpgradeIT {
         }
         move(cluster, 4, released);
         assertSameStates(cluster);
+    }
+
+    /** Starts a node as today's without its data. The log is too short for it, so it needs the leader's snapshot. */
+    private static void upgradeBySnapshot(RealCluster cluster, ReservationLoad load) {
+        load.awaitAcknowledged(2 * LOG_ENTRIES_MAX); // the log keeps twice as many for a node that is away
+        cluster.empty(cluster.node(1));
+        cluster.node(1).launch();
+        cluster.node(1).awaitReady();
+        await("a snapshot is installed")
+                .atMost(SOON)
+                .until(() -> cluster.node(1).tailOfLog(1_000).contains("event=snapshot-installed"));
     }
 
     /** The released version must come to the same state, so the erased account stays and nothing can end yet. */
