@@ -14,15 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * One client of the load. It mixes hours that only it asks for, times that several ask for, cancellations, the
- * waitlist and reads of what it was given; a write that was sent twice with one request id must show as one. It pauses
- * between its requests: without pauses the load takes all processors, and the nodes' recovery waits for them.
+ * waitlist and reads of what it was given; a write that was sent twice with one request id must show as one.
  */
 final class LoadClient implements Runnable {
-    private static final long PAUSE_NANOS_MAX = 20_000_000;
     private static final int CONTESTED_SEATS = 5;
 
     // All clients together stay well below what one user may have: above it an entry that was told makes room.
@@ -67,7 +64,7 @@ final class LoadClient implements Runnable {
             } catch (StatusRuntimeException e) {
                 load.ledger().violation("client " + number + ", request " + requests + ": " + e.getMessage());
             }
-            LockSupport.parkNanos(random.nextLong(PAUSE_NANOS_MAX));
+            load.pause(random);
         }
     }
 

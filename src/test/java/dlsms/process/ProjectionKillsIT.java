@@ -87,6 +87,7 @@ class ProjectionKillsIT {
     /** What PostgreSQL has committed is never said to Redis by the leader that committed it. */
     private static void killBetweenCommitAndInvalidation(Stack stack, ReservationLoad load) {
         stack.awaitProgress();
+        load.hurry();
         stack.toRedis().hold(Way.TO_SERVER);
         stack.awaitProgress();
         killLeader(stack, load);
@@ -103,6 +104,7 @@ class ProjectionKillsIT {
                     .atMost(SOON)
                     .until(() -> postgres.value(COMMITS_THAT_WAIT).isPresent());
             stack.toPostgres().hold(Way.TO_CLIENT);
+            load.hurry();
             long before = stack.position();
             statement.execute("SELECT pg_advisory_unlock(1)");
             stack.awaitProgress(before);
@@ -113,6 +115,7 @@ class ProjectionKillsIT {
 
     private static void killAt(Point point, Stack stack, ReservationLoad load) {
         stack.awaitProgress();
+        load.hurry();
         var reached = point.relay(stack).holdAfter(point.way(), point.bytes());
         System.out.println(point + (isSoon(reached) ? "" : ", not reached"));
         killLeader(stack, load);

@@ -9,13 +9,22 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-/** Clients that reserve, cancel, wait and read at the same time, each on its own thread. One load for a cluster. */
+/**
+ * Clients that reserve, cancel, wait and read at the same time, each on its own thread. A cluster has one load. It is
+ * fast while a test waits for its writes and shortly after, so that the next fault hits calls on their way. Otherwise
+ * it is slow, because it would take the processors from the nodes that the test waits for.
+ */
 public final class ReservationLoad implements AutoCloseable {
     private static final int SEATS = 50;
     private static final Duration PROGRESS_WITHIN = Duration.ofSeconds(60);
     private static final Duration LAST_ANSWERS_WITHIN = Duration.ofSeconds(40);
+    private static final Duration FAST_PAUSE_MAX = Duration.ofMillis(20);
+    private static final Duration SLOW_PAUSE_MAX = Duration.ofMillis(400);
+    private static final Duration STAYS_FAST = Duration.ofSeconds(2);
 
     private final List<Thread> threads = new ArrayList<>();
     private final List<NodeClient> called;
@@ -26,6 +35,7 @@ public final class ReservationLoad implements AutoCloseable {
             new AtomicReference<>(new Mark(Long.MAX_VALUE, new CompletableFuture<>()));
     private volatile boolean stopping;
     private volatile long givesUpAt = Long.MAX_VALUE;
+    private volatile long fastUntil = System.nanoTime();
 
     /** Completed by the first write that is sent after {@code since} and acknowledged, with the nanoseconds it took. */
     private record Mark(long since, CompletableFuture<Long> nanos) {}
@@ -61,6 +71,17 @@ public final class ReservationLoad implements AutoCloseable {
         return ledger;
     }
 
+    /** Makes the load fast for the next moments. */
+    void hurry() {
+        fastUntil = System.nanoTime() + STAYS_FAST.toNanos();
+    }
+
+    /** Lets a client wait before its next request. */
+    void pause(Random random) {
+        Duration max = System.nanoTime() - fastUntil < 0 ? FAST_PAUSE_MAX : SLOW_PAUSE_MAX;
+        LockSupport.parkNanos(random.nextLong(max.toNanos()));
+    }
+
     boolean isStopping() {
         return stopping;
     }
@@ -81,17 +102,23 @@ public final class ReservationLoad implements AutoCloseable {
 
     /** Until there are so many. */
     public void awaitAcknowledged(long count) {
-        await(count + " acknowledged writes").atMost(PROGRESS_WITHIN).until(() -> acknowledged() >= count);
+        awaitInHurry(count + " acknowledged writes", () -> acknowledged() >= count);
     }
 
     /** How long it takes, from now, until a write that is sent from now on is acknowledged. */
     public Duration untilNextWrite() {
         var next = new Mark(System.nanoTime(), new CompletableFuture<>());
         mark.set(next);
-        await("a write succeeds")
-                .atMost(PROGRESS_WITHIN)
-                .until(() -> next.nanos().isDone());
+        awaitInHurry("a write succeeds", () -> next.nanos().isDone());
         return Duration.ofNanos(next.nanos().join());
+    }
+
+    private void awaitInHurry(String what, BooleanSupplier isReached) {
+        hurry();
+        await(what).atMost(PROGRESS_WITHIN).until(() -> {
+            hurry();
+            return isReached.getAsBoolean();
+        });
     }
 
     /** Lets each client finish what it has begun. */

@@ -41,7 +41,7 @@ final class SeatWatcher implements AutoCloseable {
     /** Long enough for Redis to be asked about a branch that has changed before. */
     private static final Duration REST = Duration.ofMillis(70);
 
-    private final Ledger ledger;
+    private final ReservationLoad load;
     private final RetryingCaller caller;
     private final Random random;
     private final SortedMap<Integer, String> branches = new TreeMap<>();
@@ -59,7 +59,7 @@ final class SeatWatcher implements AutoCloseable {
     private record WatchedSeat(int seat, Window asked, Window taken) {}
 
     private SeatWatcher(ReservationLoad load, Random random) {
-        this.ledger = load.ledger();
+        this.load = load;
         this.caller = load.caller(random);
         this.random = random;
         // Tomorrow's last hours: those of now are never near, and the load's own ones begin after them.
@@ -89,8 +89,9 @@ final class SeatWatcher implements AutoCloseable {
             try {
                 comeAndGo(place());
             } catch (StatusRuntimeException e) {
-                ledger.violation("the watcher's request " + requests + ": " + e.getMessage());
+                load.ledger().violation("the watcher's request " + requests + ": " + e.getMessage());
             }
+            load.pause(random);
         }
     }
 
@@ -149,7 +150,7 @@ final class SeatWatcher implements AutoCloseable {
                 .build();
         var cancelled = caller.call(
                 node -> node.reservations().cancelReservation(request).getReservation());
-        cancelled.ifPresent(ledger::reserved);
+        cancelled.ifPresent(load.ledger()::reserved);
         return cancelled;
     }
 
@@ -163,8 +164,9 @@ final class SeatWatcher implements AutoCloseable {
         caller.call(node -> node.seats().getSeats(request)).ifPresent(answer -> {
             reads += 1;
             if (!isAvailable(answer, place.seat()).equals(Optional.of(available))) {
-                ledger.violation("seat " + place.seat() + " must " + (available ? "" : "not ") + "be free " + place
-                        + " but a node says " + isAvailable(answer, place.seat()));
+                load.ledger()
+                        .violation("seat " + place.seat() + " must " + (available ? "" : "not ") + "be free " + place
+                                + " but a node says " + isAvailable(answer, place.seat()));
             }
         });
     }
