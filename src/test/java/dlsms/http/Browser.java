@@ -1,7 +1,5 @@
 package dlsms.http;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -143,8 +141,7 @@ public final class Browser implements AutoCloseable {
 
     /** Waits until an element of this kind says so. */
     public void await(String css, String text) {
-        await().untilAsserted(
-                        () -> assertThat(all(css).map(WebElement::getText)).anyMatch(said -> said.contains(text)));
+        await().untilAsserted(() -> ElementTexts.assertOneContains(driver, css, text));
     }
 
     /** Returns what each element of a kind says. */
