@@ -119,7 +119,7 @@ class CrowdTest {
             }
             await().until(() -> loopback.api.openStreams() == 100);
             othersAreServed();
-            await().until(() -> loopback.api.openStreams() == 0);
+            await().atMost(Duration.ofSeconds(10)).until(() -> loopback.api.openStreams() == 0);
         } finally {
             mute.shutdownNow();
         }

@@ -45,7 +45,6 @@ class LargeClosingTest {
 
         assertThat(library.told()).isEmpty();
         assertThat(library.events).filteredOn(LargeClosingTest::isHopeless).hasSize(500);
-
         assertThat(withHundreds).isLessThan(3 * withOne);
     }
 

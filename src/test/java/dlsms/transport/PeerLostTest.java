@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dlsms.raft.NodeId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -18,6 +19,9 @@ import org.junit.jupiter.api.Test;
 class PeerLostTest {
 
     private static final NodeId N3 = new NodeId("n3");
+
+    /** An unanswered ping reveals a loss after 8 s at the earliest. A longer wait would accept that way too. */
+    private static final Duration BEFORE_A_PING_FAILS = Duration.ofSeconds(5);
 
     private Valve valve;
     private LoopbackCluster cluster;
@@ -54,7 +58,7 @@ class PeerLostTest {
                 cluster.members.stream().filter(each -> each != leader).toList();
 
         for (Member each : others) {
-            await().atMost(Member.PATIENCE).until(() -> each.lost.contains(leader.id));
+            await().atMost(BEFORE_A_PING_FAILS).until(() -> each.lost.contains(leader.id));
         }
         cluster.leader();
         for (Member each : others) {
@@ -69,8 +73,8 @@ class PeerLostTest {
         NodeId leader = cluster.leader().id;
         valve.cut();
 
-        await().atMost(Member.PATIENCE).until(() -> third.lost.contains(leader));
-        await().atMost(Member.PATIENCE).until(() -> cluster.leader().lost.equals(List.of(N3)));
+        await().atMost(BEFORE_A_PING_FAILS).until(() -> third.lost.contains(leader));
+        await().atMost(BEFORE_A_PING_FAILS).until(() -> cluster.leader().lost.equals(List.of(N3)));
         cluster.leader().propose("after it").join();
         cluster.awaitSame(2);
         assertThat(third.lost).containsOnly(leader);
