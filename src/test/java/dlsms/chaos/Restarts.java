@@ -1,6 +1,5 @@
 package dlsms.chaos;
 
-import dlsms.process.Leaderships;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
 import java.time.Duration;

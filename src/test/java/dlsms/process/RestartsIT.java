@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What READY promises to whoever restarts nodes by it, and that it never waits for a node that waits for it. */
+/**
+ * What READY promises to whoever restarts nodes by it, and that it never waits for a node that waits for it. Whether
+ * the leader stays meanwhile depends on the machine's load, so {@code ReturningNodeTest} checks that in simulated time.
+ */
 class RestartsIT {
     @RegisterExtension
     final ClusterExtension extension = ClusterExtension.ofNodes(5, "--sample-data");
@@ -20,7 +23,7 @@ class RestartsIT {
     }
 
     @Test
-    void restartedOneAfterAnotherByReadyNoLeaderGivesUp() {
+    void nodesThatRestartInTurnHearALeaderAtReadyAndLoseNoWrite() {
         var cluster = extension.cluster();
         try (var load = ReservationLoad.start(cluster, 4)) {
             for (RealNode node : cluster.nodes()) {
@@ -36,7 +39,6 @@ class RestartsIT {
             load.stop();
             load.assertEachIsThereOnce();
         }
-        assertThat(Leaderships.givenUp(cluster)).isEmpty();
     }
 
     @Test

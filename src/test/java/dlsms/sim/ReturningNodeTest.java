@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReturningNodeTest {
 
     /** Whose election timeouts are long beside a write and a way there and back. */
-    static Stream<Scene> aNewLeaderWaitsForOneThatHasJustComeBack() {
+    static Stream<Scene> scenes() {
         return LongStream.rangeClosed(1, 20)
                 .mapToObj(seed -> Scene.of(5, seed))
                 .filter(scene -> scene.electionMicros() >= 200_000);
@@ -24,7 +24,7 @@ class ReturningNodeTest {
      * once. What is left is a majority, but the new leader is still to connect to the one that came back.
      */
     @ParameterizedTest
-    @MethodSource
+    @MethodSource("scenes")
     void aNewLeaderWaitsForOneThatHasJustComeBack(Scene scene) {
         SimulatedNode old = scene.leader();
         List<SimulatedNode> others = scene.allBut(old);
@@ -44,5 +44,32 @@ class ReturningNodeTest {
         scene.write(next, Scene.register("r1", "S1"));
         assertThat(next.standing().leads()).isTrue();
         assertThat(scene.term(next)).isEqualTo(term);
+    }
+
+    /**
+     * Of five, one is dead. Each follower stops as soon as the one before it hears the leader again, so the leader's
+     * majority needs the node that has just come back.
+     */
+    @ParameterizedTest
+    @MethodSource("scenes")
+    void aLeaderStaysWhileItsFollowersRestartInTurn(Scene scene) {
+        SimulatedNode leader = scene.leader();
+        long term = scene.term(leader);
+        SimulatedNode dead = scene.allBut(leader).getFirst();
+        dead.crash();
+
+        for (SimulatedNode follower : scene.allBut(leader, dead)) {
+            follower.stop();
+            scene.pass(scene.electionMicros() * 3);
+            scene.write(leader, Scene.register("r-" + follower.id(), "S-" + follower.id()));
+            follower.start();
+            scene.await(
+                    follower.id() + " hears a leader",
+                    () -> follower.isUp()
+                            && follower.standing().status().leader().isPresent());
+        }
+
+        assertThat(leader.standing().leads()).isTrue();
+        assertThat(scene.term(leader)).isEqualTo(term);
     }
 }

@@ -1,4 +1,4 @@
-package dlsms.process;
+package dlsms.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

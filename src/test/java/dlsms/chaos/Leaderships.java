@@ -1,12 +1,13 @@
-package dlsms.process;
+package dlsms.chaos;
 
+import dlsms.process.RealCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** What nodes wrote about their roles, over all their starts. */
-public final class Leaderships {
+final class Leaderships {
     private static final Pattern START = Pattern.compile("event=starting ");
     private static final Pattern ROLE =
             Pattern.compile("event=role node=(\\S+) role=(\\S+) leader=(\\S+) term=(\\d+) ");
@@ -14,10 +15,10 @@ public final class Leaderships {
     private Leaderships() {}
 
     /**
-     * Each leader that stepped down though nobody else had been elected: it heard no majority. Where a majority runs
-     * and can be reached there should be none.
+     * Returns the log line of each leader that stepped down although nobody else had been elected. That also happens
+     * when a busy machine delays the followers or the disk, so only a measurement on an idle machine may expect none.
      */
-    public static List<String> givenUp(RealCluster cluster) {
+    static List<String> givenUp(RealCluster cluster) {
         return cluster.nodes().stream()
                 .flatMap(node ->
                         givenUp(node.tailOfLog(Integer.MAX_VALUE).lines().toList()).stream())
