@@ -40,15 +40,22 @@ final class OperatorToken implements AutoCloseable {
         tryAfter(TRIED_EVERY);
     }
 
+    /** Writes the file now if there is none, so that a command that follows READY finds it. */
+    void writeIfMissing() {
+        if (!Files.exists(file)) {
+            tryToWrite();
+        }
+    }
+
     private void renew() {
-        tryAfter(isWritten() ? RENEWED_EVERY : TRIED_EVERY);
+        tryAfter(tryToWrite() ? RENEWED_EVERY : TRIED_EVERY);
     }
 
     private void tryAfter(Duration time) {
         thread.schedule(this::renew, time.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private boolean isWritten() {
+    private synchronized boolean tryToWrite() {
         try {
             return issue.get().map(this::write).orElse(false);
         } catch (RuntimeException e) {

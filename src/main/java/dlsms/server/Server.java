@@ -72,6 +72,7 @@ public final class Server implements AutoCloseable {
     private Optional<ReadyWait> wait = Optional.empty();
     private Optional<HostPort> peerAddress = Optional.empty();
     private Optional<MemberAddressUpdater> addresses = Optional.empty();
+    private Optional<OperatorToken> operatorToken = Optional.empty();
     private final CompletableFuture<Void> unfit = new CompletableFuture<>();
     private CompletableFuture<?> stopped = new CompletableFuture<>();
     private String readyLine = "";
@@ -227,7 +228,7 @@ public final class Server implements AutoCloseable {
 
     /** Work that takes long the first time and for which nothing waits. */
     private void afterwards(NodeMetrics metrics, Tokens tokens) {
-        parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR, "")));
+        operatorToken = Optional.of(parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR, ""))));
         Thread.ofPlatform().name("metrics").daemon().start(metrics::watchProcess);
     }
 
@@ -280,9 +281,8 @@ public final class Server implements AutoCloseable {
         metrics.watch(links);
         metrics.watch(new Outbox(store.database()));
         metrics.watch(store.machine().presence());
-        long last = loop.view().lastIndex();
-        long applied = loop.view().appliedIndex();
-        LOG.info("event=restored node={} last={} applied={}", config.id(), last, applied);
+        var view = loop.view();
+        LOG.info("event=restored node={} last={} applied={}", config.id(), view.lastIndex(), view.appliedIndex());
         metrics.watch(loop);
         var space =
                 new DiskSpace(DiskSpace.Disk.of(config.data()), config.limits().diskReserveBytes(), loop::diskHealth);
@@ -365,6 +365,7 @@ public final class Server implements AutoCloseable {
     Optional<Readiness.Lack> awaitReady() {
         var lack = wait.orElseThrow().await(stopped::isDone);
         addresses.ifPresent(MemberAddressUpdater::settle);
+        operatorToken.filter(each -> !stopped.isDone()).ifPresent(OperatorToken::writeIfMissing);
         LOG.info(
                 "event=ready node={} grpc={} peer={} http={} lacks={}",
                 config.id(),

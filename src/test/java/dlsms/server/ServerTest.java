@@ -255,4 +255,11 @@ class ServerTest {
     private HttpResponse<String> get(String path) throws IOException, InterruptedException {
         return web.send(HttpRequest.newBuilder(URI.create(http + path)).build(), HttpResponse.BodyHandlers.ofString());
     }
+
+    @Test
+    void theOperatorsTokenExistsWhenANewNodeIsReady() {
+        assertThat(server.awaitReady()).isEmpty();
+
+        assertThat(folder.resolve("data").resolve(OperatorToken.FILE)).isNotEmptyFile();
+    }
 }
