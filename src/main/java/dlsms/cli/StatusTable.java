@@ -54,8 +54,6 @@ final class StatusTable {
             "LEVEL",
             "PEERS' MATCH");
 
-    private static final String LEADER = "LEADER";
-
     /** The offset from which a node logs a warning. */
     private static final long CLOCK_OFF_MILLIS = 1_000;
 
@@ -139,14 +137,12 @@ final class StatusTable {
                 + (lags ? "(" + ProjectionCommand.seconds(projection) + "s)" : "");
     }
 
-    /** The role in Raft, or {@code learner} or {@code returning} for a member that isn't a voter and doesn't lead. */
+    /** The role in Raft, or {@code learner} or {@code returning} for a member that isn't a voter. */
     private static String role(GetStatusResponse status) {
         if (status.getOutside()) {
             return "outside";
         }
-        if (status.getRole().equals(LEADER)) {
-            return LEADER;
-        }
+
         return status.getMembersList().stream()
                 .filter(member -> member.getId().equals(status.getNodeId()))
                 .map(Member::getRole)
