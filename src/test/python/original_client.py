@@ -1,7 +1,8 @@
 """Walks through everything that a client of the original system does, and checks each answer's text and code.
 
 Needs grpc for Python and stubs made from proto/. Each call goes to the next node in turn, as a proxy would do it.
-With --without-token it sends no token, as the original's clients do: the nodes must run with --allow-unauthenticated.
+With --without-token it sends no token and no request ids, as the original's clients do: the nodes must run with
+--allow-unauthenticated. Otherwise each call has a request id, so that a node repeats it when the leader changes.
 """
 
 import argparse
@@ -20,7 +21,8 @@ DEADLINE_SECONDS = 15
 class Nodes:
     """Calls a method of the public port on the next node."""
 
-    def __init__(self, addresses):
+    def __init__(self, addresses, sends_request_ids):
+        self.sends_request_ids = sends_request_ids
         self.channels = [grpc.insecure_channel(address) for address in addresses]
         self.calls = 0
 
@@ -33,6 +35,8 @@ class Nodes:
         channel = self.channels[self.calls % len(self.channels)]
         self.calls += 1
         metadata = [("authorization", "Bearer " + token)] if token else []
+        if self.sends_request_ids:
+            metadata.append(("x-request-id", uuid.uuid4().hex))
         return getattr(stub(channel), method)(request, timeout=DEADLINE_SECONDS, metadata=metadata)
 
 
@@ -316,7 +320,8 @@ if __name__ == "__main__":
     import raft_pb2 as raft
     import raft_pb2_grpc as raft_grpc
 
-    walk = Walk(Nodes(options.nodes.split(",")), options.operator_token, not options.without_token)
+    nodes = Nodes(options.nodes.split(","), sends_request_ids=not options.without_token)
+    walk = Walk(nodes, options.operator_token, not options.without_token)
     try:
         walk.go()
         print(f"{walk.nodes.calls} calls, every step as expected", flush=True)

@@ -21,8 +21,13 @@ public final class Backing {
 
     private final Settings settings;
 
-    /** @param clients how many at a time @param rounds of {@link #beside} @param window of each measurement */
-    public record Settings(int clients, Duration warmup, Duration window, int rounds) {
+    /**
+     * @param clients how many at a time
+     * @param window of each measurement
+     * @param rounds of {@link #beside}
+     * @param sendsRequestIds whether writes have a request id; without one, a change of the leader may fail them
+     */
+    public record Settings(int clients, Duration warmup, Duration window, int rounds, boolean sendsRequestIds) {
         private long reservationsMax(int windows) {
             long seconds = warmup.toSeconds() + windows * window.plus(SETTLE).toSeconds();
             return RESERVATIONS_PER_SECOND_MAX * seconds;
@@ -43,8 +48,8 @@ public final class Backing {
     List<String> beside(Stack stack) {
         try (var plain = RealCluster.start("plain", Stack.SIZE, List.of("--sample-data"))) {
             var sound = Soundness.from(stack);
-            var without = Side.of(plain, settings.reservationsMax(settings.rounds()));
-            var with = Side.of(stack.cluster(), settings.reservationsMax(settings.rounds()));
+            var without = side(plain, settings.rounds());
+            var with = side(stack.cluster(), settings.rounds());
             without.warmUp(settings.warmup());
             with.warmUp(settings.warmup());
             stack.awaitProjected();
@@ -70,6 +75,10 @@ public final class Backing {
             wrong.addAll(Soundness.failed(without.failures()));
             return wrong;
         }
+    }
+
+    private Side side(RealCluster cluster, int windows) {
+        return Side.of(cluster, settings.reservationsMax(windows), settings.sendsRequestIds());
     }
 
     private double plainWindow(Side side) {
@@ -101,7 +110,7 @@ public final class Backing {
 
     List<String> lag(Stack stack) {
         var sound = Soundness.from(stack);
-        var side = Side.of(stack.cluster(), settings.reservationsMax(1));
+        var side = side(stack.cluster(), 1);
         side.warmUp(settings.warmup());
         stack.awaitProjected();
         try (var load = side.loop(settings.clients());
@@ -126,7 +135,7 @@ public final class Backing {
     public List<String> rate() {
         try (var stack = Stack.start("rate")) {
             var sound = Soundness.from(stack);
-            var side = Side.of(stack.cluster(), settings.reservationsMax(1));
+            var side = side(stack.cluster(), 1);
             side.warmUp(settings.warmup());
             stack.awaitProjected();
             long before = events(stack);
@@ -160,7 +169,7 @@ public final class Backing {
     List<String> outage(Stack stack) {
         var sound = Soundness.from(stack);
         // Twice as long to catch up as it was away: beyond that there are no hours left to reserve.
-        var side = Side.of(stack.cluster(), settings.reservationsMax(4));
+        var side = side(stack.cluster(), 4);
         side.warmUp(settings.warmup());
         stack.awaitProjected();
         var calm = settings.window().compareTo(CALM_MAX) < 0 ? settings.window() : CALM_MAX;

@@ -16,7 +16,7 @@ class BackingIT {
 
     @Test
     void noReservationFailsAndPostgresMissesNothing() {
-        var backing = new Backing(new Backing.Settings(8, Duration.ofSeconds(1), WINDOW, 1));
+        var backing = new Backing(new Backing.Settings(8, Duration.ofSeconds(1), WINDOW, 1, true));
         try (var stack = Stack.start("BackingIT")) {
             assertSound(backing.lag(stack), stack);
             assertSound(backing.outage(stack), stack);

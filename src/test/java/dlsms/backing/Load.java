@@ -6,6 +6,7 @@ import dlsms.wire.library.CancelReservationRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -24,10 +25,7 @@ final class Load implements AutoCloseable {
     private static final long LAST_ANSWERS_SECONDS_MAX = 60;
     private static final long PAUSE_AFTER_ERROR_MILLIS = 20;
 
-    private final List<NodeClient> nodes;
-    private final SlotPool pool;
-    private final BlockingQueue<Integer> live;
-    private final Failures allFailures;
+    private final Target target;
     private final CountDownLatch running;
     private final AtomicInteger turn = new AtomicInteger();
     private final Recorder latencies = new Recorder(DIGITS);
@@ -54,12 +52,24 @@ final class Load implements AutoCloseable {
         }
     }
 
-    /** @param live the reservations that loads of these nodes have made and not cancelled */
-    Load(List<NodeClient> nodes, SlotPool pool, BlockingQueue<Integer> live, Failures allFailures, int clients) {
-        this.nodes = nodes;
-        this.pool = pool;
-        this.live = live;
-        this.allFailures = allFailures;
+    /**
+     * What all loads of one cluster share.
+     *
+     * @param live the reservations that they have made and not cancelled
+     */
+    record Target(
+            List<NodeClient> nodes,
+            SlotPool pool,
+            BlockingQueue<Integer> live,
+            Failures failures,
+            boolean sendsRequestIds) {
+        private String requestId() {
+            return sendsRequestIds ? UUID.randomUUID().toString() : "";
+        }
+    }
+
+    Load(Target target, int clients) {
+        this.target = target;
         this.running = new CountDownLatch(clients);
         for (int i = 0; i < clients; i++) {
             send();
@@ -74,7 +84,11 @@ final class Load implements AutoCloseable {
         Side.sleep(duration);
         var found = latencies.getIntervalHistogram();
         var took = Duration.ofNanos(System.nanoTime() - begun);
-        return new Measured(found, failures.getIntervalHistogram().getTotalCount(), allFailures.last(), took);
+        return new Measured(
+                found,
+                failures.getIntervalHistogram().getTotalCount(),
+                target.failures().last(),
+                took);
     }
 
     private void send() {
@@ -83,15 +97,22 @@ final class Load implements AutoCloseable {
             return;
         }
         int number = turn.getAndIncrement();
-        var node = nodes.get(Math.floorMod(number, nodes.size()));
+        var node = target.nodes().get(Math.floorMod(number, target.nodes().size()));
+        var live = target.live();
         long begun = System.nanoTime();
         Integer oldest = live.size() > LIVE_MAX && number % 2 == 0 ? live.poll() : null;
         if (oldest != null) {
-            var request = CancelReservationRequest.newBuilder().setReservationId(oldest);
+            var request = CancelReservationRequest.newBuilder()
+                    .setReservationId(oldest)
+                    .setRequestId(target.requestId());
             node.cancelLater(request.build()).whenComplete((answer, error) -> answered(begun, error));
             return;
         }
-        var request = pool.next().reservation().build();
+        var request = target.pool()
+                .next()
+                .reservation()
+                .setRequestId(target.requestId())
+                .build();
         node.reserveLater(request).whenComplete((reservation, error) -> {
             if (error == null) {
                 live.add(reservation.getId());
@@ -107,7 +128,7 @@ final class Load implements AutoCloseable {
             return;
         }
         failures.recordValue(1);
-        allFailures.add(error);
+        target.failures().add(error);
         // A call that can't be sent fails at once: without the pause this would be a loop without end.
         CompletableFuture.delayedExecutor(PAUSE_AFTER_ERROR_MILLIS, TimeUnit.MILLISECONDS)
                 .execute(this::send);

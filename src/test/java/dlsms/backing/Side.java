@@ -5,9 +5,7 @@ import dlsms.process.RealCluster;
 import dlsms.process.SlotPool;
 import dlsms.wire.library.AddSeatRequest;
 import java.time.Duration;
-import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -19,25 +17,22 @@ final class Side {
     private static final int SEATS_PER_AREA = 25;
     private static final Duration SETTLE_MAX = Duration.ofSeconds(3);
 
-    private final List<NodeClient> nodes;
-    private final SlotPool pool;
-    private final BlockingQueue<Integer> live = new LinkedBlockingQueue<>();
-    private final Failures failures = new Failures();
+    private final Load.Target target;
 
-    private Side(List<NodeClient> nodes, SlotPool pool) {
-        this.nodes = nodes;
-        this.pool = pool;
+    private Side(Load.Target target) {
+        this.target = target;
     }
 
     /** Adds as many seats as that many reservations need. Waits. */
-    static Side of(RealCluster cluster, long reservationsMax) {
+    static Side of(RealCluster cluster, long reservationsMax, boolean sendsRequestIds) {
         var nodes = cluster.operators();
         int seats = (int) (reservationsMax / HOURS_PER_SEAT + 1);
         var ids = IntStream.range(0, seats)
                 .map(i -> addSeat(nodes.get(i % nodes.size()), i))
                 .boxed()
                 .toList();
-        return new Side(nodes, new SlotPool(ids));
+        return new Side(new Load.Target(
+                nodes, new SlotPool(ids), new LinkedBlockingQueue<>(), new Failures(), sendsRequestIds));
     }
 
     private static int addSeat(NodeClient node, int number) {
@@ -57,7 +52,7 @@ final class Side {
 
     /** Clients that reserve from now on. */
     Load loop(int clients) {
-        return new Load(nodes, pool, live, failures, clients);
+        return new Load(target, clients);
     }
 
     /** Work for that long, measured once it has settled. */
@@ -70,7 +65,7 @@ final class Side {
 
     /** In all that was loaded here. */
     Failures failures() {
-        return failures;
+        return target.failures();
     }
 
     /** Before a window of that length. */

@@ -125,7 +125,7 @@ public final class Chaos implements Callable<Integer> {
 
     private Backing backing() {
         return new Backing(
-                new Backing.Settings(clients, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds), rounds));
+                new Backing.Settings(clients, Duration.ofSeconds(warmup), Duration.ofSeconds(seconds), rounds, false));
     }
 
     private int run() {

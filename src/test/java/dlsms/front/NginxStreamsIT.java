@@ -87,14 +87,14 @@ class NginxStreamsIT {
                     write(to, "data: first\n\n");
                     // What nginx keeps back until there is more is never heard.
                     if (isOver(heard, 10_000)) {
-                        for (int i = 0; i < 10; i++) {
+                        for (int i = 0; i < 30; i++) { // longer than the read timeout
                             write(to, ":\n\n");
                             isOver(new CountDownLatch(1), 200);
                         }
                         write(to, "data: last\n\n");
                     }
                 }));
-        var front = cluster.open(Map.of("proxy_read_timeout 75s", "proxy_read_timeout 1s"));
+        var front = cluster.open(Map.of("proxy_read_timeout 75s", "proxy_read_timeout 5s"));
         var uri = URI.create("http://127.0.0.1:" + front.nginx().httpPort() + path);
         try (var client = HttpClient.newHttpClient();
                 var lines = client.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofLines())

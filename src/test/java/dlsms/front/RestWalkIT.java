@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -99,6 +100,8 @@ class RestWalkIT {
 
     private Answer curl(String token, String path, String... more) {
         var words = words(token, path, more);
+        // With a key, a node repeats a write when the leader changes.
+        words.addAll(List.of("--header", "Idempotency-Key: " + UUID.randomUUID()));
         words.addAll(List.of("--write-out", "\n%{http_code}"));
         var result = Tool.run(CURL, words);
         assertThat(result.exitCode()).as(result.output()).isZero();

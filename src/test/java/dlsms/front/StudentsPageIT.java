@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -115,6 +116,7 @@ class StudentsPageIT {
         var request = HttpRequest.newBuilder()
                 .header("Authorization", "Bearer " + cluster.operatorToken())
                 .header("Content-Type", "application/json")
+                .header("Idempotency-Key", UUID.randomUUID().toString())
                 .POST(BodyPublishers.ofString(body));
         return ask(port, request, path);
     }
@@ -135,11 +137,13 @@ class StudentsPageIT {
         var node = Awaitility.await("one node tells the page")
                 .until(() -> cluster.nodes().stream().filter(this::isWatched).toList(), those -> those.size() == 1)
                 .getFirst();
-        var leader = cluster.awaitLeader();
-        if (leader != node) {
-            byStaff(leader.httpPort(), "/v1/cluster:transferLeadership", "{\"member\":\"" + node.id() + "\"}");
-        }
-        assertThat(cluster.awaitLeader()).isSameAs(node);
+        Awaitility.await("that node leads").untilAsserted(() -> {
+            var leader = cluster.awaitLeader();
+            if (leader != node) {
+                byStaff(leader.httpPort(), "/v1/cluster:transferLeadership", "{\"member\":\"" + node.id() + "\"}");
+            }
+            assertThat(cluster.awaitLeader()).isSameAs(node);
+        });
         node.kill();
     }
 

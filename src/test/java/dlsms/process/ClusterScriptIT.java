@@ -60,7 +60,8 @@ class ClusterScriptIT {
         assertThat(run("bin/dlsms-cluster", List.of("up", "--empty")).output()).contains("--empty is for new data");
 
         assertThat(cluster("kill", "1")).contains("n1 ended");
-        assertThat(cluster("status")).contains("unreachable", "n2", "n3", "n4", "n5");
+        await("the others answer in time")
+                .untilAsserted(() -> assertThat(cluster("status")).contains("unreachable", "n2", "n3", "n4", "n5"));
         assertThat(cluster("start", "1")).contains("n1 serves");
         // It serves as soon as it knows a leader, and catches up meanwhile.
         await("n1 has it")

@@ -10,15 +10,19 @@ import dlsms.wire.library.ChangeMemberRequest;
 import dlsms.wire.library.CheckInRequest;
 import dlsms.wire.library.CreateReservationRequest;
 import dlsms.wire.library.GetUserReservationsRequest;
+import dlsms.wire.library.ListMembersRequest;
+import dlsms.wire.library.Member;
 import dlsms.wire.library.NewMember;
 import dlsms.wire.library.Reservation;
 import dlsms.wire.library.ReservationDetail;
 import dlsms.wire.library.SetRetentionRequest;
+import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Puts one of each thing that a cluster can store into one with sample data, besides what {@link LoadClient} does. */
 final class FilledCluster {
@@ -28,17 +32,17 @@ final class FilledCluster {
     private static final int ANOTHER_USER = 2;
 
     private final NodeClient operator;
-    private final NodeClient leader;
+    private final RealCluster cluster;
     private final LocalDateTime now = LocalDateTime.now(ZoneOffset.UTC);
 
-    private FilledCluster(NodeClient operator, NodeClient leader) {
-        this.operator = operator;
-        this.leader = leader;
+    private FilledCluster(RealCluster cluster) {
+        this.cluster = cluster;
+        this.operator = cluster.operator(cluster.node(0));
     }
 
     static void fill(RealCluster cluster) {
-        var leader = cluster.operator(cluster.awaitLeader());
-        new FilledCluster(cluster.operator(cluster.node(0)), leader).fill();
+        cluster.awaitLeader();
+        new FilledCluster(cluster).fill();
     }
 
     private void fill() {
@@ -63,10 +67,24 @@ final class FilledCluster {
     /** One that was added and removed again. */
     private void changeMembers() {
         var added = NewMember.newBuilder().setId("n9").setAddress("127.0.0.1:1");
-        leader.operator()
-                .changeMember(ChangeMemberRequest.newBuilder().setAdd(added).build());
-        leader.operator()
-                .changeMember(ChangeMemberRequest.newBuilder().setRemove("n9").build());
+        change(ChangeMemberRequest.newBuilder().setAdd(added).build(), ids -> ids.contains("n9"));
+        change(ChangeMemberRequest.newBuilder().setRemove("n9").build(), ids -> !ids.contains("n9"));
+    }
+
+    /** A change has no request id and only the leader takes it, so it is repeated until the members show it. */
+    private void change(ChangeMemberRequest request, Predicate<List<String>> isMade) {
+        await("the members have changed")
+                .atMost(SOON)
+                .ignoreException(StatusRuntimeException.class)
+                .until(() -> {
+                    var leader = cluster.operator(cluster.awaitLeader()).operator();
+                    var members = leader.listMembers(ListMembersRequest.getDefaultInstance());
+                    if (!isMade.test(
+                            members.getMembersList().stream().map(Member::getId).toList())) {
+                        leader.changeMember(request);
+                    }
+                    return true;
+                });
     }
 
     private void notifySomebody() {

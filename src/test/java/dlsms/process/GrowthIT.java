@@ -50,13 +50,24 @@ class GrowthIT {
 
         for (int number : List.of(2, 3)) {
             ready("n" + number, "--peers", all());
-            dlsms("n1", "member", "add", peer(number));
-            dlsms("n1", "member", "promote", "n" + number, "--wait", "90");
+            changeMember(number, "learner", "add", peer(number));
+            changeMember(number, "voter", "promote", "n" + number, "--wait", "60");
         }
         assertThat(rebuild("n1").exitCode()).as("while it runs").isEqualTo(4);
 
         theFirstMayBeLost();
         whatIsNeededIsNotEmptied();
+    }
+
+    /** Repeats the change as an operator does after "not now", or after an unknown outcome that changed nothing. */
+    private void changeMember(int number, String role, String... words) {
+        var command = Stream.concat(Stream.of("member"), Stream.of(words)).toArray(String[]::new);
+        await("n" + number + " is a " + role).atMost(SOON).untilAsserted(() -> {
+            Tool.Result result = tried("n1", command);
+            assertThat(dlsms("n1", "member", "list"))
+                    .as(result.output())
+                    .containsPattern("(?m)^n" + number + " +\\S+ +" + role + " ");
+        });
     }
 
     private void theFirstMayBeLost() throws Exception {
@@ -128,11 +139,15 @@ class GrowthIT {
 
     /** At that node; it must succeed. */
     private String dlsms(String id, String... words) {
-        var all = new ArrayList<>(List.of(words));
-        all.addAll(List.of("--nodes", nodes(), "--data", data(id).toString(), "--timeout", "60"));
-        Tool.Result result = Tool.run(DLSMS, all);
+        Tool.Result result = tried(id, words);
         assertThat(result.exitCode()).as(result.output()).isZero();
         return result.output();
+    }
+
+    private Tool.Result tried(String id, String... words) {
+        var all = new ArrayList<>(List.of(words));
+        all.addAll(List.of("--nodes", nodes(), "--data", data(id).toString(), "--timeout", "60"));
+        return Tool.run(DLSMS, all);
     }
 
     private String nodes() {

@@ -23,19 +23,17 @@ class NoMajorityIT {
     @Test
     void allCommandsSayTheSameAndNobodyWaitsForTheEndOfHisTime() {
         var cluster = extension.cluster();
-        assertThat(dlsms("status").exitCode()).isZero();
+        awaitGoodStatus();
         var left = cluster.node(2);
         var lost = lines(left, "event=majority-lost");
         cluster.nodes().subList(0, 2).forEach(RealNode::kill);
         await().atMost(SOON)
                 .until(() -> cluster.operator(left).status().getVoters().getMajorityLost());
 
-        // An hour is more than the test has: who waited for it would fail.
-        assertThat(dlsms("submit", "hello", "--timeout", "3600")).isEqualTo(refused("submit"));
-        assertThat(dlsms("seat", "add", "--branch", "A", "--area", "B", "--timeout", "3600"))
-                .isEqualTo(refused("seat add"));
-        assertThat(dlsms("member", "remove", "n1", "--timeout", "3600")).isEqualTo(refused("member remove"));
-        assertThat(dlsms("retention", "--timeout", "3600")).isEqualTo(refused("retention"));
+        awaitRefused("submit", "hello");
+        awaitRefused("seat add", "--branch", "A", "--area", "B");
+        awaitRefused("member remove", "n1");
+        awaitRefused("retention");
 
         // On a busy machine the node may not answer in the time that status gives it: that is another exit code.
         var status = await().atMost(SOON).until(() -> dlsms("status"), said -> said.exitCode() != 9);
@@ -47,7 +45,7 @@ class NoMajorityIT {
         cluster.launchMissing();
         cluster.awaitLeader();
         assertThat(dlsms("submit", "hello").exitCode()).isZero();
-        assertThat(dlsms("status").exitCode()).isZero();
+        awaitGoodStatus();
         assertThat(lines(left, "event=majority-returned")).isEqualTo(returned + 1);
     }
 
@@ -58,8 +56,19 @@ class NoMajorityIT {
                 .count();
     }
 
-    private static Tool.Result refused(String command) {
-        return new Tool.Result(15, "dlsms " + command + ": Not done: " + SENTENCE + "\n");
+    private static void awaitGoodStatus() {
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(dlsms("status").exitCode()).isZero());
+    }
+
+    /** Repeats the command, because the tool rightly says "may have been done" if the node answers too late. */
+    private static void awaitRefused(String command, String... arguments) {
+        var words = new ArrayList<>(List.of(command.split(" ")));
+        words.addAll(List.of(arguments));
+        words.addAll(List.of("--timeout", "3600")); // a tool that waits for this time fails the test
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(dlsms(words.toArray(String[]::new)))
+                        .isEqualTo(new Tool.Result(15, "dlsms " + command + ": Not done: " + SENTENCE + "\n")));
     }
 
     private static Tool.Result dlsms(String... words) {

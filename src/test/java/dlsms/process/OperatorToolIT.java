@@ -19,15 +19,19 @@ class OperatorToolIT {
 
     @Test
     void statusTailAndSubmitTellWhatTheClusterDoes() {
-        var leader = extension.cluster().awaitLeader();
+        extension.cluster().awaitLeader();
 
         var submitted = dlsms("submit", "lights out at ten");
         assertThat(submitted.output()).matches("(?s).*Executed lights out at ten at index \\d+ \\(term \\d+\\).*");
         assertThat(submitted.exitCode()).isZero();
 
-        var status = dlsms("status");
-        assertThat(status.exitCode()).as(status.output()).isZero();
-        assertThat(status.output()).contains("n1", "n2", "n3", "n4", "n5").contains(leader.id());
+        await("all nodes answer in time").atMost(SOON).untilAsserted(() -> {
+            var status = dlsms("status");
+            assertThat(status.exitCode()).as(status.output()).isZero();
+            assertThat(status.output())
+                    .contains("n1", "n2", "n3", "n4", "n5")
+                    .containsPattern("(?m)^" + extension.cluster().awaitLeader().id() + " +\\S+ +leader ");
+        });
 
         // The first node's log is shown, and a follower may come a moment after the leader.
         await("the entry is there").atMost(SOON).untilAsserted(() -> {
@@ -59,8 +63,12 @@ class OperatorToolIT {
                 .findFirst()
                 .orElseThrow();
         follower.kill();
-        var status = dlsms("status");
-        assertThat(status.output()).contains("n1", "n2", "n3", "n4", "n5");
+
+        await("a leader names it")
+                .atMost(SOON)
+                .untilAsserted(() -> assertThat(dlsms("status").output())
+                        .containsPattern(":" + follower.grpcPort() + " +unreachable")
+                        .containsPattern(follower.id() + ":\\d+\\(silent\\)"));
     }
 
     private Tool.Result dlsms(String... arguments) {

@@ -20,6 +20,7 @@ import java.util.Random;
 final class Overdue {
     private static final Duration SWEPT_WITHIN = Duration.ofSeconds(60);
     private static final Duration LATE = Duration.ofMinutes(20);
+    private static final Duration STAY = Duration.ofSeconds(15); // the check-in must arrive within this time
     // Nobody else asks for these at this time.
     private static final int ABSENT_SEAT = 6;
     private static final int PRESENT_SEAT = 7;
@@ -39,7 +40,8 @@ final class Overdue {
         awaitSwept();
         var now = LocalDateTime.now(ZoneOffset.UTC);
         absent.add(reserve(ABSENT_SEAT, now.minus(LATE), now.plus(LATE)).getId());
-        int here = reserve(PRESENT_SEAT, now, now.plusSeconds(4)).getId();
+        var start = LocalDateTime.now(ZoneOffset.UTC);
+        int here = reserve(PRESENT_SEAT, start, start.plus(STAY)).getId();
         checkIn(here);
         present.add(here);
     }

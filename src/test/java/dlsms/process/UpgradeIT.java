@@ -66,7 +66,11 @@ class UpgradeIT {
     private static void upgradeAndGoBack(RealCluster cluster, Path released, int level) {
         try (var load = ReservationLoad.start(cluster, 4)) {
             move(cluster, 0, TODAY, load);
-            assertThat(dlsms(cluster, "upgrade", "hold").exitCode()).isZero();
+            await("the upgraded node answers in time")
+                    .atMost(SOON)
+                    .untilAsserted(
+                            () -> assertThat(dlsms(cluster, "upgrade", "hold").exitCode())
+                                    .isZero());
             upgradeBySnapshot(cluster, load);
             for (int node = 2; node < 5; node++) {
                 move(cluster, node, TODAY, load);

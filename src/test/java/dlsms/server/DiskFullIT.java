@@ -38,22 +38,22 @@ class DiskFullIT {
         assumeTrue(mounted, "only root may mount");
         try (var nodes = new ScriptedCluster(folder)) {
             nodes.up("--disk-reserve", "32");
-            nodes.dlsms("transfer", "--to", "n1");
+            nodes.repeated("transfer", "--to", "n1");
 
             Path filler = fill();
             await().atMost(HAPPENS_WITHIN).until(() -> health(nodes).equals("full") && nodes.leader() != 1);
             assertThat(nodes.dlsms("submit", "n1 is full")).contains("Executed");
-            assertThat(nodes.dlsms("log", "tail", "--nodes", nodes.grpc(1).toString()))
+            assertThat(nodes.repeated("log", "tail", "--nodes", nodes.grpc(1).toString()))
                     .as("it is read all the same")
                     .isNotEmpty();
 
             Files.delete(filler);
             await().atMost(HAPPENS_WITHIN).until(() -> health(nodes).equals("good"));
             await().atMost(HAPPENS_WITHIN)
-                    .until(() -> nodes.dlsms(
+                    .until(() -> nodes.repeated(
                                     "log", "tail", "--nodes", nodes.grpc(1).toString())
                             .contains("n1 is full"));
-            assertThat(nodes.dlsms("transfer", "--to", "n1")).contains("leader n1");
+            assertThat(nodes.repeated("transfer", "--to", "n1")).contains("leader n1");
         }
     }
 
@@ -70,8 +70,8 @@ class DiskFullIT {
 
     private static String health(ScriptedCluster nodes) {
         var health = Pattern.compile("\"node\":\"n1\".*?\"disk\":\"([a-z]+)\"")
-                .matcher(
-                        nodes.dlsms("status", "--json", "--nodes", nodes.grpc(1).toString()));
+                .matcher(nodes.repeated(
+                        "status", "--json", "--nodes", nodes.grpc(1).toString()));
         return health.find() ? health.group(1) : "";
     }
 

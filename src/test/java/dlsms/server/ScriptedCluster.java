@@ -1,6 +1,7 @@
 package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.client.NodeAddress;
 import dlsms.process.FreePorts;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Nodes as {@code bin/dlsms-cluster} starts them, and an operator who types commands. One thread. */
@@ -19,6 +21,7 @@ final class ScriptedCluster implements AutoCloseable {
 
     private static final int NODES_MAX = 9;
     private static final int SECONDS_MAX = 600;
+    private static final Pattern LEADER = Pattern.compile("(?m)^n([1-9]) +\\S+ +leader ");
 
     private final Path folder;
     private final int grpcBase = FreePorts.takeRun(NODES_MAX) - 1;
@@ -56,10 +59,17 @@ final class ScriptedCluster implements AutoCloseable {
         return run("bin/dlsms", List.of(words));
     }
 
-    /** The number of the node that leads, as all that are asked agree. */
+    /** {@code bin/dlsms}, repeated until it succeeds. It is for commands that ask each node once, for a short time. */
+    String repeated(String... words) {
+        return await("dlsms " + String.join(" ", words))
+                .until(() -> tried(words), said -> said.exitCode() == 0)
+                .text();
+    }
+
+    /** Waits until a node leads, and returns its number. */
     int leader() {
-        var leader = Pattern.compile("(?m)^n([1-9]) +\\S+ +leader ").matcher(dlsms("status"));
-        assertThat(leader.find()).as("somebody leads").isTrue();
+        var leader = await("somebody leads")
+                .until(() -> LEADER.matcher(tried("status").text()), Matcher::find);
         return Integer.parseInt(leader.group(1));
     }
 
