@@ -15,7 +15,6 @@ import dlsms.seat.UserId;
 import dlsms.seat.WaitlistEntry;
 import dlsms.storage.Outbox;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,8 +25,8 @@ import java.util.stream.Stream;
 /** Searches the node's own outbox as if it were the audit log, where there is no PostgreSQL. It reads the disk. */
 public final class OutboxSearch {
 
-    /** The disk is read in pieces of this many entries, the newest piece first. */
-    private static final int PIECE_ENTRIES = 500;
+    /** The disk is read in pieces of this size. One entry of an import has hundreds of events. */
+    private static final long PIECE_BYTES = 128 << 10;
 
     private final Outbox outbox;
 
@@ -51,31 +50,21 @@ public final class OutboxSearch {
         long dropped = outbox.completeAfter();
         long newest = Math.min(
                 applied, query.before().map(AuditQuery.LogPosition::index).orElse(applied));
-        var found = new ArrayList<AuditEntry>();
-        for (long last = lastBefore(query.until(), dropped, newest); last > dropped; last -= PIECE_ENTRIES) {
-            for (OutboxEntry entry : piece(last).reversed()) {
-                if (entry.stamp().isBefore(query.from())) {
-                    return found;
-                }
-                found.addAll(matches(entry, query, erased).reversed());
-                if (found.size() >= query.rowsMax()) {
-                    return found.subList(0, query.rowsMax());
-                }
-            }
-        }
-        return found;
+        return newestFirst(dropped, lastBefore(query.until(), dropped, newest))
+                .takeWhile(entry -> !entry.stamp().isBefore(query.from()))
+                .flatMap(entry -> matches(entry, query, erased).reversed().stream())
+                .limit(query.rowsMax())
+                .toList();
     }
 
     /** Returns what a person may read of the newest {@code entriesMax} entries. */
     public PersonalAudit.Rows of(UserId user, long applied, int entriesMax, int rowsMax) {
         long dropped = outbox.completeAfter();
         long oldest = Math.max(dropped, applied - entriesMax);
-        var found = new ArrayList<PersonalAudit>();
-        for (long last = applied; last > oldest && found.size() <= rowsMax; last -= PIECE_ENTRIES) {
-            piece(last)
-                    .reversed()
-                    .forEach(entry -> found.addAll(PersonalAudit.of(entry, user).reversed()));
-        }
+        List<PersonalAudit> found = newestFirst(oldest, applied)
+                .flatMap(entry -> PersonalAudit.of(entry, user).reversed().stream())
+                .limit(rowsMax + 1L)
+                .toList();
         return PersonalAudit.Rows.of(found, rowsMax, oldest == dropped);
     }
 
@@ -98,10 +87,17 @@ public final class OutboxSearch {
         return outbox.after(after, 1, Long.MAX_VALUE).entries().stream().findFirst();
     }
 
-    private List<OutboxEntry> piece(long last) {
-        return outbox.after(Math.max(0, last - PIECE_ENTRIES), PIECE_ENTRIES, Long.MAX_VALUE).entries().stream()
-                .filter(entry -> entry.position().index() <= last)
-                .toList();
+    /** Returns the entries from {@code last} down to {@code after + 1}. A piece is read only when it is needed. */
+    private Stream<OutboxEntry> newestFirst(long after, long last) {
+        if (last <= after) {
+            return Stream.empty();
+        }
+        return Stream.iterate(
+                        outbox.backwardsFrom(last, PIECE_BYTES),
+                        piece -> !piece.isEmpty(),
+                        piece -> outbox.backwardsFrom(piece.getLast().position().index() - 1, PIECE_BYTES))
+                .flatMap(List::stream)
+                .takeWhile(entry -> entry.position().index() > after);
     }
 
     private static List<AuditEntry> matches(OutboxEntry entry, AuditQuery query, Predicate<Integer> erased) {

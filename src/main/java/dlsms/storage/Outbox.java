@@ -76,10 +76,40 @@ public final class Outbox {
                             after,
                             entries.getLast().position().index());
                 }
-                entries.add(EventCodec.decode(Frame.unwrap(ColumnFamily.EVENTS, key, record, EventsRecord.parser())));
+                entries.add(decode(key, record));
             }
             return new Batch(List.copyOf(entries), after, applied);
         }
+    }
+
+    /**
+     * Returns the entries with events from {@code index} backwards, the newest first. It is empty if no more are kept.
+     *
+     * @param bytesMax the most uncompressed bytes to return; a larger first entry is returned nevertheless
+     * @throws CorruptDataException if a record can't be read
+     */
+    public List<OutboxEntry> backwardsFrom(long index, long bytesMax) {
+        return database.watched(() -> database.reading(folder -> readBackwards(folder, index, bytesMax)));
+    }
+
+    private static List<OutboxEntry> readBackwards(RocksFolder folder, long index, long bytesMax) {
+        try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS)) {
+            var entries = new ArrayList<OutboxEntry>();
+            long bytes = 0;
+            for (cursor.atOrBefore(BigEndianKeys.ofIndex(index)); cursor.valid(); cursor.previous()) {
+                byte[] record = cursor.value();
+                bytes += record.length;
+                if (!entries.isEmpty() && bytes > bytesMax) {
+                    break;
+                }
+                entries.add(decode(cursor.key(), record));
+            }
+            return entries;
+        }
+    }
+
+    private static OutboxEntry decode(byte[] key, byte[] record) {
+        return EventCodec.decode(Frame.unwrap(ColumnFamily.EVENTS, key, record, EventsRecord.parser()));
     }
 
     /** The outbox has the events of all applied entries above this index. */
