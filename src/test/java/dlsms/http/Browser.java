@@ -196,29 +196,9 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** At the same place, whatever is there by then. */
-    void pressTwice(String css, int millisBetween) {
-        WebElement pressed = find(css);
-        driver.executeScript("arguments[0].scrollIntoView({ block: 'center', behavior: 'instant' })", pressed);
-        new Actions(driver)
-                .moveToElement(pressed)
-                .click()
-                .pause(Duration.ofMillis(millisBetween))
-                .click()
-                .perform();
-    }
-
     /** For as long as people need to see what has changed. */
     void rest() {
         run("await new Promise(resolve => setTimeout(resolve, 600))");
-    }
-
-    void keysTwice(CharSequence key, int millisBetween) {
-        new Actions(driver)
-                .sendKeys(key)
-                .pause(Duration.ofMillis(millisBetween))
-                .sendKeys(key)
-                .perform();
     }
 
     public String text() {

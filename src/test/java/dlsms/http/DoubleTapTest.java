@@ -185,12 +185,12 @@ class DoubleTapTest {
                         + "return name;",
                 at);
         if (!button.isEmpty()) {
-            browser.pressTwice("#it", at % 2 == 0 ? 80 : 200);
+            DoubleTaps.tap(browser, "#it", at % 2 == 0 ? 80 : 200);
         }
         return button;
     }
 
-    /** Waits a moment, and lists the changes by the second tap. It may come too late, or to another page. */
+    /** Waits a moment, and lists the changes by the second tap. That tap may reach another page. */
     private static List<?> doneTooMuch() {
         return (List<?>) browser.run("await new Promise(resolve => setTimeout(resolve, 400));"
                 + "if (!(window.gap <= 320)) return [];"
@@ -201,7 +201,7 @@ class DoubleTapTest {
     void enterTwiceIsEnterOnce() {
         open("S2021001", "/", false, ".options");
         browser.ask("document.querySelector('.mine .next').focus()");
-        browser.keysTwice(Keys.ENTER, 200);
+        DoubleTaps.enter(browser, 200);
         assertThat(doneTooMuch()).isEmpty();
         browser.await(".mine", "Checked in");
         browser.rest();
@@ -216,7 +216,10 @@ class DoubleTapTest {
         browser.ask("window.presses = 0; const one = document.createElement('button'); one.id = 'plus';"
                 + "one.textContent = '+'; one.onclick = () => { presses += 1; };"
                 + "document.querySelector('main').prepend(one)");
-        browser.pressTwice("#plus", 120);
+        DoubleTaps.tap(browser, "#plus", 120);
         assertThat(browser.ask("return presses")).isEqualTo(2L);
+        assertThat(browser.ask("return gap <= 320"))
+                .as("the page sees a double tap")
+                .isEqualTo(true);
     }
 }

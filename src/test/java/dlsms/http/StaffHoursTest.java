@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -32,6 +34,11 @@ class StaffHoursTest {
         StaffPagesTest.signIn(node, browser);
         browser.set(".menu select.branch", "Main Library");
         browser.find("[data-seat='1']");
+    }
+
+    @AfterEach
+    void restoreTheWindow() {
+        browser.resize(768, 1024);
     }
 
     @AfterAll
@@ -119,12 +126,19 @@ class StaffHoursTest {
                 "set",
                 "{\"branch\":\"Main Library\",\"week\":["
                         + "{\"days\":[\"MONDAY\"],\"opens\":\"8:00\",\"closes\":\"12:00\"},"
-                        + "{\"days\":[\"MONDAY\"],\"opens\":\"14:00\",\"closes\":\"18:00\"}]}");
+                        + "{\"days\":[\"MONDAY\"],\"opens\":\"14:00\",\"closes\":\"18:00\"},"
+                        + "{\"days\":[\"MONDAY\"],\"opens\":\"19:00\",\"closes\":\"22:00\"}]}");
+        browser.resize(768, 400); // the dialog fills this height, so it doesn't move when it loses a line
         open();
         browser.pressText("Change");
-        browser.pressTwice("button[aria-label='Monday: Remove this time']", 80);
+        browser.ask("window.tapped = [];"
+                + "addEventListener('pointerdown', event => tapped.push(event.target.value), true)");
+
+        DoubleTaps.tap(browser, "button[aria-label='Monday: Remove this time']", 80);
+
+        assertThat(browser.ask("return tapped")).isEqualTo(List.of("08:00-12:00", "14:00-18:00"));
         assertThat(browser.ask("return document.querySelectorAll('.week-form .span').length"))
-                .isEqualTo(1L);
+                .isEqualTo(2L);
     }
 
     @Test

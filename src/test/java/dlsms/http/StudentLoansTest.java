@@ -107,7 +107,7 @@ class StudentLoansTest {
         browser.await(".order li:first-child", "Locker 777");
         alice.check("order");
         checkWithLargeText("order");
-        browser.pressTwice(".send", 150);
+        DoubleTaps.tap(browser, ".send", 150);
         alice.awaits("APPLIED");
         assertThat(alice.fact("wishes")).containsSubsequence("Locker 777", "Locker A7", "Locker 51");
         assertThat(alice.fact("ticket"))
@@ -138,7 +138,7 @@ class StudentLoansTest {
         LocalDate today = LocalDate.ofInstant(phone.node.one.clock.now(), ZoneOffset.UTC);
         library.staff("/v1/loans", LOAN.formatted(lockers.get(900), today, today.plusDays(10), 30));
         browser.await(".loan .key", "fetch it at the desk");
-        browser.pressTwice(".extend", 150);
+        DoubleTaps.tap(browser, ".extend", 150);
         browser.await(".loan", "This loan has had its one extension.");
         assertThat(browser.texts(".notice, .question")).isEmpty();
         assertThat(library.loan(ALICE).get("last_day").getAsString())
