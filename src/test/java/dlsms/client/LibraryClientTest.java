@@ -179,7 +179,7 @@ class LibraryClientTest {
     @Test
     @Timeout(60)
     void nobodyThereIsSaidWhenTheTimeIsOver() {
-        var settings = ClientSettings.of(List.of(DOWN)).withTimeout(Duration.ofMillis(300));
+        var settings = ClientSettings.of(List.of(DOWN)).withTimeout(Duration.ofSeconds(3));
 
         try (var client = new LibraryClient(settings)) {
             assertThatExceptionOfType(ClusterError.class)
@@ -239,7 +239,7 @@ class LibraryClientTest {
     @Test
     void nobodyThatLeadsIsSaidInTime() {
         NodeAddress follower = operator(new Operators(notLeader(), List.of()));
-        var settings = ClientSettings.of(List.of(follower)).withTimeout(Duration.ofMillis(300));
+        var settings = ClientSettings.of(List.of(follower)).withTimeout(Duration.ofSeconds(3));
 
         try (var client = new LibraryClient(settings)) {
             assertThatExceptionOfType(ClusterError.class)

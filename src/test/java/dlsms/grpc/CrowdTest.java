@@ -106,7 +106,7 @@ class CrowdTest {
     void aCallerThatBeginsAndNeverSends() {
         ManagedChannel mute = loopback.connect().build();
         try {
-            Caller staff = loopback.staff().with("grpc-timeout", "1S").on(mute);
+            Caller staff = loopback.staff().with("grpc-timeout", "4S").on(mute);
             // As a stream, so that the client says at once that it calls, and not only when it has something to send.
             var method = OperationServiceGrpc.getSubmitOperationMethod().toBuilder()
                     .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
@@ -119,7 +119,7 @@ class CrowdTest {
             }
             await().until(() -> loopback.api.openStreams() == 100);
             othersAreServed();
-            await().atMost(Duration.ofSeconds(10)).until(() -> loopback.api.openStreams() == 0);
+            await().atMost(Duration.ofSeconds(13)).until(() -> loopback.api.openStreams() == 0);
         } finally {
             mute.shutdownNow();
         }

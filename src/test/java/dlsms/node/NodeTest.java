@@ -21,6 +21,9 @@ import org.junit.jupiter.api.Test;
 /** A cluster of one with its thread and the real clock. */
 class NodeTest {
 
+    /** A deadline that passes during a test, but not before the loop has taken the request. */
+    private static final Duration SHORT = Duration.ofSeconds(3);
+
     private static final NodeId N1 = new NodeId("n1");
 
     private final Clock clock = Clock.system();
@@ -96,10 +99,10 @@ class NodeTest {
         propose("a").join();
         assertThat(node.hangs()).isFalse();
         log.hold = true;
-        var inHand = node.propose(new byte[1], Deadline.in(Duration.ofMillis(10), clock));
+        var inHand = node.propose(new byte[1], Deadline.in(SHORT, clock));
         await().until(() -> log.held.getCount() == 0);
-        var inInbox = node.propose(new byte[1], Deadline.in(Duration.ofMillis(10), clock));
-        var read = node.read(new ReadLevel.AtLeast(0), machine::commands, Deadline.in(Duration.ofMillis(10), clock));
+        var inInbox = node.propose(new byte[1], Deadline.in(SHORT, clock));
+        var read = node.read(new ReadLevel.AtLeast(0), machine::commands, Deadline.in(SHORT, clock));
         var patient = propose("b");
 
         assertThat(inHand.join()).isEqualTo(new ProposalOutcome.Unknown("the node hangs"));

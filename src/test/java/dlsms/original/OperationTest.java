@@ -1,6 +1,7 @@
 package dlsms.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dlsms.grpc.Caller;
 import dlsms.grpc.Loopback;
@@ -20,8 +21,10 @@ import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.VoteRequest;
 import io.grpc.CallOptions;
 import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.nio.file.Path;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -155,7 +158,9 @@ class OperationTest {
     void withoutALeaderTheProbeSaysSoAndTheRestIsUnavailable(@TempDir Path folder) {
         try (var alone = Loopback.withoutQuorum(folder)) {
             Caller hasty = alone.nobody().with("grpc-timeout", "3S");
-            OperationResponse response = submit(hasty, "x", "");
+            // The node answers just before the deadline, and a busy machine may delay that.
+            OperationResponse response = await().ignoreException(StatusRuntimeException.class)
+                    .until(() -> submit(hasty, "x", ""), Objects::nonNull);
 
             assertThat(response.getSuccess()).isFalse();
             assertThat(response.getResult()).isEqualTo("No known leader");

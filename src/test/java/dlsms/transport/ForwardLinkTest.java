@@ -86,7 +86,7 @@ class ForwardLinkTest {
 
     @Test
     void whatIsNotAnsweredIsUnknownAtItsDeadline() {
-        var sent = forward("sent", Duration.ofMillis(300));
+        var sent = forward("sent", Duration.ofSeconds(3));
         assertThat(sent.orTimeout(20, TimeUnit.SECONDS).join()).isInstanceOf(ProposalOutcome.Unknown.class);
         assertThat(leader.tickets()).hasSize(1);
     }

@@ -54,8 +54,9 @@ final class LoopbackCluster implements AutoCloseable {
 
     /** Waits until all that run follow one of them. */
     Member leader() {
-        await().atMost(Member.PATIENCE).until(() -> agreedLeader().isPresent());
-        return agreedLeader().orElseThrow();
+        return await().atMost(Member.PATIENCE)
+                .until(this::agreedLeader, Optional::isPresent)
+                .orElseThrow();
     }
 
     Member follower() {

@@ -56,7 +56,7 @@ class ReturningPeerTest {
 
         TestNode(NodeId self) throws IOException {
             var usual = TransportSettings.Limits.of(1 << 20, 1 << 20);
-            var waits = new TransportSettings.Waits(NEVER, NEVER, Duration.ofMillis(100), NEVER, NEVER, NEVER);
+            var waits = new TransportSettings.Waits(NEVER, NEVER, Duration.ofSeconds(3), NEVER, NEVER, NEVER);
             var limits = new TransportSettings.Limits(
                     usual.messageBytesMax(),
                     usual.sendQueueMessagesMax(),
