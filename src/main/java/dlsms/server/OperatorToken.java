@@ -36,7 +36,7 @@ final class OperatorToken implements AutoCloseable {
     OperatorToken(Path dataFolder, Supplier<Optional<String>> issue) {
         this.file = dataFolder.resolve(FILE);
         this.issue = issue;
-        // the first signature takes a while, and must not compete with the start for the processor
+        // The first signature takes a while, and must not delay the start of a node that has the file already.
         tryAfter(TRIED_EVERY);
     }
 
@@ -57,7 +57,7 @@ final class OperatorToken implements AutoCloseable {
 
     private synchronized boolean tryToWrite() {
         try {
-            return issue.get().map(this::write).orElse(false);
+            return !thread.isShutdown() && issue.get().map(this::write).orElse(false);
         } catch (RuntimeException e) {
             return failed(e);
         }
@@ -84,7 +84,9 @@ final class OperatorToken implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        synchronized (this) { // waits for a write that has begun
+            thread.shutdownNow();
+        }
         try {
             thread.awaitTermination(1, TimeUnit.SECONDS); // after this nothing is written to the folder any more
         } catch (InterruptedException e) {

@@ -226,7 +226,7 @@ public final class Server implements AutoCloseable {
                 HttpPort::close);
     }
 
-    /** Work that takes long the first time and for which nothing waits. */
+    /** Begins work that takes long the first time, on threads of its own. */
     private void afterwards(NodeMetrics metrics, Tokens tokens) {
         operatorToken = Optional.of(parts.own(new OperatorToken(config.data(), () -> tokens.issue(OPERATOR, ""))));
         Thread.ofPlatform().name("metrics").daemon().start(metrics::watchProcess);
