@@ -114,9 +114,8 @@ class NginxIT {
         var front = cluster.open(Map.of("grpc_read_timeout 75s", "grpc_read_timeout 1s"));
         cluster.nodes().forEach(node -> node.beSilent(true));
         assertThat(front.refused()).isEqualTo(UNKNOWN_OUTCOME);
-        assertThat(cluster.calls())
-                .as("no second node is called; the first may be slow to count")
-                .isLessThan(2);
+        await("the node has counted the call").until(() -> cluster.calls() > 0);
+        assertThat(cluster.calls()).isEqualTo(1);
     }
 
     @Test

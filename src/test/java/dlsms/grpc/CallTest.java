@@ -140,9 +140,8 @@ class CallTest {
 
     /** Repeats the call, because a node answers just before the deadline, and a busy machine may delay that. */
     private static void awaitUnavailable(String reason, Runnable call) {
-        await().untilAsserted(() -> assertThat(RefusedCall.of(call))
-                .extracting(RefusedCall::code, RefusedCall::reason)
-                .containsExactly(Code.UNAVAILABLE, reason));
+        var answer = await().until(() -> RefusedCall.of(call), refused -> refused.code() != Code.DEADLINE_EXCEEDED);
+        assertThat(answer).extracting(RefusedCall::code, RefusedCall::reason).containsExactly(Code.UNAVAILABLE, reason);
     }
 
     @Test

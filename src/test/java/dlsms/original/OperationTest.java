@@ -20,8 +20,8 @@ import dlsms.wire.raft.AppendEntriesResponse;
 import dlsms.wire.raft.RaftServiceGrpc;
 import dlsms.wire.raft.VoteRequest;
 import io.grpc.CallOptions;
+import io.grpc.Status;
 import io.grpc.Status.Code;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -159,7 +159,8 @@ class OperationTest {
         try (var alone = Loopback.withoutQuorum(folder)) {
             Caller hasty = alone.nobody().with("grpc-timeout", "3S");
             // The node answers just before the deadline, and a busy machine may delay that.
-            OperationResponse response = await().ignoreException(StatusRuntimeException.class)
+            OperationResponse response = await().ignoreExceptionsMatching(
+                            error -> Status.fromThrowable(error).getCode() == Status.Code.DEADLINE_EXCEEDED)
                     .until(() -> submit(hasty, "x", ""), Objects::nonNull);
 
             assertThat(response.getSuccess()).isFalse();

@@ -71,7 +71,7 @@ final class FilledCluster {
         change(ChangeMemberRequest.newBuilder().setRemove("n9").build(), ids -> !ids.contains("n9"));
     }
 
-    /** A change has no request id and only the leader takes it, so it is repeated until the members show it. */
+    /** A change has no request id and only the leader takes it, so it is repeated unless it has been made. */
     private void change(ChangeMemberRequest request, Predicate<List<String>> isMade) {
         await("the members have changed")
                 .atMost(SOON)

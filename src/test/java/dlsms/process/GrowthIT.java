@@ -59,15 +59,17 @@ class GrowthIT {
         whatIsNeededIsNotEmptied();
     }
 
-    /** Repeats the change as an operator does after "not now", or after an unknown outcome that changed nothing. */
+    /** Repeats a change that the cluster can't take yet. After an unknown outcome, the list of members decides. */
     private void changeMember(int number, String role, String... words) {
         var command = Stream.concat(Stream.of("member"), Stream.of(words)).toArray(String[]::new);
-        await("n" + number + " is a " + role).atMost(SOON).untilAsserted(() -> {
-            Tool.Result result = tried("n1", command);
-            assertThat(dlsms("n1", "member", "list"))
-                    .as(result.output())
-                    .containsPattern("(?m)^n" + number + " +\\S+ +" + role + " ");
-        });
+        await("the change is taken")
+                .atMost(SOON)
+                .until(
+                        () -> tried("n1", command),
+                        said -> said.exitCode() == 0 || said.output().contains("may have been done"));
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(dlsms("n1", "member", "list"))
+                        .containsPattern("(?m)^n" + number + " +\\S+ +" + role + " "));
     }
 
     private void theFirstMayBeLost() throws Exception {

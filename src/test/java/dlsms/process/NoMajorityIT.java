@@ -66,9 +66,11 @@ class NoMajorityIT {
         var words = new ArrayList<>(List.of(command.split(" ")));
         words.addAll(List.of(arguments));
         words.addAll(List.of("--timeout", "3600")); // a tool that waits for this time fails the test
-        await().atMost(SOON)
-                .untilAsserted(() -> assertThat(dlsms(words.toArray(String[]::new)))
-                        .isEqualTo(new Tool.Result(15, "dlsms " + command + ": Not done: " + SENTENCE + "\n")));
+        var said = await().atMost(SOON)
+                .until(
+                        () -> dlsms(words.toArray(String[]::new)),
+                        each -> !each.output().contains("may have been done"));
+        assertThat(said).isEqualTo(new Tool.Result(15, "dlsms " + command + ": Not done: " + SENTENCE + "\n"));
     }
 
     private static Tool.Result dlsms(String... words) {

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/** Reservations for which nobody came, and some that end at once: what the leader sweeps up, whoever that is. */
+/** Reservations for which nobody came, and some that end soon: what the leader sweeps up, whoever that is. */
 final class Overdue {
     private static final Duration SWEPT_WITHIN = Duration.ofSeconds(60);
     private static final Duration LATE = Duration.ofMinutes(20);

@@ -36,7 +36,7 @@ public final class Tool {
             var process = builder.start();
             process.getOutputStream().close();
             var output = CompletableFuture.supplyAsync(() -> readAll(process), Thread::startVirtualThread);
-            if (!process.waitFor(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS)) {
+            if (!endsInTime(process)) {
                 process.destroyForcibly().waitFor();
                 throw new IllegalStateException(
                         command + " did not end within " + ENDS_WITHIN + ", and said: " + output.join());
@@ -47,6 +47,15 @@ public final class Tool {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted", e);
+        }
+    }
+
+    private static boolean endsInTime(Process process) throws InterruptedException {
+        try {
+            return process.waitFor(ENDS_WITHIN.toSeconds(), TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            process.destroyForcibly(); // the test has stopped waiting for it
+            throw e;
         }
     }
 
