@@ -7,8 +7,10 @@ With --without-token it sends no token and no request ids, as the original's cli
 
 import argparse
 import datetime
+import os
 import re
 import sys
+import traceback
 import uuid
 
 import grpc
@@ -25,11 +27,6 @@ class Nodes:
         self.sends_request_ids = sends_request_ids
         self.channels = [grpc.insecure_channel(address) for address in addresses]
         self.calls = 0
-
-    def close(self):
-        """Else gRPC's threads may keep the interpreter from ending."""
-        for channel in self.channels:
-            channel.close()
 
     def call(self, stub, method, request, token=None):
         channel = self.channels[self.calls % len(self.channels)]
@@ -325,5 +322,10 @@ if __name__ == "__main__":
     try:
         walk.go()
         print(f"{walk.nodes.calls} calls, every step as expected", flush=True)
-    finally:
-        walk.nodes.close()
+        exit_code = 0
+    except Exception:
+        traceback.print_exc()
+        sys.stderr.flush()
+        exit_code = 1
+    # With grpcio 1.51 an orderly exit sometimes hangs for good, even if the channels are closed first.
+    os._exit(exit_code)
