@@ -142,7 +142,6 @@ final class StatusTable {
         if (status.getOutside()) {
             return "outside";
         }
-
         return status.getMembersList().stream()
                 .filter(member -> member.getId().equals(status.getNodeId()))
                 .map(Member::getRole)

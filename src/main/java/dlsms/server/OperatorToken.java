@@ -82,15 +82,9 @@ final class OperatorToken implements AutoCloseable {
         return true;
     }
 
+    /** Waits for a write that has begun. After this nothing is written to the folder any more. */
     @Override
-    public void close() {
-        synchronized (this) { // waits for a write that has begun
-            thread.shutdownNow();
-        }
-        try {
-            thread.awaitTermination(1, TimeUnit.SECONDS); // after this nothing is written to the folder any more
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    public synchronized void close() {
+        thread.shutdownNow();
     }
 }

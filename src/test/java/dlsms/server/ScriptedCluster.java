@@ -5,14 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dlsms.client.NodeAddress;
 import dlsms.process.FreePorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dlsms.process.Tool;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -20,7 +17,6 @@ import java.util.regex.Pattern;
 final class ScriptedCluster implements AutoCloseable {
 
     private static final int NODES_MAX = 9;
-    private static final int SECONDS_MAX = 600;
     private static final Pattern LEADER = Pattern.compile("(?m)^n([1-9]) +\\S+ +leader ");
 
     private final Path folder;
@@ -90,35 +86,8 @@ final class ScriptedCluster implements AutoCloseable {
     }
 
     private Said run(String program, List<String> words) {
-        var command = new ArrayList<String>();
-        command.add(Path.of(program).toAbsolutePath().toString());
-        command.addAll(words);
-        try {
-            var builder = new ProcessBuilder(command).redirectErrorStream(true);
-            builder.environment().put("DLSMS_CLUSTER_DIR", folder.toString());
-            Process process = builder.start();
-            process.getOutputStream().close();
-            var text = CompletableFuture.supplyAsync(() -> textOf(process));
-            boolean ended = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
-            if (!ended) {
-                process.destroyForcibly();
-            }
-            assertThat(ended).as(command + " ends: " + text.join()).isTrue();
-            return new Said(process.exitValue(), text.join());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException(e);
-        }
-    }
-
-    private static String textOf(Process process) {
-        try {
-            return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Tool.Result result = Tool.run(program, words, Map.of("DLSMS_CLUSTER_DIR", folder.toString()));
+        return new Said(result.exitCode(), result.output());
     }
 
     @Override
