@@ -1,5 +1,6 @@
 package dlsms.process;
 
+import dlsms.tier.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
@@ -53,6 +54,7 @@ public record PastVersion(String commit) {
      * cache folder, which all clones share.
      */
     public Path home() {
+        Tier.requireSlowTier("the build of another version");
         Path home = cacheFolder().resolve("dlsms/versions").resolve(commit).toAbsolutePath();
         unpack(home);
         run("/usr/bin/env", "bash", "-euc", BUILD, home.toString());

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Annotations that move a test class or method out of the quick tier (docs/testing.md). A test without one runs in
- * {@code bin/check} and {@code mvn test}.
+ * {@code bin/check} and {@code mvn test}. Each has its tag twice, because jqwik ignores Jupiter's tags.
  */
 public final class Tier {
 
@@ -16,24 +16,28 @@ public final class Tier {
 
     /** Runs in {@code bin/check --all}: the test needs a browser, an outside server or real node processes. */
     @Tag("all")
+    @net.jqwik.api.Tag("all")
     @Retention(RetentionPolicy.RUNTIME)
     @Target({ElementType.TYPE, ElementType.METHOD})
     public @interface All {}
 
     /** Runs in {@code bin/check --all} if code that affects upgrades has changed, and in {@code --release}. */
     @Tag("upgrade")
+    @net.jqwik.api.Tag("upgrade")
     @Retention(RetentionPolicy.RUNTIME)
     @Target({ElementType.TYPE, ElementType.METHOD})
     public @interface Upgrade {}
 
     /** Runs in {@code bin/check --all} if code that affects the packages has changed, and in {@code --release}. */
     @Tag("packaging")
+    @net.jqwik.api.Tag("packaging")
     @Retention(RetentionPolicy.RUNTIME)
     @Target({ElementType.TYPE, ElementType.METHOD})
     public @interface Packaging {}
 
     /** Runs only in {@code bin/check --release}. */
     @Tag("release")
+    @net.jqwik.api.Tag("release")
     @Retention(RetentionPolicy.RUNTIME)
     @Target({ElementType.TYPE, ElementType.METHOD})
     public @interface Release {}

@@ -24,6 +24,14 @@ class TiersTest {
     }
 
     @Test
+    void propertiesGetTheSameTagsAsOtherTests() {
+        assertThat(Tier.class.getClasses())
+                .allSatisfy(tier -> assertThat(
+                                tier.getAnnotation(net.jqwik.api.Tag.class).value())
+                        .isEqualTo(tier.getAnnotation(Tag.class).value()));
+    }
+
+    @Test
     void theOperatorCasesAreTheOnlyProcessTestsInTheQuickTier() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/test/java"))) {
             List<Path> processTests =
