@@ -78,10 +78,9 @@
     <jvm.flags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Djava.library.path=${project.build.directory}/native</jvm.flags>
     <!-- Each test class runs different code, so the second JIT compiler would take two fifths of the CPU time. -->
     <tests.jvm.flags>${jvm.flags} -Xms1g -Xmx1536m -XX:+UseSerialGC -XX:TieredStopAtLevel=1</tests.jvm.flags>
-    <!-- Of the nodes and tools that the tests of processes start. Five nodes share the cores for some seconds or minutes: the
-         second compiler would take a quarter of the time, and no node would live to get it back. bin/check looks for the
-         buffers that Netty finds lost. -->
-    <nodes.jvm.flags>-XX:TieredStopAtLevel=1 -Dio.netty.leakDetection.level=simple</nodes.jvm.flags>
+    <!-- For the nodes and commands that tests start. They don't live long enough to profit from the second JIT compiler,
+         or from compiling what the training run has profiled. bin/check searches their logs for Netty's leak reports. -->
+    <nodes.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining -Dio.netty.leakDetection.level=simple</nodes.jvm.flags>
   </properties>
 
   <dependencyManagement>
