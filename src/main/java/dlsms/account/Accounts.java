@@ -108,12 +108,22 @@ public final class Accounts {
         return gateway.read(
                         call,
                         state -> state.userByStudentId(reference.substring(STUDENT.length()))
+                                .or(() -> changedByFirstAttempt(call))
                                 .map(User::id)
                                 .filter(call.actor()::mayAskFor))
                 .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
                         .orElseGet(() -> call.actor().role().worksInLibrary()
                                 ? unknown()
                                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())))));
+    }
+
+    /** A retry must find its account even if the first attempt has erased it or changed its student ID. */
+    private Optional<User> changedByFirstAttempt(Call call) {
+        return gateway.machine()
+                .outcomeOf(call.actor().user(), call.requestId())
+                .flatMap(outcome -> outcome instanceof Outcome.Changed changed && changed.record() instanceof User user
+                        ? Optional.of(user)
+                        : Optional.empty());
     }
 
     private static Result<UserId> bad(String text) {

@@ -6,6 +6,7 @@ import dlsms.raft.LogPosition;
 import dlsms.seat.NamesCommand;
 import dlsms.seat.Refusal;
 import dlsms.seat.SeatCommand;
+import dlsms.seat.UserId;
 import dlsms.storage.LatestTimeReset;
 import dlsms.storage.RememberedRequest;
 import dlsms.storage.SeatRecords;
@@ -15,6 +16,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,9 +72,9 @@ final class RequestDeduplicator {
         int actor = request.actor().user().value();
         int hash = hash(actor, request.requestId());
         byte[] commandHash = commandHash(encoded, request.command());
-        OptionalLong first = table.find(hash, index -> isOf(at(index), actor, request.requestId()));
+        Optional<RememberedRequest> first = find(hash, actor, request.requestId());
         if (first.isPresent()) {
-            RememberedRequest before = at(first.getAsLong());
+            RememberedRequest before = first.get();
             return Arrays.equals(before.commandHash(), commandHash)
                     ? SeatAnswer.decode(before.answer())
                     : new SeatAnswer(Refusal.REQUEST_ID_REUSED.rejected(), position);
@@ -95,6 +97,17 @@ final class RequestDeduplicator {
         if (command instanceof NamesCommand.DropNames) {
             table.forget(stampMicros, SECONDS_KEPT);
         }
+    }
+
+    /** Returns the answer that this user's request with this id got, if it is still remembered. */
+    Optional<SeatAnswer> answerTo(UserId user, String requestId) {
+        return find(hash(user.value(), requestId), user.value(), requestId)
+                .map(request -> SeatAnswer.decode(request.answer()));
+    }
+
+    private Optional<RememberedRequest> find(int hash, int actor, String requestId) {
+        OptionalLong found = table.find(hash, index -> isOf(at(index), actor, requestId));
+        return found.isPresent() ? Optional.of(at(found.getAsLong())) : Optional.empty();
     }
 
     private static boolean isOf(RememberedRequest request, int actor, String requestId) {

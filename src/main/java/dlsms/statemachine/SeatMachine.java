@@ -290,6 +290,11 @@ public final class SeatMachine implements StateMachine {
         return state;
     }
 
+    /** Returns the outcome of an earlier request, if its id is still remembered. For queries on the loop's thread. */
+    public Optional<Outcome> outcomeOf(UserId user, String requestId) {
+        return requestIds.answerTo(user, requestId).map(SeatAnswer::outcome);
+    }
+
     /**
      * Returns the index of an entry since which no seat or reservation of the branch has changed. Nodes of one cluster
      * with the same version show the same seats as taken, except for seats that fall free as time passes. The version

@@ -42,6 +42,27 @@ class RepeatedRequestsTest extends OnOneNode {
     }
 
     @Test
+    void aRetrySucceedsAlthoughTheFirstAttemptRemovedTheStudentId() {
+        Supplier<HttpResponse<String>> rename = () -> node.send(node.byStaff("/v1/users/student:S2021009")
+                .header("Content-Type", "application/json")
+                .header("Idempotency-Key", "rename")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString("{\"student_id\":\"S9\"}")));
+        Supplier<HttpResponse<String>> erase = () ->
+                node.send(post(node.byStaff("/v1/users/student:S9:erase").header("Idempotency-Key", "erase"), ""));
+
+        for (var request : List.of(rename, erase)) {
+            HttpResponse<String> first = request.get();
+            HttpResponse<String> retry = request.get();
+            assertThat(List.of(first.statusCode(), retry.statusCode())).containsExactly(200, 200);
+            assertThat(json(retry)).isEqualTo(json(first));
+            assertThat(isReplayed(retry)).isTrue();
+        }
+        assertThat(twice(() -> node.byStaff("/v1/users/student:S9:erase"), ""))
+                .as("with a new request id")
+                .containsExactly(404, 404);
+    }
+
+    @Test
     void aRepeatedCodeIsGoodForAsLongAsTheFirstTime() {
         Supplier<HttpResponse<String>> code =
                 () -> node.send(post(node.byStaff("/v1/users/2:createCode").header("Idempotency-Key", "k"), ""));
