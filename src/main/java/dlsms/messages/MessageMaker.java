@@ -150,7 +150,10 @@ final class MessageMaker {
                 state.user(notice.user())
                         .filter(user -> user.life().ends().equals(notice.until()))
                         .map(same -> notice);
-            case LOAN -> notice.loan().filter(news -> news.holds(state.loans())).map(same -> notice);
+            case LOAN ->
+                notice.loan()
+                        .filter(news -> new LoanNewsCheck(news, state.loans()).isStillTrue())
+                        .map(same -> notice);
             case REPORTED_EMPTY -> holds(notice, Reservation::isReportedEmpty);
             default -> Optional.of(notice);
         };

@@ -1,7 +1,11 @@
 package dlsms.original;
 
 import dlsms.account.Access;
-import dlsms.service.UseCases;
+import dlsms.service.NoticeFeed;
+import dlsms.service.ReservationList;
+import dlsms.service.Reservations;
+import dlsms.service.Seats;
+import dlsms.service.Waitlist;
 import dlsms.upkeep.Backups;
 import dlsms.upkeep.Operations;
 import dlsms.upkeep.Upkeep;
@@ -13,14 +17,22 @@ public final class OriginalApi {
 
     private OriginalApi() {}
 
-    public static List<BindableService> services(UseCases useCases, Upkeep upkeep, Backups backups, Access access) {
+    public static List<BindableService> services(
+            Seats seats,
+            Reservations reservations,
+            ReservationList reservationList,
+            Waitlist waitlist,
+            NoticeFeed notices,
+            Upkeep upkeep,
+            Backups backups,
+            Access access) {
         return List.of(
                 new AuthEndpoint(access.logIns()),
-                new SeatEndpoint(useCases.seats()),
-                new ReservationEndpoint(useCases.reservations(), useCases.reservationList()),
-                new NotifyEndpoint(useCases.waitlist(), useCases.notices()),
+                new SeatEndpoint(seats),
+                new ReservationEndpoint(reservations, reservationList),
+                new NotifyEndpoint(waitlist, notices),
                 new OperationEndpoint(upkeep.operations()),
-                new OperatorEndpoint(useCases.seats(), upkeep, backups, access));
+                new OperatorEndpoint(seats, upkeep, backups, access));
     }
 
     /** raft.RaftService with nothing but SubmitOperation, which clients of the original call on either port. */

@@ -83,50 +83,9 @@ public record LoanNews(Step step, Optional<Application> application, Optional<Lo
     }
 
     /** Returns the deadline of an offer, or the end of a loan that ends soon. */
-    Optional<Instant> until() {
+    public Optional<Instant> until() {
         return step == Step.LOAN_ENDS_SOON
                 ? loan.map(Loan::end)
                 : application.flatMap(each -> each.award().answerBy());
-    }
-
-    /** Whether a message that says this would still be true. */
-    public boolean holds(LoanBook book) {
-        return switch (step) {
-            case APPLIED, WISHES_CHANGED ->
-                inLine(book).map(Application::ticket).equals(application.map(Application::ticket));
-            case APPLICATION_WITHDRAWN -> inLine(book).isEmpty();
-            case APPLICATION_LISTED ->
-                inLine(book).isPresent()
-                        && book.allocation(allocation())
-                                .filter(Allocation::isDrawn)
-                                .isEmpty();
-            case APPLICATION_WAITS ->
-                inLine(book).filter(now -> !now.hasPlace()).isPresent();
-            case PLACE_OFFERED, PLACE_REPLACED, PLACE_IMPROVED, PLACE_ACCEPTED ->
-                inLine(book).filter(this::hasSameAward).isPresent();
-            case LOAN_MADE, LOAN_EXTENDED, LOAN_ENDS_SOON ->
-                current(book).map(Loan::term).equals(loan.map(Loan::term));
-            case KEY_OVERDUE ->
-                current(book).filter(now -> now.key().isToBring()).isPresent();
-            case PLACE_LOST, LINE_LEFT, OFFER_LAPSED, TICKET_REMOVED, ALLOCATION_CANCELLED -> true;
-            case LOAN_GIVEN_BACK, LOAN_ENDED, KEY_GIVEN, CODE_GIVEN, KEY_RETURNED, KEY_LOST -> true;
-        };
-    }
-
-    /** Returns the application as it is now, unless it has left or is about to leave a cancelled allocation. */
-    private Optional<Application> inLine(LoanBook book) {
-        boolean isCancelled =
-                book.allocation(allocation()).flatMap(Allocation::cancelled).isPresent();
-        return book.applications(allocation())
-                .of(user())
-                .filter(now -> !now.hasLeft() && (!isCancelled || now.status() == Application.Status.ACCEPTED));
-    }
-
-    private boolean hasSameAward(Application now) {
-        return now.award().place() == place && now.award().answerBy().equals(until());
-    }
-
-    private Optional<Loan> current(LoanBook book) {
-        return loan.flatMap(then -> book.loan(then.number()));
     }
 }

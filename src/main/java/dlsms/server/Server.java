@@ -7,6 +7,7 @@ import dlsms.gate.Gate;
 import dlsms.grpc.DirectCalls;
 import dlsms.grpc.GrpcApi;
 import dlsms.http.HttpPort;
+import dlsms.messages.MessageQueues;
 import dlsms.node.Node;
 import dlsms.original.OriginalApi;
 import dlsms.original.OriginalRoutes;
@@ -33,6 +34,7 @@ import dlsms.transport.PeerLinks;
 import dlsms.transport.PeerServer;
 import dlsms.transport.PeerService;
 import dlsms.transport.TransportSettings;
+import dlsms.upkeep.AuditLog;
 import dlsms.upkeep.Backups;
 import dlsms.upkeep.Bootstrap;
 import dlsms.upkeep.ExpiryScheduler;
@@ -115,9 +117,10 @@ public final class Server implements AutoCloseable {
         logging.join();
         var messages = parts.own(Messaging.start(config.outside(), gateway, store, metrics.registry()));
         var useCases = useCases(gateway, store, cache, messages);
-        var upkeep = Upkeep.of(gateway, new LogTail(store.log()), store.events(), projection, messages.queues());
+        var upkeep = Upkeep.of(gateway, new LogTail(store.log()), projection);
+        var audit = new AuditLog(gateway, upkeep.projections(), store.events());
         var access = access(gateway, tokens, passwords, new ClusterWrongPasswords(loop, links));
-        var api = api(useCases, upkeep, backups, access, metrics);
+        var api = api(useCases, upkeep, backups, access, metrics, audit, messages.queues());
 
         var peers = new PeerService(transport, links, loop, io).with(api.probe());
         peerAddress = config.peerAddress(members);
@@ -176,11 +179,26 @@ public final class Server implements AutoCloseable {
         return port;
     }
 
-    private GrpcApi api(UseCases useCases, Upkeep upkeep, Backups backups, Access access, NodeMetrics metrics) {
+    private GrpcApi api(
+            UseCases useCases,
+            Upkeep upkeep,
+            Backups backups,
+            Access access,
+            NodeMetrics metrics,
+            AuditLog audit,
+            MessageQueues queues) {
         var feed = parts.own(new SeatFeed(useCases.gateway()));
-        var services = new ArrayList<>(OriginalApi.services(useCases, upkeep, backups, access));
-        services.addAll(V1.services(useCases, upkeep, backups, access, feed));
-        services.add(V1.privacy(useCases, upkeep, access, Installations.of(config)));
+        var services = new ArrayList<>(OriginalApi.services(
+                useCases.seats(),
+                useCases.reservations(),
+                useCases.reservationList(),
+                useCases.waitlist(),
+                useCases.notices(),
+                upkeep,
+                backups,
+                access));
+        services.addAll(V1.services(useCases, upkeep, backups, access, feed, audit, queues));
+        services.add(V1.privacy(useCases, audit, access, Installations.of(config)));
         var probe = OriginalApi.probe(upkeep.operations());
         var api = parts.own(new GrpcApi(access.guard(), useCases.gateway(), gate, services, probe));
         GateMetrics.watch(metrics.registry(), api, access.attempts());

@@ -24,7 +24,7 @@ public final class FreeSeats {
     private final Gateway gateway;
     private Optional<Count> latest = Optional.empty();
 
-    FreeSeats(Gateway gateway) {
+    public FreeSeats(Gateway gateway) {
         this.gateway = gateway;
     }
 

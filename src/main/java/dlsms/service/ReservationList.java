@@ -29,7 +29,7 @@ public final class ReservationList {
 
     private final Gateway gateway;
 
-    ReservationList(Gateway gateway) {
+    public ReservationList(Gateway gateway) {
         this.gateway = gateway;
     }
 

@@ -40,7 +40,7 @@ public final class Rooms {
     private final RateLimiter<UserId> unknownGuests =
             new RateLimiter<>(System::nanoTime, UNKNOWN_AT_ONCE, UNKNOWN_EACH, ACCOUNTS_MAX);
 
-    Rooms(Gateway gateway) {
+    public Rooms(Gateway gateway) {
         this.gateway = gateway;
     }
 

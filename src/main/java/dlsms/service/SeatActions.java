@@ -37,7 +37,7 @@ public final class SeatActions {
 
     private final Gateway gateway;
 
-    SeatActions(Gateway gateway) {
+    public SeatActions(Gateway gateway) {
         this.gateway = gateway;
     }
 

@@ -12,8 +12,6 @@ public record UseCases(
         Seats seats,
         Places places,
         Reservations reservations,
-        SeveralReservations severalReservations,
-        SeatActions seatActions,
         PersonalCalendars calendars,
         ReservationList reservationList,
         Waitlist waitlist,
@@ -30,8 +28,7 @@ public record UseCases(
         Loans loans,
         Allocations allocations,
         Screens screens,
-        Gates gates,
-        FreeSeats freeSeats) {
+        Gates gates) {
 
     /**
      * @param cache of answers about many seats
@@ -53,8 +50,6 @@ public record UseCases(
                 new Seats(gateway, cache),
                 places,
                 reservations,
-                new SeveralReservations(gateway),
-                new SeatActions(gateway),
                 new PersonalCalendars(gateway, reservations, places),
                 new ReservationList(gateway),
                 new Waitlist(gateway),
@@ -71,7 +66,6 @@ public record UseCases(
                 new Loans(gateway),
                 new Allocations(gateway),
                 new Screens(gateway),
-                new Gates(gateway),
-                new FreeSeats(gateway));
+                new Gates(gateway));
     }
 }

@@ -33,7 +33,7 @@ public final class AuditLog {
     private final Projections projections;
     private final OutboxSearch outbox;
 
-    AuditLog(Gateway gateway, Projections projections, OutboxSearch outbox) {
+    public AuditLog(Gateway gateway, Projections projections, OutboxSearch outbox) {
         this.gateway = gateway;
         this.projections = projections;
         this.outbox = outbox;
@@ -71,15 +71,18 @@ public final class AuditLog {
                 inTable.contains(number) || gateway.machine().accounts().isRemoved(new UserId(number));
     }
 
+    /** @param isInPostgres if not, the rows come from the node's outbox */
+    public record PersonalRows(boolean isInPostgres, PersonalAudit.Rows found) {}
+
     /** Returns the rows about a person. People get the rest of their data also while PostgreSQL is away. */
-    CompletableFuture<PersonalFiles.Audit> of(UserId user, int entriesMax, int rowsMax) {
+    CompletableFuture<PersonalRows> of(UserId user, int entriesMax, int rowsMax) {
         if (!projections.hasDatabase()) {
             return gateway.aside(
-                    () -> new PersonalFiles.Audit(false, outbox.of(user, gateway.appliedIndex(), entriesMax, rowsMax)));
+                    () -> new PersonalRows(false, outbox.of(user, gateway.appliedIndex(), entriesMax, rowsMax)));
         }
         return projections
                 .auditOf(user, rowsMax)
-                .thenApply(result -> new PersonalFiles.Audit(
+                .thenApply(result -> new PersonalRows(
                         true,
                         result instanceof Result.Ok<PersonalAudit.Rows> ok
                                 ? ok.value()

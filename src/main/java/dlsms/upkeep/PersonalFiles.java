@@ -1,6 +1,5 @@
 package dlsms.upkeep;
 
-import dlsms.projection.PersonalAudit;
 import dlsms.seat.User;
 import dlsms.seat.UserId;
 import dlsms.service.Call;
@@ -34,10 +33,7 @@ public final class PersonalFiles {
         this.auditLog = auditLog;
     }
 
-    /** @param isInPostgres if not, the rows come from the node's outbox */
-    public record Audit(boolean isInPostgres, PersonalAudit.Rows found) {}
-
-    public record File(StoredData.Found found, Audit audit) {}
+    public record File(StoredData.Found found, AuditLog.PersonalRows audit) {}
 
     public CompletableFuture<Result<File>> of(Call call, UserId user) {
         Semaphore turns = call.actor().staff() ? forStaff : forPeople;
@@ -59,7 +55,7 @@ public final class PersonalFiles {
     }
 
     /** The outbox still has the name of somebody who was erased, so it isn't searched for them. */
-    private CompletableFuture<Audit> audit(Call call, User user) {
+    private CompletableFuture<AuditLog.PersonalRows> audit(Call call, User user) {
         return auditLog.of(user.id(), user.isErased() ? 0 : StoredData.searchedMax(call), AUDIT_ROWS_MAX);
     }
 }

@@ -39,7 +39,7 @@ public final class SeatStays {
     private final SeatVisitors visitors;
     private final AuditLog log;
 
-    SeatStays(SeatVisitors visitors, AuditLog log) {
+    public SeatStays(SeatVisitors visitors, AuditLog log) {
         this.visitors = visitors;
         this.log = log;
     }

@@ -15,7 +15,6 @@ import dlsms.service.Inputs;
 import dlsms.service.LinkedActions;
 import dlsms.service.PushSubscriptions;
 import dlsms.service.Result;
-import dlsms.service.UseCases;
 import dlsms.wire.v1.ActionLink;
 import dlsms.wire.v1.AddPushSubscriptionRequest;
 import dlsms.wire.v1.ConfirmEmailRequest;
@@ -48,10 +47,14 @@ final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase {
     private final LinkedActions links;
     private final Accounts accounts;
 
-    MessageApi(UseCases useCases, Accounts accounts) {
-        this.settings = useCases.messageSettings();
-        this.browsers = useCases.pushSubscriptions();
-        this.links = useCases.linkedActions();
+    MessageApi(
+            dlsms.service.MessageSettings settings,
+            PushSubscriptions browsers,
+            LinkedActions links,
+            Accounts accounts) {
+        this.settings = settings;
+        this.browsers = browsers;
+        this.links = links;
         this.accounts = accounts;
     }
 

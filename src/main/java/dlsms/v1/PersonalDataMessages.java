@@ -9,6 +9,7 @@ import dlsms.seat.UserId;
 import dlsms.service.Keeping;
 import dlsms.service.Reservations;
 import dlsms.service.StoredData;
+import dlsms.upkeep.AuditLog;
 import dlsms.upkeep.PersonalFiles;
 import dlsms.wire.v1.CountedUse;
 import dlsms.wire.v1.GatePassage;
@@ -141,7 +142,7 @@ final class PersonalDataMessages {
                         .setTold(step.told().contains(user))));
     }
 
-    private static void addAudit(PersonalData.Builder data, PersonalFiles.Audit audit) {
+    private static void addAudit(PersonalData.Builder data, AuditLog.PersonalRows audit) {
         data.setHasAuditLog(audit.isInPostgres());
         for (PersonalAudit row : audit.found().rows()) {
             data.addAuditEntries(PersonalAuditEntry.newBuilder()

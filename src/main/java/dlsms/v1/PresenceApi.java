@@ -9,9 +9,10 @@ import dlsms.grpc.Replies;
 import dlsms.seat.Scope;
 import dlsms.seat.SeatId;
 import dlsms.service.Gates;
+import dlsms.service.Gateway;
+import dlsms.service.Reservations;
 import dlsms.service.Result;
 import dlsms.service.Screens;
-import dlsms.service.UseCases;
 import dlsms.wire.v1.AreaPresence;
 import dlsms.wire.v1.ArriveRequest;
 import dlsms.wire.v1.ArriveResponse;
@@ -40,22 +41,25 @@ import java.util.Optional;
 /** dlsms.v1.PresenceService. */
 final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
 
-    private final UseCases useCases;
+    private final Gateway gateway;
     private final Screens screens;
+    private final Gates gates;
+    private final Reservations reservations;
+    private final dlsms.service.FreeSeats freeSeats;
     private final ApiKeys programs;
 
-    PresenceApi(UseCases useCases, Access access) {
-        this.useCases = useCases;
-        this.screens = useCases.screens();
+    PresenceApi(Gateway gateway, Screens screens, Gates gates, Reservations reservations, Access access) {
+        this.gateway = gateway;
+        this.screens = screens;
+        this.gates = gates;
+        this.reservations = reservations;
+        this.freeSeats = new dlsms.service.FreeSeats(gateway);
         this.programs = new ApiKeys(access);
     }
 
     @Override
     public void createDeviceKey(CreateDeviceKeyRequest request, StreamObserver<DeviceKey> to) {
-        Instant until = useCases.gateway()
-                .now()
-                .plus(ApiKeys.lifetime(request.getDays()))
-                .truncatedTo(ChronoUnit.SECONDS);
+        Instant until = gateway.now().plus(ApiKeys.lifetime(request.getDays())).truncatedTo(ChronoUnit.SECONDS);
         Replies.send(
                 to,
                 incoming -> kind(request)
@@ -135,7 +139,7 @@ final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
                 to,
                 incoming -> entered.flatMap(isIn -> Convert.instant("time", request.getTime())
                                 .map(time -> new Gates.Report(request.getCard(), time, request.getNumber(), isIn)))
-                        .then(report -> useCases.gates().pass(incoming.call(""), request.getKey(), report)),
+                        .then(report -> gates.pass(incoming.call(""), request.getKey(), report)),
                 effect -> ReportPassageResponse.newBuilder()
                         .setEffect(ReportPassageResponse.Effect.valueOf(effect.name()))
                         .build());
@@ -146,7 +150,7 @@ final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
         var seat = new SeatId(request.getSeatId());
         Replies.send(
                 to,
-                incoming -> useCases.reservations().reportEmpty(incoming.call(""), seat, request.getCode()),
+                incoming -> reservations.reportEmpty(incoming.call(""), seat, request.getCode()),
                 release -> EmptySeatReport.newBuilder()
                         .setReleaseTime(Convert.timestamp(release))
                         .build());
@@ -178,7 +182,7 @@ final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
     public void getFreeSeats(GetFreeSeatsRequest request, StreamObserver<FreeSeats> to) {
         Replies.send(
                 to,
-                incoming -> useCases.freeSeats().now(),
+                incoming -> freeSeats.now(),
                 branches -> FreeSeats.newBuilder()
                         .addAllBranches(messages(branches))
                         .build());

@@ -3,9 +3,9 @@ package dlsms.v1;
 import dlsms.account.Accounts;
 import dlsms.grpc.Replies;
 import dlsms.service.Gateway;
+import dlsms.service.NoticeList;
 import dlsms.service.Result;
 import dlsms.service.StoredData;
-import dlsms.service.UseCases;
 import dlsms.upkeep.AuditLog;
 import dlsms.upkeep.Holdings;
 import dlsms.upkeep.Installation;
@@ -27,9 +27,9 @@ final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase {
     private final Accounts accounts;
     private final Installation installation;
 
-    PrivacyApi(UseCases useCases, AuditLog auditLog, Accounts accounts, Installation installation) {
-        this.gateway = useCases.gateway();
-        this.files = new PersonalFiles(new StoredData(gateway, useCases.noticeList()), auditLog);
+    PrivacyApi(Gateway gateway, NoticeList notices, AuditLog auditLog, Accounts accounts, Installation installation) {
+        this.gateway = gateway;
+        this.files = new PersonalFiles(new StoredData(gateway, notices), auditLog);
         this.accounts = accounts;
         this.installation = installation;
     }

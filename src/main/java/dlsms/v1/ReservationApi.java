@@ -17,7 +17,6 @@ import dlsms.service.Reservations;
 import dlsms.service.Result;
 import dlsms.service.Rooms;
 import dlsms.service.SeveralReservations;
-import dlsms.service.UseCases;
 import dlsms.wire.v1.BatchCreateReservationsRequest;
 import dlsms.wire.v1.BatchCreateReservationsResponse;
 import dlsms.wire.v1.CalendarAddress;
@@ -70,15 +69,15 @@ final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImpl
     private final Accounts accounts;
     private final Rooms rooms;
 
-    ReservationApi(UseCases useCases, Accounts accounts) {
-        this.gateway = useCases.gateway();
-        this.reservations = useCases.reservations();
-        this.several = useCases.severalReservations();
-        this.list = useCases.reservationList();
-        this.calendars = useCases.calendars();
-        this.actions = useCases.seatActions();
+    ReservationApi(Gateway gateway, Reservations reservations, PersonalCalendars calendars, Accounts accounts) {
+        this.gateway = gateway;
+        this.reservations = reservations;
+        this.several = new SeveralReservations(gateway);
+        this.list = new ReservationList(gateway);
+        this.calendars = calendars;
+        this.actions = new dlsms.service.SeatActions(gateway);
         this.accounts = accounts;
-        this.rooms = useCases.rooms();
+        this.rooms = new Rooms(gateway);
     }
 
     @Override

@@ -5,7 +5,6 @@ import dlsms.grpc.Replies;
 import dlsms.seat.ReservationId;
 import dlsms.service.Reservations;
 import dlsms.service.Rooms;
-import dlsms.service.UseCases;
 import dlsms.wire.v1.AnswerInvitationRequest;
 import dlsms.wire.v1.DecideApprovalRequest;
 import dlsms.wire.v1.ListApprovalsRequest;
@@ -24,9 +23,9 @@ final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
     private final Reservations reservations;
     private final Accounts accounts;
 
-    RoomApi(UseCases useCases, Accounts accounts) {
-        this.rooms = useCases.rooms();
-        this.reservations = useCases.reservations();
+    RoomApi(Rooms rooms, Reservations reservations, Accounts accounts) {
+        this.rooms = rooms;
+        this.reservations = reservations;
         this.accounts = accounts;
     }
 

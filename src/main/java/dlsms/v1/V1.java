@@ -4,10 +4,14 @@ import dlsms.account.Access;
 import dlsms.imports.HoursImports;
 import dlsms.imports.Imports;
 import dlsms.imports.ReservationImports;
+import dlsms.messages.MessageQueues;
 import dlsms.service.SeatFeed;
+import dlsms.service.SeatVisitors;
 import dlsms.service.UseCases;
+import dlsms.upkeep.AuditLog;
 import dlsms.upkeep.Backups;
 import dlsms.upkeep.Installation;
+import dlsms.upkeep.SeatStays;
 import dlsms.upkeep.Upkeep;
 import io.grpc.BindableService;
 import java.util.List;
@@ -18,21 +22,34 @@ public final class V1 {
     private V1() {}
 
     public static List<BindableService> services(
-            UseCases useCases, Upkeep upkeep, Backups backups, Access access, SeatFeed feed) {
+            UseCases useCases,
+            Upkeep upkeep,
+            Backups backups,
+            Access access,
+            SeatFeed feed,
+            AuditLog audit,
+            MessageQueues queues) {
+        var stays = new SeatStays(new SeatVisitors(useCases.gateway()), audit);
         return List.of(
                 new AccountApi(access),
                 new AccountEndApi(useCases.gateway()),
                 new LibraryApi(useCases.places()),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
-                new ReservationApi(useCases, access.accounts()),
-                new RoomApi(useCases, access.accounts()),
+                new ReservationApi(
+                        useCases.gateway(), useCases.reservations(), useCases.calendars(), access.accounts()),
+                new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new LoanApi(useCases.loans(), access.accounts()),
                 new AllocationApi(useCases.allocations(), access.accounts()),
-                new PresenceApi(useCases, access),
+                new PresenceApi(
+                        useCases.gateway(), useCases.screens(), useCases.gates(), useCases.reservations(), access),
                 new WaitlistApi(useCases.waitlist(), access.accounts()),
                 new NoticeApi(useCases.noticeList(), access.accounts()),
-                new MessageApi(useCases, access.accounts()),
-                new MessageQueueApi(upkeep.messages()),
+                new MessageApi(
+                        useCases.messageSettings(),
+                        useCases.pushSubscriptions(),
+                        useCases.linkedActions(),
+                        access.accounts()),
+                new MessageQueueApi(queues),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings()),
                 new ImportApi(
@@ -40,12 +57,12 @@ public final class V1 {
                         new HoursImports(useCases.gateway()),
                         new ReservationImports(useCases.gateway())),
                 new ReportApi(useCases.reports()),
-                new AuditApi(upkeep.audit(), upkeep.stays(), access.accounts(), useCases.gateway()::now),
+                new AuditApi(audit, stays, access.accounts(), useCases.gateway()::now),
                 new OperatorApi(upkeep, backups, access.tokens().prints()));
     }
 
     /** The service about personal data, which needs the node's options. */
-    public static BindableService privacy(UseCases useCases, Upkeep upkeep, Access access, Installation installation) {
-        return new PrivacyApi(useCases, upkeep.audit(), access.accounts(), installation);
+    public static BindableService privacy(UseCases useCases, AuditLog audit, Access access, Installation installation) {
+        return new PrivacyApi(useCases.gateway(), useCases.noticeList(), audit, access.accounts(), installation);
     }
 }

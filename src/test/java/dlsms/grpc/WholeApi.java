@@ -19,10 +19,18 @@ public final class WholeApi {
     private WholeApi() {}
 
     public static GrpcApi of(OneNode one, Backups backups, Access access, Gate gate, SeatFeed feed) {
-        var services = new ArrayList<>(OriginalApi.services(one.useCases, one.upkeep, backups, access));
-        services.addAll(V1.services(one.useCases, one.upkeep, backups, access, feed));
+        var services = new ArrayList<>(OriginalApi.services(
+                one.useCases.seats(),
+                one.useCases.reservations(),
+                one.useCases.reservationList(),
+                one.useCases.waitlist(),
+                one.useCases.notices(),
+                one.upkeep,
+                backups,
+                access));
+        services.addAll(V1.services(one.useCases, one.upkeep, backups, access, feed, one.audit, one.messageQueues));
         var config = ServerConfig.read(Map.of(NodeOption.ID, "n1"), Map.of());
-        services.add(V1.privacy(one.useCases, one.upkeep, access, Installations.of(config)));
+        services.add(V1.privacy(one.useCases, one.audit, access, Installations.of(config)));
         return new GrpcApi(access.guard(), one.gateway, gate, services, OriginalApi.probe(one.upkeep.operations()));
     }
 }

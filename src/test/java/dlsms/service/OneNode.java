@@ -38,6 +38,7 @@ import dlsms.storage.Outbox;
 import dlsms.storage.RocksDatabase;
 import dlsms.storage.RocksLogStore;
 import dlsms.storage.SeatStore;
+import dlsms.upkeep.AuditLog;
 import dlsms.upkeep.Bootstrap;
 import dlsms.upkeep.ExpiryScheduler;
 import dlsms.upkeep.LevelRaiser;
@@ -71,6 +72,8 @@ public final class OneNode implements AutoCloseable {
     public final Gateway gateway;
     public final UseCases useCases;
     public final Upkeep upkeep;
+    public final AuditLog audit;
+    public final MessageQueues messageQueues;
     public final Imports imports;
     public final HoursImports hoursImports;
 
@@ -123,12 +126,9 @@ public final class OneNode implements AutoCloseable {
         notices = new NoticeFeed(gateway, new PersonalNotices(new Outbox(database)));
         projection = place.postgres().map(this::projection);
         useCases = UseCases.of(gateway, cache, notices, Optional.of(this::sendCode), Optional.of(notifications));
-        upkeep = Upkeep.of(
-                gateway,
-                new LogTail(log),
-                new OutboxSearch(new Outbox(database)),
-                projection,
-                new MessageQueues(gateway, personalNotices(), Optional.empty()));
+        upkeep = Upkeep.of(gateway, new LogTail(log), projection);
+        audit = new AuditLog(gateway, upkeep.projections(), new OutboxSearch(new Outbox(database)));
+        messageQueues = new MessageQueues(gateway, personalNotices(), Optional.empty());
         imports = new Imports(gateway);
         hoursImports = new HoursImports(gateway);
         sweeper = new ExpiryScheduler(gateway);

@@ -35,6 +35,7 @@ import dlsms.service.Loans;
 import dlsms.service.Reservations;
 import dlsms.service.StoredData;
 import dlsms.service.Waitlist;
+import dlsms.upkeep.AuditLog;
 import dlsms.upkeep.PersonalFiles;
 import dlsms.wire.v1.PersonalData;
 import java.io.IOException;
@@ -128,7 +129,7 @@ class PersonalDataTest {
                 lending(user),
                 new Keeping(0, 0, 0));
         var row = new PersonalAudit(NOW, "Cancelled", PersonalAudit.By.LIBRARY, "text", "reason");
-        var audit = new PersonalFiles.Audit(true, new PersonalAudit.Rows(List.of(row), true));
+        var audit = new AuditLog.PersonalRows(true, new PersonalAudit.Rows(List.of(row), true));
         data = PersonalDataMessages.of(new PersonalFiles.File(found, audit), NOW);
     }
 
