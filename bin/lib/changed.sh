@@ -13,8 +13,8 @@ changed_packages() {
   {
     printf '%s\n' arch release
     { git diff --name-only --no-renames "$1"; git ls-files --others --exclude-standard; } | sed -En '
-      s@^src/(main|test)/java/dlsms/([^/]+)/.*@\2@p
-      s@^src/main/resources/dlsms/pages/.*@http@p
+      s@^src/(main|test)/java/dlsms/(.+)/[^/]+$@\2@p
+      s@^src/main/resources/dlsms/pages/.*@pages@p
       s@^(nginx[.]conf|compose/.*)@front@p
       s@^bin/.*@process@p
       s@^(src/.*|proto/.*|pom[.]xml)@*@p'
@@ -24,9 +24,9 @@ changed_packages() {
 # The sources that the tests with a tag depend on.
 declare -A sources_of=(
   [upgrade]="pom.xml proto src/main/resources/dlsms/projection src/test/java/dlsms/process $(echo \
-    src/main/java/dlsms/{codec,hours,lot,node,projection,raft,rules,seat,server,statemachine,storage,time,transport,upkeep})"
+    src/main/java/dlsms/{core,engine,feature/cluster,integration/projection,server})"
   [packaging]="pom.xml bin/package bin/lib/deb.sh bin/lib/run.sh package compose/image $(echo \
-    src/main/java/dlsms/{cli,imports,server,sheet}) src/test/java/dlsms/process/PackageIT.java"
+    src/main/java/dlsms/{cli,feature/imports,integration/sheet,server}) src/test/java/dlsms/process/PackageIT.java"
 )
 
 # Prints the name of the file that records a successful run of a tag's tests with the current sources. Fails if it can't

@@ -1,9 +1,9 @@
 package dlsms.cli;
 
+import dlsms.net.tls.Authority;
 import dlsms.server.ExitCode;
 import dlsms.server.FatalCondition;
 import dlsms.server.ServerConfig;
-import dlsms.tls.Authority;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

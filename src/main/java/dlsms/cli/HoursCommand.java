@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
 import dlsms.client.LibraryClient;
-import dlsms.hours.ClockTime;
+import dlsms.core.hours.ClockTime;
 import dlsms.server.ExitCode;
 import dlsms.wire.v1.ImportServiceGrpc;
 import dlsms.wire.v1.ListOpenDaysRequest;

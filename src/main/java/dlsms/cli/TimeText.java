@@ -1,7 +1,7 @@
 package dlsms.cli;
 
 import com.google.protobuf.Timestamp;
-import dlsms.seat.Times;
+import dlsms.core.seat.value.Times;
 import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;

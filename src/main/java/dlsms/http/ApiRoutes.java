@@ -2,12 +2,12 @@ package dlsms.http;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dlsms.grpc.DirectCalls;
-import dlsms.seat.Times;
+import dlsms.core.seat.value.Times;
 import dlsms.service.Failure;
 import dlsms.service.Problem;
 import dlsms.service.Result;
 import dlsms.service.WallClocks;
+import dlsms.service.grpc.DirectCalls;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;

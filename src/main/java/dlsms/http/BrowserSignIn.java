@@ -1,13 +1,13 @@
 package dlsms.http;
 
 import com.google.protobuf.Message;
-import dlsms.account.LogIns;
-import dlsms.auth.ConfirmationTokens;
-import dlsms.auth.Person;
-import dlsms.gate.CallerAddress;
-import dlsms.grpc.DirectCalls;
-import dlsms.seat.Refusal;
+import dlsms.core.seat.Refusal;
+import dlsms.feature.account.LogIns;
+import dlsms.integration.auth.ConfirmationTokens;
+import dlsms.integration.auth.Person;
+import dlsms.net.gate.CallerAddress;
 import dlsms.service.CallOrigin;
+import dlsms.service.grpc.DirectCalls;
 import dlsms.wire.v1.AccountServiceGrpc;
 import dlsms.wire.v1.CreateSessionRequest;
 import dlsms.wire.v1.Session;

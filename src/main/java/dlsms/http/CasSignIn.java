@@ -1,8 +1,8 @@
 package dlsms.http;
 
-import dlsms.account.Access;
-import dlsms.auth.CasServer;
-import dlsms.seat.UserId;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.account.Access;
+import dlsms.integration.auth.CasServer;
 import dlsms.service.Call;
 import dlsms.wire.v1.Session;
 import io.vertx.core.http.HttpServerRequest;

@@ -8,7 +8,7 @@ import com.google.protobuf.FieldMask;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Durations;
 import com.google.protobuf.util.FieldMaskUtil;
-import dlsms.seat.Times;
+import dlsms.core.seat.value.Times;
 import java.math.BigDecimal;
 import java.text.ParseException;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import com.google.api.AnnotationsProto;
 import com.google.api.HttpRule;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
-import dlsms.api.PublicApi;
+import dlsms.service.methods.PublicApi;
 import dlsms.wire.v1.MethodRule;
 import dlsms.wire.v1.MethodRuleProto;
 import io.vertx.core.http.HttpMethod;

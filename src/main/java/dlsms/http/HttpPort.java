@@ -1,10 +1,10 @@
 package dlsms.http;
 
-import dlsms.account.Access;
-import dlsms.gate.Gate;
-import dlsms.gate.Permit;
-import dlsms.grpc.DirectCalls;
+import dlsms.feature.account.Access;
+import dlsms.net.gate.Gate;
+import dlsms.net.gate.Permit;
 import dlsms.service.WallClocks;
+import dlsms.service.grpc.DirectCalls;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;

@@ -1,7 +1,7 @@
 package dlsms.http;
 
 import com.google.protobuf.Message;
-import dlsms.auth.ConfirmationTokens;
+import dlsms.integration.auth.ConfirmationTokens;
 import dlsms.wire.v1.CreateSessionRequest;
 import io.vertx.core.http.Cookie;
 import io.vertx.ext.web.RoutingContext;

@@ -1,10 +1,10 @@
 package dlsms.http;
 
 import com.google.protobuf.Message;
-import dlsms.grpc.DirectCalls;
-import dlsms.grpc.IdentityCache;
 import dlsms.service.CallGuard;
 import dlsms.service.CallTerms;
+import dlsms.service.grpc.DirectCalls;
+import dlsms.service.grpc.IdentityCache;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,8 +1,8 @@
 package dlsms.http;
 
-import dlsms.auth.Person;
-import dlsms.auth.SignInProxy;
-import dlsms.auth.UniversityAccounts.Refused;
+import dlsms.integration.auth.Person;
+import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.UniversityAccounts.Refused;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;

@@ -1,8 +1,8 @@
 package dlsms.http;
 
-import dlsms.gate.Gate;
-import dlsms.gate.Limit;
-import dlsms.gate.Permit;
+import dlsms.net.gate.Gate;
+import dlsms.net.gate.Limit;
+import dlsms.net.gate.Permit;
 import dlsms.service.CallOrigin;
 import dlsms.service.Failure;
 import dlsms.service.Problem;

@@ -2,8 +2,8 @@ package dlsms.http;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import dlsms.seat.ReservationId;
-import dlsms.seat.SeatId;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
 import dlsms.service.WallClocks;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dlsms.http;
 
-import dlsms.auth.Tokens;
+import dlsms.integration.auth.Tokens;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.UnaryOperator;

@@ -1,7 +1,7 @@
 package dlsms.http;
 
 import com.google.protobuf.Message;
-import dlsms.auth.Tokens;
+import dlsms.integration.auth.Tokens;
 import dlsms.wire.v1.CreateSessionRequest;
 import dlsms.wire.v1.DeleteSessionRequest;
 import dlsms.wire.v1.RedeemCodeRequest;

@@ -1,8 +1,8 @@
 package dlsms.http;
 
-import dlsms.account.Access;
-import dlsms.auth.UniversityAccounts;
-import dlsms.grpc.DirectCalls;
+import dlsms.feature.account.Access;
+import dlsms.integration.auth.UniversityAccounts;
+import dlsms.service.grpc.DirectCalls;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;

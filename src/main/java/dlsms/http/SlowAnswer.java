@@ -1,7 +1,7 @@
 package dlsms.http;
 
 import com.google.protobuf.Message;
-import dlsms.grpc.DirectCalls;
+import dlsms.service.grpc.DirectCalls;
 import io.vertx.core.Context;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;

@@ -1,6 +1,6 @@
 package dlsms.http;
 
-import dlsms.auth.ActionLinks;
+import dlsms.integration.auth.ActionLinks;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

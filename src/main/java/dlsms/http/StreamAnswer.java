@@ -2,8 +2,8 @@ package dlsms.http;
 
 import com.google.api.HttpBody;
 import com.google.protobuf.Message;
-import dlsms.grpc.DirectCalls;
-import dlsms.grpc.IdentityCache;
+import dlsms.service.grpc.DirectCalls;
+import dlsms.service.grpc.IdentityCache;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

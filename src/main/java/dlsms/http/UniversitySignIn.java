@@ -1,9 +1,9 @@
 package dlsms.http;
 
-import dlsms.auth.UniversityAccounts;
-import dlsms.auth.UniversityAccounts.PasswordAgain;
-import dlsms.auth.UniversityAccounts.Visit;
-import dlsms.auth.UniversityAccounts.Visitor;
+import dlsms.integration.auth.UniversityAccounts;
+import dlsms.integration.auth.UniversityAccounts.PasswordAgain;
+import dlsms.integration.auth.UniversityAccounts.Visit;
+import dlsms.integration.auth.UniversityAccounts.Visitor;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

@@ -1,8 +1,8 @@
 package dlsms.http;
 
-import dlsms.auth.Tokens;
-import dlsms.auth.UniversityAccounts;
-import dlsms.auth.UniversityAccounts.PasswordAgain;
+import dlsms.integration.auth.Tokens;
+import dlsms.integration.auth.UniversityAccounts;
+import dlsms.integration.auth.UniversityAccounts.PasswordAgain;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.ext.web.Router;

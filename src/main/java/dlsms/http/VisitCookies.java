@@ -1,7 +1,7 @@
 package dlsms.http;
 
-import dlsms.auth.UniversityAccounts;
-import dlsms.auth.UniversityAccounts.Visit;
+import dlsms.integration.auth.UniversityAccounts;
+import dlsms.integration.auth.UniversityAccounts.Visit;
 import io.vertx.core.http.Cookie;
 import io.vertx.core.http.CookieSameSite;
 import io.vertx.core.http.HttpServerRequest;

@@ -1,9 +1,9 @@
 package dlsms.original;
 
-import dlsms.account.Accounts;
-import dlsms.account.LogIns;
-import dlsms.grpc.Replies;
+import dlsms.feature.account.Accounts;
+import dlsms.feature.account.LogIns;
 import dlsms.service.Result;
+import dlsms.service.grpc.Replies;
 import dlsms.wire.library.AuthServiceGrpc;
 import dlsms.wire.library.LoginRequest;
 import dlsms.wire.library.LoginResponse;

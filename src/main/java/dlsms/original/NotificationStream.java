@@ -1,11 +1,11 @@
 package dlsms.original;
 
-import dlsms.seat.NoticeId;
-import dlsms.seat.PersonalNotice;
-import dlsms.seat.SeatId;
-import dlsms.seat.Times;
-import dlsms.seat.UserId;
-import dlsms.service.NoticeFeed;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Times;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.notices.NoticeFeed;
 import dlsms.wire.library.Notification;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Optional;

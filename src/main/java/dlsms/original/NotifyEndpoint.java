@@ -1,10 +1,10 @@
 package dlsms.original;
 
-import dlsms.grpc.Replies;
-import dlsms.seat.SeatId;
-import dlsms.seat.WaitlistId;
-import dlsms.service.NoticeFeed;
-import dlsms.service.Waitlist;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.feature.notices.NoticeFeed;
+import dlsms.feature.reservations.Waitlist;
+import dlsms.service.grpc.Replies;
 import dlsms.wire.library.AddToWaitlistRequest;
 import dlsms.wire.library.AddToWaitlistResponse;
 import dlsms.wire.library.GetUserWaitlistRequest;

@@ -1,7 +1,7 @@
 package dlsms.original;
 
-import dlsms.grpc.Replies;
-import dlsms.upkeep.Operations;
+import dlsms.feature.cluster.Operations;
+import dlsms.service.grpc.Replies;
 import dlsms.wire.library.OperationRequest;
 import dlsms.wire.library.OperationResponse;
 import dlsms.wire.library.OperationServiceGrpc;

@@ -1,22 +1,22 @@
 package dlsms.original;
 
-import dlsms.account.Access;
-import dlsms.account.Accounts;
-import dlsms.auth.TokenKeyFingerprints;
-import dlsms.grpc.BackupStream;
-import dlsms.grpc.Replies;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.Times;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Times;
+import dlsms.feature.account.Access;
+import dlsms.feature.account.Accounts;
+import dlsms.feature.cluster.BackupStreamApi;
+import dlsms.feature.cluster.Backups;
+import dlsms.feature.cluster.ClusterView;
+import dlsms.feature.cluster.Members;
+import dlsms.feature.cluster.Projections;
+import dlsms.feature.cluster.Retentions;
+import dlsms.feature.cluster.StateTime;
+import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.seats.Seats;
+import dlsms.integration.auth.TokenKeyFingerprints;
 import dlsms.service.Call;
 import dlsms.service.Result;
-import dlsms.service.Seats;
-import dlsms.upkeep.Backups;
-import dlsms.upkeep.ClusterView;
-import dlsms.upkeep.Members;
-import dlsms.upkeep.Projections;
-import dlsms.upkeep.Retentions;
-import dlsms.upkeep.StateTime;
-import dlsms.upkeep.Upkeep;
+import dlsms.service.grpc.Replies;
 import dlsms.wire.library.AddSeatRequest;
 import dlsms.wire.library.AddSeatResponse;
 import dlsms.wire.library.AddStaffRequest;
@@ -142,7 +142,7 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
 
     @Override
     public void backup(BackupRequest request, StreamObserver<BackupPiece> to) {
-        BackupStream.send(to, data -> BackupPiece.newBuilder().setData(data).build(), backups);
+        BackupStreamApi.send(to, data -> BackupPiece.newBuilder().setData(data).build(), backups);
     }
 
     @Override

@@ -1,14 +1,14 @@
 package dlsms.original;
 
-import dlsms.account.Access;
-import dlsms.service.NoticeFeed;
-import dlsms.service.ReservationList;
-import dlsms.service.Reservations;
-import dlsms.service.Seats;
-import dlsms.service.Waitlist;
-import dlsms.upkeep.Backups;
-import dlsms.upkeep.Operations;
-import dlsms.upkeep.Upkeep;
+import dlsms.feature.account.Access;
+import dlsms.feature.cluster.Backups;
+import dlsms.feature.cluster.Operations;
+import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.notices.NoticeFeed;
+import dlsms.feature.reservations.ReservationList;
+import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.Waitlist;
+import dlsms.feature.seats.Seats;
 import io.grpc.BindableService;
 import java.util.List;
 

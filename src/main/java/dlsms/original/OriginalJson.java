@@ -5,7 +5,7 @@ import com.google.gson.stream.JsonWriter;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
-import dlsms.seat.Times;
+import dlsms.core.seat.value.Times;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.time.Instant;

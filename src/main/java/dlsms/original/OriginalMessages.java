@@ -1,15 +1,15 @@
 package dlsms.original;
 
-import dlsms.seat.SeatId;
-import dlsms.seat.Slot;
-import dlsms.seat.Times;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.Times;
+import dlsms.feature.cluster.ClusterView;
+import dlsms.feature.cluster.Members;
+import dlsms.feature.cluster.NodeStatus;
+import dlsms.feature.reservations.Reservations;
+import dlsms.feature.seats.Seats;
 import dlsms.service.ReleaseName;
-import dlsms.service.Reservations;
-import dlsms.service.Seats;
 import dlsms.service.Voters;
-import dlsms.upkeep.ClusterView;
-import dlsms.upkeep.Members;
-import dlsms.upkeep.NodeStatus;
 import dlsms.wire.library.Branch;
 import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.library.LogLine;
@@ -30,7 +30,7 @@ final class OriginalMessages {
     private OriginalMessages() {}
 
     static Seat seat(Seats.SeatView view) {
-        dlsms.seat.Seat seat = view.seat();
+        dlsms.core.seat.Seat seat = view.seat();
         // The original knows no loans. Somebody has a lent seat, and it is not broken.
         Seats.Status status = view.status() == Seats.Status.LENT ? Seats.Status.OCCUPIED : view.status();
         return Seat.newBuilder()
@@ -53,7 +53,7 @@ final class OriginalMessages {
                 .build();
     }
 
-    static TakenTime taken(Slot slot, dlsms.seat.Reservation.Status status) {
+    static TakenTime taken(Slot slot, dlsms.core.seat.Reservation.Status status) {
         return TakenTime.newBuilder()
                 .setStartTime(Times.format(slot.start()))
                 .setEndTime(Times.format(slot.end()))
@@ -61,7 +61,7 @@ final class OriginalMessages {
                 .build();
     }
 
-    static Reservation reservation(dlsms.seat.Reservation reservation) {
+    static Reservation reservation(dlsms.core.seat.Reservation reservation) {
         return Reservation.newBuilder()
                 .setId(reservation.id().value())
                 .setUserId(reservation.user().value())
@@ -94,7 +94,7 @@ final class OriginalMessages {
                 .build();
     }
 
-    static WaitlistEntry entry(dlsms.seat.WaitlistEntry entry) {
+    static WaitlistEntry entry(dlsms.core.seat.WaitlistEntry entry) {
         var message = WaitlistEntry.newBuilder()
                 .setId(entry.id().value())
                 .setUserId(entry.user().value())

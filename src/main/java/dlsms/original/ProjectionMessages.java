@@ -1,6 +1,6 @@
 package dlsms.original;
 
-import dlsms.projection.VerificationReport;
+import dlsms.integration.projection.VerificationReport;
 import dlsms.wire.library.ProjectionStatus;
 import dlsms.wire.library.VerifyProjectionResponse;
 import java.util.Locale;
@@ -10,7 +10,7 @@ final class ProjectionMessages {
 
     private ProjectionMessages() {}
 
-    static ProjectionStatus status(dlsms.projection.ProjectionStatus status) {
+    static ProjectionStatus status(dlsms.integration.projection.ProjectionStatus status) {
         var message = ProjectionStatus.newBuilder()
                 .setState(status.state().name().toLowerCase(Locale.ROOT))
                 .setDatabase(status.database())

@@ -1,7 +1,7 @@
 package dlsms.original;
 
-import dlsms.grpc.Replies;
-import dlsms.upkeep.Operations;
+import dlsms.feature.cluster.Operations;
+import dlsms.service.grpc.Replies;
 import dlsms.wire.raft.OperationRequest;
 import dlsms.wire.raft.OperationResponse;
 import dlsms.wire.raft.RaftServiceGrpc;

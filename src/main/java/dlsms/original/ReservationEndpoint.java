@@ -1,10 +1,10 @@
 package dlsms.original;
 
-import dlsms.grpc.Replies;
-import dlsms.seat.ReservationId;
-import dlsms.seat.SeatId;
-import dlsms.service.ReservationList;
-import dlsms.service.Reservations;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.feature.reservations.ReservationList;
+import dlsms.feature.reservations.Reservations;
+import dlsms.service.grpc.Replies;
 import dlsms.wire.library.CancelReservationRequest;
 import dlsms.wire.library.CancelReservationResponse;
 import dlsms.wire.library.CheckInRequest;

@@ -1,13 +1,13 @@
 package dlsms.original;
 
-import dlsms.grpc.IdentityCache;
-import dlsms.grpc.Replies;
-import dlsms.seat.Reservation;
-import dlsms.seat.SeatId;
-import dlsms.seat.Slot;
-import dlsms.seat.Times;
-import dlsms.service.SeatTimes;
-import dlsms.service.Seats;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.Times;
+import dlsms.feature.seats.SeatTimes;
+import dlsms.feature.seats.Seats;
+import dlsms.service.grpc.IdentityCache;
+import dlsms.service.grpc.Replies;
 import dlsms.wire.library.CheckAvailabilityRequest;
 import dlsms.wire.library.CheckAvailabilityResponse;
 import dlsms.wire.library.GetBranchesRequest;

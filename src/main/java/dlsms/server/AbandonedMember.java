@@ -1,7 +1,7 @@
 package dlsms.server;
 
-import dlsms.storage.RocksDatabase;
-import dlsms.transport.PeerLinks;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.engine.transport.PeerLinks;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;

@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.cache.CacheFigures;
+import dlsms.integration.cache.CacheFigures;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

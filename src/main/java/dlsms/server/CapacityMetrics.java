@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.seat.Capacity;
+import dlsms.core.seat.state.Capacity;
+import dlsms.feature.account.AccountUpkeep;
+import dlsms.feature.loans.LoanBacklog;
 import dlsms.service.Gateway;
-import dlsms.upkeep.AccountUpkeep;
-import dlsms.upkeep.LoanBacklog;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;

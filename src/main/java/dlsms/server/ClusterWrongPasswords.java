@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.ldap.WrongPasswords;
-import dlsms.node.Node;
-import dlsms.raft.NodeId;
-import dlsms.transport.AttemptCounts;
-import dlsms.transport.PeerLinks;
+import dlsms.engine.node.Node;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.transport.AttemptCounts;
+import dlsms.engine.transport.PeerLinks;
+import dlsms.integration.ldap.WrongPasswords;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

@@ -1,16 +1,16 @@
 package dlsms.server;
 
-import dlsms.auth.PasswordUse;
-import dlsms.auth.UniversityClaims;
-import dlsms.auth.UniversityClient;
-import dlsms.cache.RedisAddress;
-import dlsms.gate.TrustedProxies;
-import dlsms.messages.PushServices;
-import dlsms.messages.WebhookSettings;
-import dlsms.projection.PostgresUrl;
-import dlsms.raft.NodeId;
-import dlsms.tls.FrontCertificate;
-import dlsms.tls.ServerTrust;
+import dlsms.engine.raft.NodeId;
+import dlsms.feature.messages.PushServices;
+import dlsms.feature.messages.WebhookSettings;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.integration.auth.UniversityClient;
+import dlsms.integration.cache.RedisAddress;
+import dlsms.integration.projection.PostgresUrl;
+import dlsms.net.gate.TrustedProxies;
+import dlsms.net.tls.FrontCertificate;
+import dlsms.net.tls.ServerTrust;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dlsms.server;
 
-import dlsms.node.DiskException;
-import dlsms.storage.FolderOwner;
+import dlsms.core.storage.FolderOwner;
+import dlsms.engine.node.DiskException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

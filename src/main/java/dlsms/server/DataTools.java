@@ -1,15 +1,15 @@
 package dlsms.server;
 
-import dlsms.codec.CommandCodec;
-import dlsms.codec.CorruptDataException;
-import dlsms.raft.NodeId;
-import dlsms.storage.AppliedState;
-import dlsms.storage.BackupInfo;
-import dlsms.storage.BackupReader;
-import dlsms.storage.FolderVerification;
-import dlsms.storage.LaterErasures;
-import dlsms.storage.Restore;
-import dlsms.storage.WrongDataFolderException;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.BackupInfo;
+import dlsms.core.storage.BackupReader;
+import dlsms.core.storage.FolderVerification;
+import dlsms.core.storage.LaterErasures;
+import dlsms.core.storage.Restore;
+import dlsms.core.storage.WrongDataFolderException;
+import dlsms.engine.raft.NodeId;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

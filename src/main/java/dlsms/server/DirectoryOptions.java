@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.ldap.DirectorySettings;
+import dlsms.integration.ldap.DirectorySettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

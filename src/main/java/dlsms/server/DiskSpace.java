@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.raft.DiskHealth;
+import dlsms.engine.raft.DiskHealth;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dlsms.server;
 
-import dlsms.seat.SeatCommand;
-import dlsms.seat.User;
-import dlsms.seat.UserId;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.storage.LaterErasures;
 import dlsms.service.Call;
 import dlsms.service.Gateway;
 import dlsms.service.Result;
-import dlsms.statemachine.SeatAnswer;
-import dlsms.storage.LaterErasures;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

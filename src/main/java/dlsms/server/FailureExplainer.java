@@ -1,12 +1,12 @@
 package dlsms.server;
 
-import dlsms.codec.CorruptDataException;
-import dlsms.node.DiskException;
-import dlsms.node.NodeTooOldException;
-import dlsms.raft.LogDivergedException;
-import dlsms.storage.DataFolderLockedException;
-import dlsms.storage.WrongDataFolderException;
-import dlsms.upkeep.StateDiffersException;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.storage.DataFolderLockedException;
+import dlsms.core.storage.WrongDataFolderException;
+import dlsms.engine.node.DiskException;
+import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.raft.LogDivergedException;
+import dlsms.feature.cluster.StateDiffersException;
 import java.util.concurrent.CompletionException;
 
 /** Converts exceptions to conditions with exit codes. */

@@ -1,12 +1,12 @@
 package dlsms.server;
 
-import dlsms.codec.Levels;
-import dlsms.raft.Membership;
-import dlsms.seat.Cluster;
-import dlsms.transport.DiscoveryOutcome;
-import dlsms.transport.IoLoop;
-import dlsms.transport.MemberDiscovery;
-import dlsms.transport.TransportSettings;
+import dlsms.core.codec.Levels;
+import dlsms.core.seat.Cluster;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.transport.DiscoveryOutcome;
+import dlsms.engine.transport.IoLoop;
+import dlsms.engine.transport.MemberDiscovery;
+import dlsms.engine.transport.TransportSettings;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;

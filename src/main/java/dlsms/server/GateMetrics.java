@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.auth.AttemptLimiter;
-import dlsms.gate.Limit;
-import dlsms.gate.Permits;
-import dlsms.grpc.GrpcApi;
+import dlsms.integration.auth.AttemptLimiter;
+import dlsms.net.gate.Limit;
+import dlsms.net.gate.Permits;
+import dlsms.service.grpc.GrpcApi;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

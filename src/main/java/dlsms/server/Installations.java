@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.auth.PasswordUse;
-import dlsms.auth.SignInCheck;
-import dlsms.messages.MailSettings;
-import dlsms.storage.SeatStore;
-import dlsms.upkeep.Installation;
+import dlsms.core.storage.SeatStore;
+import dlsms.feature.messages.MailSettings;
+import dlsms.feature.privacy.Installation;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.SignInCheck;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
-import dlsms.storage.StoppedNode;
+import dlsms.core.storage.StoppedNode;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.node.Node;
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftStatus;
-import dlsms.raft.RaftStatus.PeerStatus;
+import dlsms.engine.node.Node;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftStatus;
+import dlsms.engine.raft.RaftStatus.PeerStatus;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dlsms.server;
 
-import dlsms.messages.MailSettings;
-import dlsms.tls.ServerTrust;
+import dlsms.feature.messages.MailSettings;
+import dlsms.net.tls.ServerTrust;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;

@@ -2,9 +2,9 @@ package dlsms.server;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import dlsms.messages.BounceMailbox;
-import dlsms.messages.MailSender;
-import dlsms.messages.MailSettings;
+import dlsms.feature.messages.BounceMailbox;
+import dlsms.feature.messages.MailSender;
+import dlsms.feature.messages.MailSettings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

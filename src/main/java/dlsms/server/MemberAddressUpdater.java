@@ -1,12 +1,12 @@
 package dlsms.server;
 
-import dlsms.node.Deadline;
-import dlsms.node.Node;
-import dlsms.raft.Member;
-import dlsms.raft.MemberChange;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
-import dlsms.transport.PeerLinks;
+import dlsms.engine.node.Deadline;
+import dlsms.engine.node.Node;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.MemberChange;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.transport.PeerLinks;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.node.Node;
+import dlsms.engine.node.Node;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

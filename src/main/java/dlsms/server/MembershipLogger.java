@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.node.Node;
-import dlsms.raft.Member;
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftStatus;
+import dlsms.engine.node.Node;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftStatus;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.messages.BounceReader;
-import dlsms.messages.Delivery;
-import dlsms.messages.MessageCounts;
-import dlsms.seat.MessageChannel;
-import dlsms.statemachine.SeatMachine;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.feature.messages.BounceReader;
+import dlsms.feature.messages.Delivery;
+import dlsms.feature.messages.MessageCounts;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,15 +1,15 @@
 package dlsms.server;
 
-import dlsms.node.Node;
-import dlsms.node.NodeCounters;
-import dlsms.node.NodeCounters.Upkeep;
-import dlsms.node.NodePressure;
-import dlsms.raft.Membership;
+import dlsms.core.statemachine.PresenceWatch;
+import dlsms.core.storage.Outbox;
+import dlsms.engine.node.Node;
+import dlsms.engine.node.NodeCounters;
+import dlsms.engine.node.NodeCounters.Upkeep;
+import dlsms.engine.node.NodePressure;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.transport.PeerLinks;
+import dlsms.engine.transport.SnapshotTraffic;
 import dlsms.service.ReleaseName;
-import dlsms.statemachine.PresenceWatch;
-import dlsms.storage.Outbox;
-import dlsms.transport.PeerLinks;
-import dlsms.transport.SnapshotTraffic;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Timer;

@@ -1,11 +1,11 @@
 package dlsms.server;
 
-import dlsms.auth.CasServer;
-import dlsms.auth.SignInProxy;
-import dlsms.auth.UniversityClaims;
-import dlsms.auth.UniversityClient;
-import dlsms.gate.TrustedProxies;
-import dlsms.messages.PushServices;
+import dlsms.feature.messages.PushServices;
+import dlsms.integration.auth.CasServer;
+import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.integration.auth.UniversityClient;
+import dlsms.net.gate.TrustedProxies;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package dlsms.server;
 
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.tls.FrontCertificate;
-import dlsms.tls.KeyAndCertificates;
-import dlsms.tls.SecurePorts;
-import dlsms.tls.TlsFolder;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.net.tls.FrontCertificate;
+import dlsms.net.tls.KeyAndCertificates;
+import dlsms.net.tls.SecurePorts;
+import dlsms.net.tls.TlsFolder;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

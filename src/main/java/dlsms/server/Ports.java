@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.gate.Gate;
+import dlsms.engine.transport.PeerServer;
 import dlsms.http.HttpPort;
-import dlsms.tls.KeyAndCertificates;
-import dlsms.transport.PeerServer;
+import dlsms.net.gate.Gate;
+import dlsms.net.tls.KeyAndCertificates;
 import io.grpc.Server;
 import java.io.IOException;
 import java.util.Locale;

@@ -1,14 +1,14 @@
 package dlsms.server;
 
-import dlsms.node.Node;
-import dlsms.projection.PostgresUrl;
-import dlsms.projection.Projection;
-import dlsms.projection.ProjectionLimits;
-import dlsms.projection.Source;
-import dlsms.seat.Cluster;
-import dlsms.seat.Level;
-import dlsms.storage.ConsistentView;
-import dlsms.storage.Outbox;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.value.Level;
+import dlsms.core.storage.ConsistentView;
+import dlsms.core.storage.Outbox;
+import dlsms.engine.node.Node;
+import dlsms.integration.projection.PostgresUrl;
+import dlsms.integration.projection.Projection;
+import dlsms.integration.projection.ProjectionLimits;
+import dlsms.integration.projection.Source;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;

@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.projection.Projection;
-import dlsms.projection.ProjectionFigures;
-import dlsms.projection.ProjectionState;
-import dlsms.projection.ProjectionStatus;
+import dlsms.integration.projection.Projection;
+import dlsms.integration.projection.ProjectionFigures;
+import dlsms.integration.projection.ProjectionState;
+import dlsms.integration.projection.ProjectionStatus;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;

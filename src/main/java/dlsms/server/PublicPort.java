@@ -1,9 +1,9 @@
 package dlsms.server;
 
-import dlsms.grpc.GrpcApi;
-import dlsms.grpc.GrpcLimits;
-import dlsms.grpc.Gzip;
-import dlsms.transport.IoLoop;
+import dlsms.engine.transport.IoLoop;
+import dlsms.service.grpc.GrpcApi;
+import dlsms.service.grpc.GrpcLimits;
+import dlsms.service.grpc.Gzip;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.seat.Level;
+import dlsms.core.seat.value.Level;
 import dlsms.service.ReleaseName;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.cache.AnswerCache;
-import dlsms.cache.CacheSettings;
-import dlsms.cache.RedisAddress;
-import dlsms.service.SeatList;
-import dlsms.service.SeatListCodec;
+import dlsms.feature.seats.SeatList;
+import dlsms.feature.seats.SeatListCodec;
+import dlsms.integration.cache.AnswerCache;
+import dlsms.integration.cache.CacheSettings;
+import dlsms.integration.cache.RedisAddress;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.slf4j.Logger;

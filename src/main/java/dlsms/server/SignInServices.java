@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.auth.CasServer;
-import dlsms.auth.SignInProxy;
-import dlsms.auth.UniversityClaims;
-import dlsms.gate.TrustedProxies;
-import dlsms.tls.ServerTrust;
+import dlsms.integration.auth.CasServer;
+import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.net.gate.TrustedProxies;
+import dlsms.net.tls.ServerTrust;
 import java.net.URI;
 import java.util.Optional;
 import java.util.regex.Pattern;

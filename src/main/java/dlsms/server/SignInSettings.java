@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.account.Access;
-import dlsms.auth.SignInCheck;
-import dlsms.auth.UniversityAccounts;
-import dlsms.ldap.UniversityDirectory;
-import dlsms.ldap.WrongPasswords;
+import dlsms.feature.account.Access;
+import dlsms.integration.auth.SignInCheck;
+import dlsms.integration.auth.UniversityAccounts;
+import dlsms.integration.ldap.UniversityDirectory;
+import dlsms.integration.ldap.WrongPasswords;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

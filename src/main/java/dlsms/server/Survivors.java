@@ -1,10 +1,10 @@
 package dlsms.server;
 
-import dlsms.raft.LogPosition;
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
-import dlsms.storage.StoppedNode;
+import dlsms.core.storage.StoppedNode;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

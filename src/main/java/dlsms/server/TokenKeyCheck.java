@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.auth.TokenKeyFingerprints;
+import dlsms.integration.auth.TokenKeyFingerprints;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.slf4j.Logger;

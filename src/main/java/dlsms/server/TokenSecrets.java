@@ -1,6 +1,6 @@
 package dlsms.server;
 
-import dlsms.seat.Cluster;
+import dlsms.core.seat.Cluster;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

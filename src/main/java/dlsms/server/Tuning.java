@@ -1,14 +1,14 @@
 package dlsms.server;
 
-import dlsms.auth.TokenKeyFingerprints;
-import dlsms.node.NodeSettings;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftSettings;
-import dlsms.seat.Cluster;
-import dlsms.transport.PeerMetadata;
-import dlsms.transport.TransportSettings;
-import dlsms.transport.TransportSettings.SnapshotLimits;
+import dlsms.core.seat.Cluster;
+import dlsms.engine.node.NodeSettings;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftSettings;
+import dlsms.engine.transport.PeerMetadata;
+import dlsms.engine.transport.TransportSettings;
+import dlsms.engine.transport.TransportSettings.SnapshotLimits;
+import dlsms.integration.auth.TokenKeyFingerprints;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;

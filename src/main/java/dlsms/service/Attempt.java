@@ -1,24 +1,24 @@
 package dlsms.service;
 
-import dlsms.rules.SeatRules;
-import dlsms.seat.Actor;
-import dlsms.seat.Outcome;
-import dlsms.seat.Refusal;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.SeatState;
+import dlsms.core.rules.SeatRules;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** What would become of a command now. @param refused absent: it would be accepted */
-record Attempt(SeatCommand command, Optional<Failure> refused) {
+public record Attempt(SeatCommand command, Optional<Failure> refused) {
 
     /**
      * Returns the first of these commands that lacks at most a proof of presence, or else the first one with its
      * refusal. Changes nothing.
      */
-    static Attempt firstPossible(
+    public static Attempt firstPossible(
             Gateway gateway, SeatState state, Actor actor, Instant now, List<? extends SeatCommand> commands) {
         var rules = new SeatRules(gateway.machine().policy());
         Optional<Attempt> first = Optional.empty();
@@ -37,7 +37,7 @@ record Attempt(SeatCommand command, Optional<Failure> refused) {
     }
 
     /** Whether it would be accepted, at least with a proof of presence. The rules check that last. */
-    boolean lacksAtMostProof() {
+    public boolean lacksAtMostProof() {
         return refused.stream()
                 .allMatch(failure -> failure instanceof Failure.Rejected(Outcome.Rejected why)
                         && Set.of(Refusal.NETWORK_NEEDED, Refusal.CODE_NEEDED, Refusal.DESK_NEEDED)

@@ -1,10 +1,10 @@
 package dlsms.service;
 
-import dlsms.gate.CallerAddress;
-import dlsms.node.Clock;
-import dlsms.node.Deadline;
-import dlsms.seat.Actor;
-import dlsms.seat.User;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.User;
+import dlsms.engine.node.Clock;
+import dlsms.engine.node.Deadline;
+import dlsms.net.gate.CallerAddress;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -53,7 +53,7 @@ public record Call(
     }
 
     /** The same, by somebody else. */
-    Call by(Actor other) {
+    public Call by(Actor other) {
         return new Call(other, requestId, timeout, freshness, gone, from);
     }
 

@@ -1,6 +1,6 @@
 package dlsms.service;
 
-import dlsms.gate.CallerAddress;
+import dlsms.net.gate.CallerAddress;
 import java.net.SocketAddress;
 import java.util.Optional;
 import java.util.regex.Pattern;

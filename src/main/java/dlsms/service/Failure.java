@@ -1,7 +1,7 @@
 package dlsms.service;
 
-import dlsms.auth.AccountFault;
-import dlsms.seat.Outcome;
+import dlsms.core.seat.Outcome;
+import dlsms.integration.auth.AccountFault;
 import java.util.OptionalLong;
 
 /** Why a use case did not do what was asked. {@link Problem} says what callers are told of it. */

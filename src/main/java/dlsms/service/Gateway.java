@@ -1,23 +1,23 @@
 package dlsms.service;
 
-import dlsms.codec.CommandCodec;
-import dlsms.codec.Request;
-import dlsms.node.AppliedProposal;
-import dlsms.node.Deadline;
-import dlsms.node.IoThread;
-import dlsms.node.Node;
-import dlsms.node.ProposalOutcome;
-import dlsms.node.ReadLevel;
-import dlsms.node.ReadResult;
-import dlsms.seat.Cluster;
-import dlsms.seat.Level;
-import dlsms.seat.Outcome;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.SeatState;
-import dlsms.seat.StateRecord;
-import dlsms.seat.TextRule;
-import dlsms.statemachine.SeatAnswer;
-import dlsms.statemachine.SeatMachine;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.node.Deadline;
+import dlsms.engine.node.IoThread;
+import dlsms.engine.node.Node;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.node.ReadLevel;
+import dlsms.engine.node.ReadResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -75,7 +75,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** Whether the cluster must be upgraded first. */
-    Optional<Failure> tooNew(Level needed) {
+    public Optional<Failure> tooNew(Level needed) {
         Level now = machine.level();
         return now.compareTo(needed) >= 0
                 ? Optional.empty()
@@ -122,7 +122,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     /** After a while, on the I/O thread. */
-    Executor later(long millis) {
+    public Executor later(long millis) {
         return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, io);
     }
 

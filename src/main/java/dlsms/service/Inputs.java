@@ -1,12 +1,12 @@
 package dlsms.service;
 
-import dlsms.seat.Refusal;
-import dlsms.seat.Scope;
-import dlsms.seat.Slot;
-import dlsms.seat.TextField;
-import dlsms.seat.TextRule;
-import dlsms.seat.Times;
-import dlsms.seat.UserId;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.TextField;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.Times;
+import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
@@ -54,7 +54,7 @@ public final class Inputs {
     }
 
     /** A place for which staff set something. */
-    static Optional<Failure> place(Scope scope) {
+    public static Optional<Failure> place(Scope scope) {
         return text(TextRule.BRANCH, scope.branch())
                 .or(() -> text(TextRule.AREA, scope.area()))
                 .or(() -> text(TextRule.GROUP, scope.group()))
@@ -71,19 +71,19 @@ public final class Inputs {
     }
 
     /** A time that must be there. */
-    static Result<Instant> time(String field, String text) {
+    public static Result<Instant> time(String field, String text) {
         return Times.parse(text)
                 .map(Result::ok)
                 .orElseGet(() -> Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_TIME, field, Times.problem(field))));
     }
 
     /** A slot that must be there; whether it makes sense is for the rules to say. */
-    static Result<Slot> slot(String start, String end) {
+    public static Result<Slot> slot(String start, String end) {
         return time("start_time", start).flatMap(from -> time("end_time", end).map(to -> new Slot(from, to)));
     }
 
     /** A window that may be left out, but not by half, and that is not empty. */
-    static Result<Optional<Slot>> window(String start, String end) {
+    public static Result<Optional<Slot>> window(String start, String end) {
         if (start.isEmpty() && end.isEmpty()) {
             return Result.ok(Optional.empty());
         }
@@ -94,16 +94,16 @@ public final class Inputs {
     }
 
     /** A whole number that must lie within bounds. */
-    static Optional<Failure> between(String field, long value, long min, long max) {
+    public static Optional<Failure> between(String field, long value, long min, long max) {
         return unless(value >= min && value <= max, field, field + " is " + min + " to " + max);
     }
 
     /** A condition that the field must meet. */
-    static Optional<Failure> unless(boolean holds, String field, String problem) {
+    public static Optional<Failure> unless(boolean holds, String field, String problem) {
         return holds ? Optional.empty() : Optional.of(bad(field, problem));
     }
 
-    static Failure bad(String field, String problem) {
+    public static Failure bad(String field, String problem) {
         return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, problem);
     }
 

@@ -1,8 +1,8 @@
 package dlsms.service;
 
-import dlsms.seat.Reservation;
-import dlsms.seat.ReservationId;
-import dlsms.statemachine.SeatMachine;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.statemachine.SeatMachine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +39,7 @@ public final class PastReservations {
      * @param max so many are looked at
      * @param isEnough takes the next piece, and says whether that was the last one that is needed
      */
-    static void show(SeatMachine machine, int newest, int max, Predicate<List<Reservation>> isEnough) {
+    public static void show(SeatMachine machine, int newest, int max, Predicate<List<Reservation>> isEnough) {
         int last = newest;
         for (int searched = 0; last > 0 && searched < max; searched += PIECE) {
             List<Reservation> past = machine.pastUpTo(new ReservationId(last), PIECE);

@@ -1,6 +1,6 @@
 package dlsms.service;
 
-import dlsms.seat.TypedText;
+import dlsms.core.seat.value.TypedText;
 import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.Locale;

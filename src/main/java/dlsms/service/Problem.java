@@ -1,9 +1,9 @@
 package dlsms.service;
 
-import dlsms.auth.AccountFault;
-import dlsms.seat.Outcome;
-import dlsms.seat.Refusal;
-import dlsms.seat.Times;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.value.Times;
+import dlsms.integration.auth.AccountFault;
 import java.time.Instant;
 import java.util.Map;
 import java.util.SortedMap;

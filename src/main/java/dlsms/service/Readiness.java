@@ -1,7 +1,7 @@
 package dlsms.service;
 
-import dlsms.node.NodeHealth;
-import dlsms.node.NodeHealth.Part;
+import dlsms.engine.node.NodeHealth;
+import dlsms.engine.node.NodeHealth.Part;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dlsms.service;
 
-import dlsms.seat.Refusal;
+import dlsms.core.seat.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dlsms.service;
 
-import dlsms.node.Majority;
+import dlsms.engine.node.Majority;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package dlsms.service;
 
-import dlsms.seat.Reservation;
-import dlsms.seat.ReservationId;
-import dlsms.seat.Scope;
-import dlsms.seat.SeatId;
-import dlsms.seat.SeatState;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;

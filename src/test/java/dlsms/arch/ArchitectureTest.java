@@ -119,7 +119,8 @@ class ArchitectureTest {
             "java.util.stream.Collectors.toMap",
             "java.util.stream.Collectors.groupingBy");
 
-    private static final Set<String> PURE_PACKAGES = Set.of("raft", "rules", "seat", "hours", "lot", "time");
+    private static final Set<String> PURE_PACKAGES =
+            Set.of("raft", "rules", "seat", "seat.command", "seat.state", "seat.value", "hours", "lot", "time");
 
     private final PackageTable table = PackageTable.read();
     // Reading takes longer than all tests. The builders of generated messages are left out, because they import
@@ -140,7 +141,15 @@ class ArchitectureTest {
     void aPackageImportsOnlyWhatItsRowNames() {
         assertThat(violations((from, to) -> ours(to)
                         && !home(to).equals(home(from))
-                        && !table.rows().get(home(from)).imports().contains(home(to))))
+                        && !table.importsOf(home(from)).contains(home(to))))
+                .isEmpty();
+    }
+
+    @Test
+    void inFeaturesOnlyApiClassesAndTheirConversionsUseWireTypes() {
+        assertThat(violations((from, to) -> from.getPackageName().startsWith(BASE + "feature.")
+                        && to.getPackageName().startsWith(BASE + "wire.")
+                        && !from.getName().matches("[^$]*(Api|Messages)(\\$.*)?")))
                 .isEmpty();
     }
 
@@ -181,7 +190,7 @@ class ArchitectureTest {
     @Test
     void noTwoPackagesNeedEachOther() {
         Map<String, Set<String>> imports = new HashMap<>();
-        table.rows().forEach((name, row) -> imports.put(name, row.imports()));
+        table.rows().forEach((name, row) -> imports.put(name, table.importsOf(name)));
         for (String name : imports.keySet()) {
             assertThat(reachable(name, imports)).as("from %s", name).doesNotContain(name);
         }
@@ -234,9 +243,8 @@ class ArchitectureTest {
     }
 
     private static String home(JavaClass target) {
-        String rest = target.getPackageName().substring(BASE.length());
-        int dot = rest.indexOf('.');
-        return dot < 0 ? rest : rest.substring(0, dot);
+        String name = target.getPackageName().substring(BASE.length());
+        return name.startsWith("wire") ? "wire" : PackageTable.shortName(name);
     }
 
     private static Optional<String> library(JavaClass target) {

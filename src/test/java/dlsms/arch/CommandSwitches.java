@@ -11,7 +11,7 @@ import com.sun.source.tree.PatternCaseLabelTree;
 import com.sun.source.tree.SwitchExpressionTree;
 import com.sun.source.tree.SwitchTree;
 import com.sun.source.util.TreeScanner;
-import dlsms.seat.SeatCommand;
+import dlsms.core.seat.command.SeatCommand;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -23,11 +23,31 @@ record PackageTable(SortedMap<String, Row> rows) {
         for (String line : lines(Path.of("docs/architecture.md"))) {
             List<String> cells =
                     Arrays.stream(line.split("\\|")).map(String::strip).toList();
-            if (cells.size() == 5 && cells.get(1).matches("`[a-z0-9]+`")) {
-                rows.put(cells.get(1).replace("`", ""), new Row(words(cells.get(3)), words(cells.get(4))));
+            if (cells.size() == 5 && cells.get(1).matches("`[a-z0-9.]+`")) {
+                String name = shortName(cells.get(1).replace("`", ""));
+                rows.put(name, new Row(words(cells.get(3)), words(cells.get(4))));
             }
         }
+        // Whoever may import a package, such as seat, may also import its subpackages.
+        rows.forEach((name, row) -> rows.keySet().stream()
+                .filter(sub -> sub.contains(".") && row.imports().contains(parent(sub)))
+                .filter(sub -> !parent(name).equals(parent(sub)))
+                .toList()
+                .forEach(row.imports()::add));
         return new PackageTable(rows);
+    }
+
+    /** Returns a package's name without the folder that only groups packages. */
+    static String shortName(String name) {
+        return name.replaceFirst("^(feature|integration|core|net|engine)\\.", "");
+    }
+
+    Set<String> importsOf(String name) {
+        return rows.get(name).imports();
+    }
+
+    private static String parent(String name) {
+        return name.split("\\.")[0];
     }
 
     private static List<String> lines(Path file) {

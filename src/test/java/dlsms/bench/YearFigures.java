@@ -1,13 +1,13 @@
 package dlsms.bench;
 
-import dlsms.node.SnapshotReader;
-import dlsms.node.SnapshotStaging;
+import dlsms.core.storage.Backup;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.RocksSnapshots;
+import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.node.SnapshotStaging;
+import dlsms.engine.raft.NodeId;
 import dlsms.process.NodePlace;
 import dlsms.process.RealNode;
-import dlsms.raft.NodeId;
-import dlsms.storage.Backup;
-import dlsms.storage.RocksDatabase;
-import dlsms.storage.RocksSnapshots;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

@@ -7,7 +7,7 @@ import com.google.protobuf.util.Timestamps;
 import dlsms.client.ClientSettings;
 import dlsms.client.LibraryClient;
 import dlsms.client.NodeAddress;
-import dlsms.messages.ScriptedMailServer;
+import dlsms.feature.messages.ScriptedMailServer;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
 import dlsms.wire.v1.CreateReservationRequest;

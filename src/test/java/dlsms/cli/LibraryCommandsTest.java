@@ -7,7 +7,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.seat.Times;
+import dlsms.core.seat.value.Times;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;

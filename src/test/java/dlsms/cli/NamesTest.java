@@ -2,7 +2,7 @@ package dlsms.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.storage.ChildProcess;
+import dlsms.core.storage.ChildProcess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.http.StrictAccounts;
+import dlsms.feature.account.StrictAccounts;
+import dlsms.net.tls.Authority;
 import dlsms.server.NodeOption;
-import dlsms.tls.Authority;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
-import dlsms.http.Browser;
+import dlsms.browser.Browser;
 import dlsms.server.NodeOption;
 import dlsms.tier.NeedsBrowser;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dlsms.front;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
-import dlsms.grpc.GrpcLimits;
+import dlsms.service.grpc.GrpcLimits;
 import dlsms.wire.library.BackupPiece;
 import dlsms.wire.library.BackupRequest;
 import dlsms.wire.library.GetSeatRequest;

@@ -3,9 +3,9 @@ package dlsms.front;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dlsms.net.tls.Authority;
+import dlsms.net.tls.ServerTrust;
 import dlsms.tier.Tier;
-import dlsms.tls.Authority;
-import dlsms.tls.ServerTrust;
 import io.grpc.Grpc;
 import io.grpc.TlsChannelCredentials;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package dlsms.front;
 
-import dlsms.tls.TlsFolder;
+import dlsms.net.tls.TlsFolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

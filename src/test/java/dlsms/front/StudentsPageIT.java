@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonParser;
-import dlsms.http.Browser;
+import dlsms.browser.Browser;
 import dlsms.process.RealCluster;
 import dlsms.process.RealNode;
 import dlsms.tier.Tier;

@@ -75,7 +75,7 @@ class BadRequestsTest {
             """)
     void aPathThatIsWrong(String verb, String path, int status, String reason) throws Exception {
         JsonObject problem = json(raw(verb + " " + path + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
-                + "Authorization: Bearer " + node.token(ALICE, dlsms.seat.Role.STUDENT) + "\r\n\r\n"));
+                + "Authorization: Bearer " + node.token(ALICE, dlsms.core.seat.value.Role.STUDENT) + "\r\n\r\n"));
         assertThat(problem.get("status").getAsInt()).isEqualTo(status);
         assertThat(problem.get("reason").getAsString()).isEqualTo(reason);
     }

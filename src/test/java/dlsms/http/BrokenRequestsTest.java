@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import dlsms.seat.Role;
+import dlsms.core.seat.value.Role;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -2,8 +2,8 @@ package dlsms.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.gate.Gate;
-import dlsms.gate.TrustedProxies;
+import dlsms.net.gate.Gate;
+import dlsms.net.gate.TrustedProxies;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

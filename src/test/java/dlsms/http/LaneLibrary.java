@@ -12,43 +12,43 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A branch "Lane" for tests over HTTP. Requests may have single quotes for double ones. */
-final class LaneLibrary {
+public final class LaneLibrary {
 
     private final WebNode node;
 
-    LaneLibrary(WebNode node) {
+    public LaneLibrary(WebNode node) {
         this.node = node;
     }
 
     /** Fails if the request is refused. */
-    JsonObject staff(String path, String body) {
+    public JsonObject staff(String path, String body) {
         var response = node.send(post(node.byStaff(path), body.replace('\'', '"')));
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
         return json(response);
     }
 
-    JsonObject by(int student, String path, String body) {
+    public JsonObject by(int student, String path, String body) {
         return json(node.send(post(node.by(student, path), body.replace('\'', '"'))));
     }
 
-    JsonObject anybody(String path, String body) {
+    public JsonObject anybody(String path, String body) {
         return json(node.send(post(node.request(path), body.replace('\'', '"'))));
     }
 
-    JsonObject get(int student, String path) {
+    public JsonObject get(int student, String path) {
         return json(node.send(node.by(student, path)));
     }
 
-    int seat(String fields) {
+    public int seat(String fields) {
         return staff("/v1/branches/Lane/seats", "{" + fields + "}").get("id").getAsInt();
     }
 
-    void rules(String fields) {
+    public void rules(String fields) {
         staff("/v1/bookingRules:set", "{'branch':'Lane'," + fields + "}");
     }
 
     /** Reserves three hours. @param more further fields, each after a comma */
-    JsonObject reserve(int student, int seat, Duration ahead, String more) {
+    public JsonObject reserve(int student, int seat, Duration ahead, String more) {
         Instant start = node.one.clock.now().plus(ahead);
         return by(
                 student,
@@ -58,28 +58,28 @@ final class LaneLibrary {
     }
 
     /** Reserves three hours from now, and returns the reservation's path. */
-    String reserve(int student, int seat) {
+    public String reserve(int student, int seat) {
         return path(reserve(student, seat, Duration.ZERO, ""));
     }
 
-    static String path(JsonObject reservation) {
+    public static String path(JsonObject reservation) {
         assertThat(reservation.has("id")).as("%s", reservation).isTrue();
         return "/v1/reservations/" + reservation.get("id").getAsInt();
     }
 
-    String key(String kind, String area) {
+    public String key(String kind, String area) {
         return staff("/v1/deviceKeys", "{'name':'Door','kind':'%s','branch':'Lane','area':'%s'}".formatted(kind, area))
                 .get("key")
                 .getAsString();
     }
 
-    void setCard(int student, String card) {
+    public void setCard(int student, String card) {
         var change = WebNode.patch(node.byStaff("/v1/users/" + student), "{\"card\":\"%s\"}".formatted(card));
         assertThat(node.send(change).statusCode()).isEqualTo(200);
     }
 
     /** Moves the node's clock, and waits until a reservation has this status. */
-    void after(int minutes, String reservation, String status) {
+    public void after(int minutes, String reservation, String status) {
         node.one.clock.forward(Duration.ofMinutes(minutes));
         await("status " + status)
                 .atMost(Duration.ofMinutes(1))
@@ -88,14 +88,14 @@ final class LaneLibrary {
     }
 
     /** The kinds of a student's notices. */
-    List<String> notices(int student) {
+    public List<String> notices(int student) {
         return get(student, "/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
                 .map(each -> each.getAsJsonObject().get("kind").getAsString())
                 .toList();
     }
 
     /** The reason of a refusal, the effect of a passage, or the status of a reservation. */
-    static String said(JsonObject answer) {
+    public static String said(JsonObject answer) {
         return Stream.of("reason", "effect", "status")
                 .filter(answer::has)
                 .map(field -> answer.get(field).getAsString())
@@ -103,7 +103,7 @@ final class LaneLibrary {
                 .orElse("done");
     }
 
-    JsonObject sitDown(int student, int seat) {
+    public JsonObject sitDown(int student, int seat) {
         Instant end = node.one.clock.now().plus(Duration.ofHours(2));
         return by(student, "/v1/seats/" + seat + ":sitDown", "{'end_time':'%s'}".formatted(end));
     }

@@ -6,9 +6,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test has a node of its own, with the sample data. */
-abstract class OnOneNode {
+public abstract class OnOneNode {
 
-    WebNode node;
+    public WebNode node;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {

@@ -6,12 +6,12 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 
 /** Sends requests that Java's own client would not send. */
-final class RawHttp {
+public final class RawHttp {
 
     private RawHttp() {}
 
     /** @param request complete, in UTF-8, with {@code Connection: close} @return the whole answer */
-    static String send(int port, String request) throws IOException {
+    public static String send(int port, String request) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

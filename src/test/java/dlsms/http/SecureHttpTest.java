@@ -3,8 +3,8 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.tls.Authority;
-import dlsms.tls.TlsFolder;
+import dlsms.net.tls.Authority;
+import dlsms.net.tls.TlsFolder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,10 +3,10 @@ package dlsms.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.grpc.DirectCalls;
-import dlsms.grpc.IdentityCache;
 import dlsms.service.Failure;
 import dlsms.service.Problem;
+import dlsms.service.grpc.DirectCalls;
+import dlsms.service.grpc.IdentityCache;
 import dlsms.wire.v1.Branch;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

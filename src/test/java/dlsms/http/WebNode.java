@@ -2,32 +2,34 @@ package dlsms.http;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import dlsms.account.Access;
-import dlsms.auth.ActionLink;
-import dlsms.auth.ActionLinks;
-import dlsms.auth.PasswordUse;
-import dlsms.auth.Passwords;
-import dlsms.auth.QuickPasswords;
-import dlsms.auth.Tokens;
-import dlsms.auth.UniversityAccounts;
-import dlsms.auth.UniversityClient;
-import dlsms.gate.Gate;
-import dlsms.gate.TrustedProxies;
-import dlsms.grpc.GrpcApi;
-import dlsms.grpc.WholeApi;
+import dlsms.browser.Browser;
+import dlsms.browser.CachedPages;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.account.Access;
+import dlsms.feature.cluster.Backups;
+import dlsms.feature.seats.SeatFeed;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.Passwords;
+import dlsms.integration.auth.QuickPasswords;
+import dlsms.integration.auth.Tokens;
+import dlsms.integration.auth.UniversityAccounts;
+import dlsms.integration.auth.UniversityClient;
+import dlsms.integration.projection.PostgresUrl;
+import dlsms.net.gate.Gate;
+import dlsms.net.gate.TrustedProxies;
 import dlsms.original.OriginalRoutes;
-import dlsms.projection.PostgresUrl;
-import dlsms.seat.AccountStanding;
-import dlsms.seat.Actor;
-import dlsms.seat.Role;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.User;
-import dlsms.seat.UserId;
 import dlsms.service.Call;
 import dlsms.service.OneNode;
-import dlsms.service.SeatFeed;
 import dlsms.service.WallClocks;
-import dlsms.upkeep.Backups;
+import dlsms.service.grpc.GrpcApi;
+import dlsms.service.grpc.WholeApi;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -69,7 +71,7 @@ public final class WebNode implements AutoCloseable {
     private final CachedPages cachedPages = new CachedPages();
     private final HttpClient client = HttpClient.newHttpClient();
 
-    WebNode(OneNode one) throws IOException {
+    public WebNode(OneNode one) throws IOException {
         this(one, 0, Access.SignIn.BY_PASSWORD);
     }
 
@@ -92,7 +94,7 @@ public final class WebNode implements AutoCloseable {
     }
 
     /** Serves the pages without the shortcuts of {@link CachedPages}. Call it before a browser opens one. */
-    void servePagesUnchanged() {
+    public void servePagesUnchanged() {
         cachedPages.turnOff();
     }
 
@@ -180,7 +182,7 @@ public final class WebNode implements AutoCloseable {
     }
 
     /** Gives the browser the cookie of a new session. */
-    void giveSession(Browser browser, int user, Role role) {
+    public void giveSession(Browser browser, int user, Role role) {
         String url = uri("/").toString();
         browser.tell(
                 "Network.setCookie",
@@ -246,7 +248,7 @@ public final class WebNode implements AutoCloseable {
     }
 
     /** Marks a user's address, as the leader does when a mail is returned. */
-    void bounce(int user, String email) {
+    public void bounce(int user, String email) {
         var mark = new SeatCommand.MarkAddress(new UserId(user), email, true);
         one.gateway
                 .propose(Call.bySystem("", Duration.ofSeconds(20)), mark, answer -> true)

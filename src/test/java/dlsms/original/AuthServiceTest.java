@@ -2,13 +2,13 @@ package dlsms.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.auth.Tokens;
-import dlsms.grpc.Caller;
-import dlsms.grpc.Loopback;
-import dlsms.grpc.RefusedCall;
-import dlsms.seat.Actor;
-import dlsms.seat.Role;
-import dlsms.seat.UserId;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.Tokens;
+import dlsms.service.grpc.Caller;
+import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddStaffRequest;
 import dlsms.wire.library.GetBranchesRequest;
 import dlsms.wire.library.GetStatusRequest;

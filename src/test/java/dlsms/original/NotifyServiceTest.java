@@ -2,9 +2,9 @@ package dlsms.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.grpc.Caller;
-import dlsms.grpc.Loopback;
-import dlsms.grpc.RefusedCall;
+import dlsms.service.grpc.Caller;
+import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddToWaitlistRequest;
 import dlsms.wire.library.GetUserWaitlistRequest;
 import dlsms.wire.library.GetUserWaitlistResponse;

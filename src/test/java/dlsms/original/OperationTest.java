@@ -3,9 +3,9 @@ package dlsms.original;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.grpc.Caller;
-import dlsms.grpc.Loopback;
-import dlsms.grpc.RefusedCall;
+import dlsms.service.grpc.Caller;
+import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddStaffRequest;
 import dlsms.wire.library.GetStatusRequest;
 import dlsms.wire.library.GetStatusResponse;

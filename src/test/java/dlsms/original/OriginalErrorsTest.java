@@ -6,10 +6,10 @@ import static dlsms.http.WebNode.json;
 import static dlsms.http.WebNode.post;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.value.Times;
 import dlsms.http.HttpPort;
 import dlsms.http.WebNode;
-import dlsms.seat.Reservation;
-import dlsms.seat.Times;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;

@@ -2,10 +2,10 @@ package dlsms.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.seat.Seat;
-import dlsms.seat.SeatDetails;
-import dlsms.seat.SeatId;
-import dlsms.service.Seats;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.value.SeatId;
+import dlsms.feature.seats.Seats;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

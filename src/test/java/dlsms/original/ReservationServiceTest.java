@@ -2,10 +2,10 @@ package dlsms.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.grpc.Caller;
-import dlsms.grpc.Loopback;
-import dlsms.grpc.Moments;
-import dlsms.grpc.RefusedCall;
+import dlsms.service.grpc.Caller;
+import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.Moments;
+import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.CancelReservationRequest;
 import dlsms.wire.library.CheckInRequest;
 import dlsms.wire.library.CreateReservationRequest;
@@ -194,7 +194,7 @@ class ReservationServiceTest {
                         "SEAT_TAKEN",
                         "Time slot conflict: seat already reserved for this time period");
         RefusedCall.of(() -> extend(made, "soon"))
-                .is(Code.INVALID_ARGUMENT, "BAD_TIME", dlsms.seat.Times.problem("end_time"));
+                .is(Code.INVALID_ARGUMENT, "BAD_TIME", dlsms.core.seat.value.Times.problem("end_time"));
     }
 
     private Reservation extend(Reservation made, String end) {

@@ -2,10 +2,10 @@ package dlsms.original;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.grpc.Caller;
-import dlsms.grpc.Loopback;
-import dlsms.grpc.Moments;
-import dlsms.grpc.RefusedCall;
+import dlsms.service.grpc.Caller;
+import dlsms.service.grpc.Loopback;
+import dlsms.service.grpc.Moments;
+import dlsms.service.grpc.RefusedCall;
 import dlsms.wire.library.AddSeatRequest;
 import dlsms.wire.library.Branch;
 import dlsms.wire.library.CheckAvailabilityRequest;

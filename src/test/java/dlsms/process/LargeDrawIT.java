@@ -3,8 +3,8 @@ package dlsms.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dlsms.lot.DrawProgram;
-import dlsms.seat.Cause;
+import dlsms.core.lot.DrawProgram;
+import dlsms.core.seat.Cause;
 import dlsms.tier.Tier;
 import dlsms.wire.library.GetStatusResponse;
 import dlsms.wire.v1.Draw;

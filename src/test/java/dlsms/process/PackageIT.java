@@ -49,10 +49,10 @@ class PackageIT {
                 "execute",
                 "--disable-banner",
                 "--details=summary",
-                "--select-package=dlsms.sheet",
-                "--select-class=dlsms.imports.PeopleTableTest",
-                "--select-class=dlsms.imports.ImportsTest",
-                "--select-class=dlsms.imports.HoursImportsTest");
+                "--select-package=dlsms.integration.sheet",
+                "--select-class=dlsms.feature.imports.PeopleTableTest",
+                "--select-class=dlsms.feature.imports.ImportsTest",
+                "--select-class=dlsms.feature.imports.HoursImportsTest");
     }
 
     private void serves(String dlsms) throws Exception {

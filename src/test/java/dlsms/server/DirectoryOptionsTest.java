@@ -3,7 +3,7 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dlsms.ldap.DirectorySettings;
+import dlsms.integration.ldap.DirectorySettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.raft.DiskHealth;
+import dlsms.engine.raft.DiskHealth;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.messages.ScriptedMailServer;
-import dlsms.tls.Authority;
+import dlsms.feature.messages.ScriptedMailServer;
+import dlsms.net.tls.Authority;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package dlsms.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.raft.MembershipAt;
-import dlsms.raft.NodeId;
-import dlsms.transport.MemberSurvey.Answer;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.transport.MemberSurvey.Answer;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

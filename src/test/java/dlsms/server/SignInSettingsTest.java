@@ -3,10 +3,10 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dlsms.feature.account.StrictAccounts;
 import dlsms.http.LogWatch;
-import dlsms.http.StrictAccounts;
+import dlsms.net.tls.Authority;
 import dlsms.server.SignInSettings.Report;
-import dlsms.tls.Authority;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -3,11 +3,11 @@ package dlsms.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dlsms.raft.LogPosition;
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
-import dlsms.storage.StoppedNode;
+import dlsms.core.storage.StoppedNode;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;

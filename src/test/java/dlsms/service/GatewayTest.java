@@ -2,17 +2,17 @@ package dlsms.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.node.HeldIo;
-import dlsms.node.NoDisk;
-import dlsms.node.Node;
-import dlsms.node.NodePorts;
-import dlsms.node.NodeSettings;
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftSettings;
-import dlsms.seat.Policy;
-import dlsms.statemachine.SeatMachine;
-import dlsms.storage.MemoryLogStore;
-import dlsms.storage.MemorySeatRecords;
+import dlsms.core.seat.Policy;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.storage.MemoryLogStore;
+import dlsms.core.storage.MemorySeatRecords;
+import dlsms.engine.node.HeldIo;
+import dlsms.engine.node.NoDisk;
+import dlsms.engine.node.Node;
+import dlsms.engine.node.NodePorts;
+import dlsms.engine.node.NodeSettings;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

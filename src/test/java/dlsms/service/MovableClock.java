@@ -1,6 +1,6 @@
 package dlsms.service;
 
-import dlsms.node.Clock;
+import dlsms.engine.node.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;

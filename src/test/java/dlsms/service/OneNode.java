@@ -2,48 +2,53 @@ package dlsms.service;
 
 import static org.awaitility.Awaitility.await;
 
-import dlsms.auth.QuickPasswords;
-import dlsms.cache.AnswerCache;
-import dlsms.cache.CacheSettings;
-import dlsms.imports.HoursImports;
-import dlsms.imports.Imports;
-import dlsms.messages.MessageQueues;
-import dlsms.node.Deadline;
-import dlsms.node.LogStore;
-import dlsms.node.NoDisk;
-import dlsms.node.Node;
-import dlsms.node.NodePorts;
-import dlsms.node.NodeSettings;
-import dlsms.node.Peers;
-import dlsms.node.ProposalOutcome;
-import dlsms.node.SlowLog;
-import dlsms.projection.OutboxSearch;
-import dlsms.projection.PostgresUrl;
-import dlsms.projection.Projection;
-import dlsms.projection.ProjectionLimits;
-import dlsms.projection.Source;
-import dlsms.raft.Envelope;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftSettings;
-import dlsms.seat.Cluster;
-import dlsms.seat.Level;
-import dlsms.seat.Policy;
-import dlsms.seat.User;
-import dlsms.statemachine.LogTail;
-import dlsms.statemachine.PersonalNotices;
-import dlsms.statemachine.SeatMachine;
-import dlsms.storage.ConsistentView;
-import dlsms.storage.Outbox;
-import dlsms.storage.RocksDatabase;
-import dlsms.storage.RocksLogStore;
-import dlsms.storage.SeatStore;
-import dlsms.upkeep.AuditLog;
-import dlsms.upkeep.Bootstrap;
-import dlsms.upkeep.ExpiryScheduler;
-import dlsms.upkeep.LevelRaiser;
-import dlsms.upkeep.NameSweeper;
-import dlsms.upkeep.Upkeep;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Level;
+import dlsms.core.statemachine.LogTail;
+import dlsms.core.statemachine.PersonalNotices;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.storage.ConsistentView;
+import dlsms.core.storage.Outbox;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.RocksLogStore;
+import dlsms.core.storage.SeatStore;
+import dlsms.engine.node.Deadline;
+import dlsms.engine.node.LogStore;
+import dlsms.engine.node.NoDisk;
+import dlsms.engine.node.Node;
+import dlsms.engine.node.NodePorts;
+import dlsms.engine.node.NodeSettings;
+import dlsms.engine.node.Peers;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.node.SlowLog;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftSettings;
+import dlsms.feature.audit.AuditLog;
+import dlsms.feature.cluster.Bootstrap;
+import dlsms.feature.cluster.ExpiryScheduler;
+import dlsms.feature.cluster.LevelRaiser;
+import dlsms.feature.cluster.Upkeep;
+import dlsms.feature.imports.HoursImports;
+import dlsms.feature.imports.Imports;
+import dlsms.feature.messages.MessageQueues;
+import dlsms.feature.messages.SentNotifications;
+import dlsms.feature.notices.NoticeFeed;
+import dlsms.feature.privacy.NameSweeper;
+import dlsms.feature.seats.SeatList;
+import dlsms.feature.seats.SeatListCodec;
+import dlsms.integration.auth.QuickPasswords;
+import dlsms.integration.cache.AnswerCache;
+import dlsms.integration.cache.CacheSettings;
+import dlsms.integration.projection.OutboxSearch;
+import dlsms.integration.projection.PostgresUrl;
+import dlsms.integration.projection.Projection;
+import dlsms.integration.projection.ProjectionLimits;
+import dlsms.integration.projection.Source;
+import dlsms.server.UseCases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -65,7 +70,7 @@ public final class OneNode implements AutoCloseable {
     private static final Bootstrap.InitialData SAMPLE =
             new Bootstrap.InitialData(true, Optional.empty(), QuickPasswords.SAMPLE_HASH);
 
-    static final AnswerCache.Settings NO_ROOM = new AnswerCache.Settings(
+    public static final AnswerCache.Settings NO_ROOM = new AnswerCache.Settings(
             Optional.empty(), new CacheSettings(Duration.ZERO, Duration.ZERO, Duration.ZERO, 0, 0, 0));
 
     public final MovableClock clock = new MovableClock();
@@ -220,18 +225,18 @@ public final class OneNode implements AutoCloseable {
     }
 
     /** The same, with another cache than usual. */
-    static OneNode cached(Path folder, AnswerCache.Settings place) {
+    public static OneNode cached(Path folder, AnswerCache.Settings place) {
         var node = new OneNode(Setup.at(folder), List.of("n1"), SAMPLE, new NobodyElse(), place);
         node.bootstrap.done().join();
         return node;
     }
 
     /** A cache that keeps nothing: each answer is made anew. */
-    static AnswerCache<SeatList> withoutRoom() {
+    public static AnswerCache<SeatList> withoutRoom() {
         return new AnswerCache<>(NO_ROOM, new SeatListCodec(), Optional::empty, nanos -> {});
     }
 
-    AnswerCache<SeatList> cache() {
+    public AnswerCache<SeatList> cache() {
         return cache;
     }
 

@@ -2,8 +2,8 @@ package dlsms.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.node.NodeHealth;
-import dlsms.node.NodeHealth.Part;
+import dlsms.engine.node.NodeHealth;
+import dlsms.engine.node.NodeHealth.Part;
 import dlsms.service.Readiness.Lack;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;

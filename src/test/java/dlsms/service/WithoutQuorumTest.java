@@ -2,11 +2,12 @@ package dlsms.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.seat.Actor;
-import dlsms.seat.ReservationId;
-import dlsms.seat.Role;
-import dlsms.seat.UserId;
-import dlsms.upkeep.NodeStatus;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.cluster.NodeStatus;
+import dlsms.feature.seats.Seats;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

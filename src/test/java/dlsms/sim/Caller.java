@@ -1,14 +1,14 @@
 package dlsms.sim;
 
-import dlsms.codec.CommandCodec;
-import dlsms.codec.Request;
-import dlsms.node.AppliedProposal;
-import dlsms.node.ProposalOutcome;
-import dlsms.raft.NodeId;
-import dlsms.seat.Actor;
-import dlsms.seat.Role;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.UserId;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.raft.NodeId;
 
 /** Somebody who asks one node for much at once, and never again. */
 final class Caller {

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.raft.NodeId;
+import dlsms.engine.raft.NodeId;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.seat.SeatCommand;
+import dlsms.core.seat.command.SeatCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

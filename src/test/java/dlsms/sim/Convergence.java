@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.raft.Membership;
+import dlsms.engine.raft.Membership;
 import java.util.List;
 import java.util.Optional;
 

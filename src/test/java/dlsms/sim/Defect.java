@@ -1,11 +1,11 @@
 package dlsms.sim;
 
-import dlsms.node.ProposalOutcome;
-import dlsms.node.ReadLevel;
-import dlsms.raft.Envelope;
-import dlsms.raft.LogEntry;
-import dlsms.raft.NodeId;
-import dlsms.raft.RecoveredState;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.node.ReadLevel;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RecoveredState;
 import java.util.List;
 
 /** Where a bug can be planted, to show that an invariant finds it. Each method leaves things as they should be. */

@@ -1,8 +1,8 @@
 package dlsms.sim;
 
-import dlsms.raft.DiskHealth;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
+import dlsms.engine.raft.DiskHealth;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.util.random.RandomGenerator;
 
 /** What goes wrong with disks, for a while or for good. No majority of disks is ever lost. */

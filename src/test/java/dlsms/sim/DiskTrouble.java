@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.node.DiskException;
+import dlsms.engine.node.DiskException;
 import java.util.random.RandomGenerator;
 
 /** How long the writes of a node fail. */

@@ -1,8 +1,8 @@
 package dlsms.sim;
 
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

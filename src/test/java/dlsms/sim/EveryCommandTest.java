@@ -2,7 +2,7 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.seat.SeatCommand;
+import dlsms.core.seat.command.SeatCommand;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dlsms.sim;
 
-import dlsms.rules.CommandGenerator;
-import dlsms.rules.Library;
-import dlsms.seat.Actor;
-import dlsms.seat.Cluster;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.SeatState;
+import dlsms.core.rules.CommandGenerator;
+import dlsms.core.rules.Library;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -1,13 +1,13 @@
 package dlsms.sim;
 
-import dlsms.node.AppliedProposal;
-import dlsms.raft.Envelope;
-import dlsms.raft.LogBase;
-import dlsms.raft.LogEntry;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
-import dlsms.raft.SnapshotMeta;
-import dlsms.statemachine.SeatMachine;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.SnapshotMeta;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

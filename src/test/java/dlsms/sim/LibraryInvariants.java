@@ -5,10 +5,10 @@ import static dlsms.sim.Invariant.HELD_FOR_ONE;
 import static dlsms.sim.Invariant.NOBODY_WAITS_IN_VAIN;
 import static dlsms.sim.Invariant.QUOTA_KEPT;
 
-import dlsms.seat.Reservation;
-import dlsms.seat.SeatState;
-import dlsms.seat.Slot;
-import dlsms.seat.UserId;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,8 +1,8 @@
 package dlsms.sim;
 
-import dlsms.codec.CommandCodec;
-import dlsms.raft.LogEntry;
-import dlsms.seat.SeatCommand;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.engine.raft.LogEntry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,12 +2,12 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.codec.CommandCodec;
-import dlsms.codec.Request;
-import dlsms.raft.LogEntry;
-import dlsms.raft.LogPosition;
-import dlsms.seat.Actor;
-import dlsms.seat.SeatCommand;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dlsms.sim;
 
-import dlsms.raft.HardState;
-import dlsms.raft.LogEntry;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogEntry;
 import java.util.List;
 import java.util.Optional;
 

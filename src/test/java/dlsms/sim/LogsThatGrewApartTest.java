@@ -2,9 +2,9 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.raft.Envelope;
-import dlsms.raft.Message;
-import dlsms.raft.NodeId;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.Message;
+import dlsms.engine.raft.NodeId;
 import dlsms.sim.SimulatedNetwork.Link;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.seat.Policy;
-import dlsms.seat.SeatState;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.state.SeatState;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dlsms.sim;
 
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftStatus;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftStatus;
 
 /** How a living node stands after a turn. @param life counts its starts: what is only in memory need not outlive one */
 record NodeObservation(NodeId id, int life, RaftStatus status, long appliedIndex) {

@@ -1,11 +1,11 @@
 package dlsms.sim;
 
-import dlsms.node.AppliedProposal;
-import dlsms.node.ProposalOutcome;
-import dlsms.raft.Member;
-import dlsms.raft.MemberChange;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.MemberChange;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;

@@ -2,9 +2,9 @@ package dlsms.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dlsms.node.AppliedProposal;
-import dlsms.raft.HardState;
-import dlsms.seat.Outcome;
+import dlsms.core.seat.Outcome;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.raft.HardState;
 import dlsms.sim.SimulatedNetwork.Link;
 import java.util.List;
 import org.junit.jupiter.api.Test;

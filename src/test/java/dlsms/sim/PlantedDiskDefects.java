@@ -1,9 +1,9 @@
 package dlsms.sim;
 
-import dlsms.raft.Envelope;
-import dlsms.raft.Message;
-import dlsms.raft.NodeId;
-import dlsms.storage.StateChange;
+import dlsms.core.storage.StateChange;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.Message;
+import dlsms.engine.raft.NodeId;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,15 +1,15 @@
 package dlsms.sim;
 
-import dlsms.codec.Request;
-import dlsms.seat.Actor;
-import dlsms.seat.BookingRule;
-import dlsms.seat.PartyWish;
-import dlsms.seat.Passage;
-import dlsms.seat.PresenceCommand;
-import dlsms.seat.Proof;
-import dlsms.seat.Role;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.Slot;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.Slot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

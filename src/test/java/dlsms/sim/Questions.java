@@ -1,13 +1,13 @@
 package dlsms.sim;
 
-import dlsms.codec.CommandCodec;
-import dlsms.codec.Request;
-import dlsms.node.AppliedProposal;
-import dlsms.node.ProposalOutcome;
-import dlsms.seat.Actor;
-import dlsms.seat.Outcome;
-import dlsms.seat.SeatCommand;
-import dlsms.statemachine.SeatAnswer;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.node.ProposalOutcome;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;

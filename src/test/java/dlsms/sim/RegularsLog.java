@@ -1,16 +1,16 @@
 package dlsms.sim;
 
-import dlsms.codec.CommandCodec;
-import dlsms.codec.Request;
-import dlsms.node.Answer;
-import dlsms.raft.LogEntry;
-import dlsms.seat.Outcome;
-import dlsms.seat.PartyCommand;
-import dlsms.seat.PresenceCommand;
-import dlsms.seat.Reservation;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.SeatState;
-import dlsms.statemachine.SeatAnswer;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.engine.node.Answer;
+import dlsms.engine.raft.LogEntry;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;

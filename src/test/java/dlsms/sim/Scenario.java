@@ -1,7 +1,7 @@
 package dlsms.sim;
 
-import dlsms.node.NodeSettings;
-import dlsms.raft.RaftSettings.Limits;
+import dlsms.engine.node.NodeSettings;
+import dlsms.engine.raft.RaftSettings.Limits;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.node.Clock;
+import dlsms.engine.node.Clock;
 
 /**
  * The clocks of one node. The monotonic one follows simulated time at its own rate; the wall clock says the right time

@@ -2,10 +2,10 @@ package dlsms.sim;
 
 import static dlsms.sim.Invariant.CONVERGENCE;
 
-import dlsms.node.NodeSettings;
-import dlsms.raft.Member;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
+import dlsms.engine.node.NodeSettings;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dlsms.sim;
 
-import dlsms.node.Disk;
-import dlsms.raft.SnapshotMeta;
+import dlsms.engine.node.Disk;
+import dlsms.engine.raft.SnapshotMeta;
 
 /** A node's way to its disk as a whole: takes time, may fail, and is where a node may die. */
 final class SimulatedDiskPort implements Disk {

@@ -1,12 +1,12 @@
 package dlsms.sim;
 
-import dlsms.node.LogStore;
-import dlsms.raft.HardState;
-import dlsms.raft.LogBase;
-import dlsms.raft.LogEntry;
-import dlsms.raft.LogReadRequest;
-import dlsms.raft.NodeId;
-import dlsms.raft.RecoveredState;
+import dlsms.engine.node.LogStore;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogReadRequest;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RecoveredState;
 import java.util.List;
 import java.util.Optional;
 

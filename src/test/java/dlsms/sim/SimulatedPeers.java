@@ -1,11 +1,11 @@
 package dlsms.sim;
 
-import dlsms.node.Deadline;
-import dlsms.node.Peers;
-import dlsms.node.ProposalOutcome;
-import dlsms.raft.Envelope;
-import dlsms.raft.Membership;
-import dlsms.raft.NodeId;
+import dlsms.engine.node.Deadline;
+import dlsms.engine.node.Peers;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
 import dlsms.sim.SimulatedNetwork.Link;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dlsms.sim;
 
-import dlsms.seat.Reservation;
-import dlsms.seat.ReservationId;
-import dlsms.seat.SeatState;
-import dlsms.seat.UserId;
-import dlsms.storage.AppliedState;
-import dlsms.storage.RememberedRequest;
-import dlsms.storage.SeatRecords;
-import dlsms.storage.StateChange;
-import dlsms.storage.StoredHistory;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.RememberedRequest;
+import dlsms.core.storage.SeatRecords;
+import dlsms.core.storage.StateChange;
+import dlsms.core.storage.StoredHistory;
 import java.util.List;
 import java.util.Optional;
 

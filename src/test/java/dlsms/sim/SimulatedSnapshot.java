@@ -1,7 +1,7 @@
 package dlsms.sim;
 
-import dlsms.raft.SnapshotMeta;
-import dlsms.storage.StateChange;
+import dlsms.core.storage.StateChange;
+import dlsms.engine.raft.SnapshotMeta;
 import java.util.List;
 
 /** The whole state of a node as it was at one moment: all that was ever written into it. */

@@ -1,11 +1,11 @@
 package dlsms.sim;
 
-import dlsms.node.AppliedProposal;
-import dlsms.node.DiskException;
-import dlsms.node.StateMachine;
-import dlsms.raft.LogEntry;
-import dlsms.raft.NodeId;
-import dlsms.statemachine.SeatMachine;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.node.DiskException;
+import dlsms.engine.node.StateMachine;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.NodeId;
 import java.util.List;
 
 /** A node's way to its state: where a node may die, and where is seen what it applies. */

@@ -1,6 +1,6 @@
 package dlsms.sim;
 
-import dlsms.raft.NodeId;
+import dlsms.engine.raft.NodeId;
 import dlsms.sim.SimulatedNetwork.Link;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;

@@ -1,10 +1,10 @@
 package dlsms.sim;
 
-import dlsms.node.NodeSettings;
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftSettings;
-import dlsms.seat.Policy;
-import dlsms.time.ClockReadings;
+import dlsms.core.seat.Policy;
+import dlsms.engine.node.NodeSettings;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftSettings;
+import dlsms.engine.time.ClockReadings;
 import java.time.Duration;
 
 /** The settings that all nodes of a run share. */

@@ -1,14 +1,14 @@
 package dlsms.sim;
 
-import dlsms.seat.Actor;
-import dlsms.seat.Outcome;
-import dlsms.seat.Reservation;
-import dlsms.seat.ReservationId;
-import dlsms.seat.Role;
-import dlsms.seat.SeatCommand;
-import dlsms.seat.SeatId;
-import dlsms.seat.Slot;
-import dlsms.seat.UserId;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;

@@ -6,11 +6,11 @@ import static dlsms.sim.Invariant.NEVER_BACK;
 import static dlsms.sim.Invariant.ONE_VOTE;
 import static dlsms.sim.Invariant.PROMISE_AFTER_WRITE;
 
-import dlsms.raft.Envelope;
-import dlsms.raft.HardState;
-import dlsms.raft.Message;
-import dlsms.raft.NodeId;
-import dlsms.raft.RaftStatus;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.Message;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftStatus;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,9 +1,9 @@
 package dlsms.sim;
 
-import dlsms.rules.CommandGenerator;
-import dlsms.rules.LendingGenerator;
-import dlsms.rules.StepGenerator;
-import dlsms.seat.Policy;
+import dlsms.core.rules.CommandGenerator;
+import dlsms.core.rules.LendingGenerator;
+import dlsms.core.rules.StepGenerator;
+import dlsms.core.seat.Policy;
 import java.util.Optional;
 import java.util.Random;
 

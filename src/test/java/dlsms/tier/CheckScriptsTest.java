@@ -34,9 +34,9 @@ class CheckScriptsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "src/main/java/dlsms/rules/SeatRules.java, arch release rules",
+        "src/main/java/dlsms/core/rules/SeatRules.java, arch core/rules release",
         "src/test/java/dlsms/sim/Scene.java, arch release sim",
-        "src/main/resources/dlsms/pages/app.js, arch http release",
+        "src/main/resources/dlsms/pages/app.js, arch pages release",
         "nginx.conf, arch front release",
         "docs/api.md, arch release",
         "proto/seats.proto, * arch release",

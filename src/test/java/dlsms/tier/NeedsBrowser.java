@@ -8,7 +8,7 @@ import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Marks a test that opens pages in Chromium. It runs in {@code bin/check --all}, where Chromium is installed. */
 @Tier.All
-@EnabledIf(value = "dlsms.http.Browser#isThere", disabledReason = "needs Chromium")
+@EnabledIf(value = "dlsms.browser.Browser#isThere", disabledReason = "needs Chromium")
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 public @interface NeedsBrowser {}

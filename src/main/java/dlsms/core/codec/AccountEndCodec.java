@@ -1,0 +1,43 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.AccountList;
+import dlsms.wire.command.Command;
+import java.util.List;
+
+/** Encodes and describes the commands about the end of accounts. */
+final class AccountEndCodec {
+
+    private AccountEndCodec() {}
+
+    static void put(Command.Builder target, AccountCommand command) {
+        switch (command) {
+            case AccountCommand.SetUnusedMonths(int months) -> target.setSetUnusedMonths(months);
+            case AccountCommand.NoteUse(List<UserId> users) -> target.setNoteUse(list(users));
+            case AccountCommand.EndAccounts(List<UserId> users, int days) ->
+                target.setEndAccounts(list(users).setDays(days));
+            case AccountCommand.ReviewAccounts(List<UserId> users) -> target.setReviewAccounts(list(users));
+        }
+    }
+
+    private static AccountList.Builder list(List<UserId> users) {
+        return AccountList.newBuilder()
+                .addAllUserIds(users.stream().map(UserId::value).toList());
+    }
+
+    static List<UserId> users(AccountList list) {
+        return list.getUserIdsList().stream().map(UserId::new).toList();
+    }
+
+    static String describe(AccountCommand command) {
+        return switch (command) {
+            case AccountCommand.SetUnusedMonths(int months) ->
+                months == 0 ? "keep unused accounts" : "end accounts that are unused for " + months + " months";
+            case AccountCommand.NoteUse(List<UserId> users) -> "note the use of " + users.size() + " accounts";
+            case AccountCommand.EndAccounts(List<UserId> users, int days) ->
+                "end " + users.size() + " accounts in " + days + " days";
+            case AccountCommand.ReviewAccounts(List<UserId> users) -> "review " + users.size() + " accounts";
+        };
+    }
+}

@@ -1,0 +1,122 @@
+package dlsms.core.codec;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import com.google.protobuf.Message;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.SeatEvent.Changed;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.User;
+import dlsms.wire.command.AnyRecord;
+import dlsms.wire.command.Event;
+import dlsms.wire.command.RecordChange;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Encodes changes of records for the outbox. Each cause that the first release knows has its own field with the new
+ * record, because nodes of both releases compare the bytes during an upgrade. All later causes share one field, which
+ * also has the old record. Any thread.
+ */
+public final class ChangeCodec {
+
+    private static final Map<Cause, FieldDescriptor> FIRST_FORM = new EnumMap<>(Cause.class);
+    private static final Map<FieldDescriptor, Cause> CAUSES = new HashMap<>();
+    private static final OneofDescriptor KIND =
+            Event.getDescriptor().getOneofs().getFirst();
+
+    static {
+        for (Cause cause : Cause.values()) {
+            Optional.ofNullable(
+                            Event.getDescriptor().findFieldByName(cause.name().toLowerCase(Locale.ROOT)))
+                    .ifPresent(field -> {
+                        FIRST_FORM.put(cause, field);
+                        CAUSES.put(field, cause);
+                    });
+        }
+    }
+
+    private ChangeCodec() {}
+
+    static void put(Event.Builder event, Changed changed) {
+        FieldDescriptor field = FIRST_FORM.get(changed.cause());
+        if (field != null) {
+            event.setField(field, encode(changed.record()));
+            return;
+        }
+        var change = RecordChange.newBuilder().setCause(changed.cause().name());
+        changed.before().map(ChangeCodec::any).ifPresent(change::setBefore);
+        changed.after().map(ChangeCodec::any).ifPresent(change::setAfter);
+        event.setChanged(change);
+    }
+
+    // Hashes of passwords stay behind.
+    private static Message encode(StateRecord record) {
+        return RecordCodec.encode(record instanceof User user ? user.withoutHash() : record);
+    }
+
+    private static AnyRecord any(StateRecord record) {
+        return RecordCodec.encodeAny(record instanceof User user ? user.withoutHash() : record);
+    }
+
+    /** The record as it is after {@code event}, which {@link #put} has filled. */
+    public static Message recordAfter(Event event) {
+        return switch (event.getKindCase()) {
+            case WAITER_NOTIFIED -> event.getWaiterNotified().getEntry();
+            case CHANGED -> only(event.getChanged().getAfter());
+            default -> (Message) event.getField(event.getOneofFieldDescriptor(KIND));
+        };
+    }
+
+    private static Message only(Message message) {
+        return (Message) message.getAllFields().values().stream()
+                .findFirst()
+                .orElseThrow(() -> new CorruptDataException("an event in the outbox is about no known record"));
+    }
+
+    static Changed decode(Event event) {
+        if (!event.hasChanged()) {
+            FieldDescriptor field = event.getOneofFieldDescriptor(KIND);
+            return only(CAUSES.get(field), RecordCodec.decode((Message) event.getField(field)));
+        }
+        RecordChange change = event.getChanged();
+        return new Changed(
+                cause(change.getCause()),
+                Optional.of(change.getBefore())
+                        .filter(any -> change.hasBefore())
+                        .map(RecordCodec::decode),
+                Optional.of(change.getAfter()).filter(any -> change.hasAfter()).map(RecordCodec::decode));
+    }
+
+    private static Cause cause(String name) {
+        return Arrays.stream(Cause.values())
+                .filter(cause -> cause.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new CorruptDataException("an event in the outbox has the unknown cause " + name));
+    }
+
+    /** Of the causes that the first release knows, each is the only step that leads to its record, or from it. */
+    public static Changed only(Cause cause, StateRecord record) {
+        return switch (cause) {
+            case USER_REGISTERED, SEAT_ADDED, RESERVED, WAITLIST_JOINED -> Changed.added(cause, record);
+            case WAITLIST_LEFT -> Changed.removed(cause, record);
+            case CHECKED_IN, CANCELLED, NO_SHOW, COMPLETED ->
+                Changed.updated(cause, before(cause, (Reservation) record), record);
+            default -> throw new IllegalArgumentException(cause + " does not say what there was before");
+        };
+    }
+
+    private static Reservation before(Cause cause, Reservation after) {
+        return switch (cause) {
+            case CHECKED_IN -> after.confirmed();
+            case COMPLETED -> after.with(Status.CHECKED_IN);
+            default -> after.with(after.checkedIn().isPresent() ? Status.CHECKED_IN : Status.CONFIRMED);
+        };
+    }
+}

@@ -1,0 +1,179 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.engine.node.NodeTooOldException;
+import dlsms.wire.command.Command;
+import dlsms.wire.command.Command.BodyCase;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Decodes the body of a logged command. The class fails to load if a body in command.proto has no decoder. */
+final class CommandDecoder {
+
+    private static final Map<BodyCase, Function<Command, SeatCommand>> DECODERS = complete(Map.ofEntries(
+            body(BodyCase.FOUND, command -> new SeatCommand.InitializeCluster(ValueCodec.decode(command.getFound()))),
+            body(BodyCase.REGISTER, command -> UserCodec.decode(command.getRegister())),
+            body(BodyCase.ADD_SEAT, command -> SeatCodec.decode(command.getAddSeat())),
+            body(BodyCase.RESERVE, command -> ReservationCodec.decode(command.getReserve())),
+            body(
+                    BodyCase.CHECK_IN,
+                    command -> new SeatCommand.CheckIn(
+                            new ReservationId(command.getCheckIn().getReservationId()),
+                            PresenceCodec.proof(command.getCheckIn().getProof()))),
+            body(
+                    BodyCase.CANCEL,
+                    command -> new SeatCommand.Cancel(
+                            new ReservationId(command.getCancel().getReservationId()))),
+            body(BodyCase.JOIN_WAITLIST, command -> WaitlistCodec.decode(command.getJoinWaitlist())),
+            body(
+                    BodyCase.LEAVE_WAITLIST,
+                    command -> new SeatCommand.LeaveWaitlist(
+                            new WaitlistId(command.getLeaveWaitlist().getWaitlistId()))),
+            body(
+                    BodyCase.NOTIFY,
+                    command -> new SeatCommand.Notify(
+                            new SeatId(command.getNotify().getSeatId()),
+                            command.getNotify().getMessage())),
+            body(
+                    BodyCase.OPERATION,
+                    command -> new SeatCommand.Operation(
+                            command.getOperation().getText(),
+                            command.getOperation().getSourceId())),
+            body(BodyCase.TICK, command -> new SeatCommand.Tick()),
+            body(
+                    BodyCase.SET_RETENTION,
+                    command -> new SeatCommand.SetRetention(
+                            command.getSetRetention().getDays())),
+            body(BodyCase.DROP_HISTORY, command -> new SeatCommand.DropHistory()),
+            body(
+                    BodyCase.RAISE_LEVEL,
+                    command -> new SeatCommand.RaiseLevel(
+                            Levels.decode(command.getRaiseLevel().getLevel()),
+                            command.getRaiseLevel().getAsOf())),
+            body(BodyCase.CHANGE_END, command -> ReservationCodec.decode(command.getChangeEnd())),
+            body(BodyCase.MOVE, command -> ReservationCodec.decode(command.getMove())),
+            body(BodyCase.RESERVE_SEVERAL, command -> ReservationCodec.decode(command.getReserveSeveral())),
+            body(
+                    BodyCase.SET_TIME_BACK,
+                    command -> new SeatCommand.SetTimeBack(
+                            Micros.toInstant(command.getSetTimeBack().getNow()))),
+            body(BodyCase.SIT_DOWN, command -> ReservationCodec.decode(command.getSitDown())),
+            body(
+                    BodyCase.STEP_AWAY,
+                    command -> new SeatCommand.StepAway(
+                            new ReservationId(command.getStepAway().getReservationId()))),
+            body(
+                    BodyCase.END,
+                    command -> new SeatCommand.End(
+                            new ReservationId(command.getEnd().getReservationId()))),
+            body(BodyCase.CHANGE_SEAT, command -> SeatCodec.decode(command.getChangeSeat())),
+            body(BodyCase.IMPORT_SEATS, command -> SeatCodec.decode(command.getImportSeats())),
+            body(
+                    BodyCase.ERASE_USER,
+                    command -> new SeatCommand.EraseUser(
+                            new UserId(command.getEraseUser().getUserId()))),
+            body(
+                    BodyCase.SIGN_OUT,
+                    command -> new SeatCommand.SignOut(
+                            new UserId(command.getSignOut().getUserId()))),
+            body(BodyCase.SET_CODE, command -> UserCodec.decode(command.getSetCode())),
+            body(BodyCase.IMPORT_USERS, command -> UserCodec.decode(command.getImportUsers())),
+            body(
+                    BodyCase.SET_PASSWORD,
+                    command -> new SeatCommand.SetPassword(
+                            new UserId(command.getSetPassword().getUserId()),
+                            command.getSetPassword().getPasswordHash())),
+            body(BodyCase.CHANGE_PLACE, command -> PlaceCodec.decode(command.getChangePlace())),
+            body(BodyCase.SET_BOOKING_RULES, command -> setRules(PlaceCodec.decode(command.getSetBookingRules()))),
+            body(BodyCase.CHANGE_USER, command -> UserCodec.decode(command.getChangeUser())),
+            body(BodyCase.SET_OPENING_HOURS, command -> HoursCodec.decode(command.getSetOpeningHours())),
+            body(
+                    BodyCase.RENEW_TIME_ZONE,
+                    command -> new SeatCommand.RenewTimeZone(HoursCodec.decode(command.getRenewTimeZone()))),
+            body(
+                    BodyCase.KEEP_NAMES,
+                    command -> new NamesCommand.KeepNames(command.getKeepNames().getDays())),
+            body(BodyCase.DROP_NAMES, command -> NamesCodec.decode(command.getDropNames())),
+            body(BodyCase.CHOOSE_MESSAGES, command -> UserCodec.decode(command.getChooseMessages())),
+            body(BodyCase.MARK_ADDRESS, command -> UserCodec.decode(command.getMarkAddress())),
+            body(BodyCase.SUBSCRIBE, command -> SubscriptionCodec.decode(command.getSubscribe())),
+            body(BodyCase.LINK_PERSON, command -> UserCodec.decode(command.getLinkPerson())),
+            body(BodyCase.QUEUE_MESSAGES, command -> MessageCodec.decode(command.getQueueMessages())),
+            body(BodyCase.SETTLE_MESSAGES, command -> MessageCodec.decode(command.getSettleMessages())),
+            body(
+                    BodyCase.SET_WEBHOOK,
+                    command -> new MessagingCommand.SetWebhook(MessageCodec.decode(command.getSetWebhook()))),
+            body(
+                    BodyCase.REMOVE_WEBHOOK,
+                    command -> new MessagingCommand.RemoveWebhook(
+                            command.getRemoveWebhook().getName())),
+            body(BodyCase.ARRIVE, command -> PresenceCodec.decode(command.getArrive())),
+            body(BodyCase.PASS_GATE, command -> PresenceCodec.decode(command.getPassGate())),
+            body(BodyCase.REPORT_EMPTY, command -> PresenceCodec.decode(command.getReportEmpty())),
+            body(
+                    BodyCase.SEE_SCREEN,
+                    command -> new PresenceCommand.SeeScreen(PresenceCodec.decode(command.getSeeScreen()))),
+            body(
+                    BodyCase.SUSPEND_PRESENCE,
+                    command -> new PresenceCommand.SuspendPresence(PresenceCodec.decode(command.getSuspendPresence()))),
+            body(BodyCase.CHANGE_PARTY, command -> PartyCodec.decode(command.getChangeParty())),
+            body(BodyCase.ANSWER_INVITATION, command -> PartyCodec.decode(command.getAnswerInvitation())),
+            body(BodyCase.DECIDE_APPROVAL, command -> PartyCodec.decode(command.getDecideApproval())),
+            body(BodyCase.IMPORT_RESERVATIONS, command -> ReservationCodec.decode(command.getImportReservations())),
+            body(BodyCase.LENDING, command -> LendingCodec.decode(command.getLending())),
+            body(
+                    BodyCase.SET_UNUSED_MONTHS,
+                    command -> new AccountCommand.SetUnusedMonths(command.getSetUnusedMonths())),
+            body(BodyCase.NOTE_USE, command -> new AccountCommand.NoteUse(AccountEndCodec.users(command.getNoteUse()))),
+            body(
+                    BodyCase.END_ACCOUNTS,
+                    command -> new AccountCommand.EndAccounts(
+                            AccountEndCodec.users(command.getEndAccounts()),
+                            command.getEndAccounts().getDays())),
+            body(
+                    BodyCase.REVIEW_ACCOUNTS,
+                    command -> new AccountCommand.ReviewAccounts(AccountEndCodec.users(command.getReviewAccounts()))),
+            body(BodyCase.BODY_NOT_SET, CommandDecoder::refuse)));
+
+    private CommandDecoder() {}
+
+    static SeatCommand decode(Command command) {
+        return DECODERS.get(command.getBodyCase()).apply(command);
+    }
+
+    private static Map.Entry<BodyCase, Function<Command, SeatCommand>> body(
+            BodyCase body, Function<Command, SeatCommand> decoder) {
+        return Map.entry(body, decoder);
+    }
+
+    private static <D> Map<BodyCase, D> complete(Map<BodyCase, D> decoders) {
+        for (BodyCase body : BodyCase.values()) {
+            if (!decoders.containsKey(body)) {
+                throw new IllegalStateException("the command " + body + " has no decoder");
+            }
+        }
+        return new EnumMap<>(decoders);
+    }
+
+    private static SeatCommand setRules(BookingRules rules) {
+        return new SeatCommand.SetBookingRules(rules.scope(), new TreeMap<>(rules.values()), rules.terms());
+    }
+
+    private static SeatCommand refuse(Command command) {
+        throw command.getUnknownFields().asMap().isEmpty()
+                ? new CorruptDataException("a command of no kind stands in the log")
+                : new NodeTooOldException("the log has a command that this release doesn't know");
+    }
+}

@@ -1,0 +1,215 @@
+package dlsms.core.codec;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.LendingCommand;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Requests in words: one line each, whatever a caller has put into them. */
+final class CommandTexts {
+
+    private static final int TEXT_CHARS_MAX = 200;
+
+    private CommandTexts() {}
+
+    static String describe(Request request) {
+        String who = request.actor().user().value() == 0
+                ? line(request.actor().name())
+                : "user " + request.actor().user();
+        String reason = request.actor().reason();
+        return describe(request.command()) + " by " + who + (reason.isEmpty() ? "" : ", because: " + line(reason));
+    }
+
+    private static String describe(SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.InitializeCluster(Cluster cluster) -> "found cluster " + line(cluster.id());
+            case SeatCommand.Register(String studentId, String name, String hidden, Role role) ->
+                "register " + (role == Role.STAFF ? "staff " : "student ") + line(studentId) + " (" + line(name) + ")";
+            case SeatCommand.AddSeat seat ->
+                "add seat in " + line(seat.branch()) + " / " + line(seat.area()) + (seat.power() ? ", power" : "")
+                        + (seat.monitor() ? ", monitor" : "")
+                        + (seat.maintenance() ? ", maintenance" : "");
+            case SeatCommand.Reserve reserve ->
+                "reserve seat " + reserve.seat() + " for user " + reserve.user() + " from "
+                        + reserve.slot().start() + " to " + reserve.slot().end() + party(reserve.party());
+            case SeatCommand.CheckIn checkIn ->
+                "check in reservation " + checkIn.reservation() + proof(checkIn.proof());
+            case SeatCommand.Cancel(ReservationId id) -> "cancel reservation " + id;
+            case SeatCommand.JoinWaitlist(
+                    UserId user,
+                    Optional<SeatId> seat,
+                    String branch,
+                    Optional<Instant> desired,
+                    Optional<Instant> end,
+                    String area) ->
+                "put user " + user + " on the waitlist for "
+                        + seat.map(id -> "seat " + id).orElse(line(branch))
+                        + (area.isEmpty() ? "" : " / " + line(area))
+                        + desired.map(moment -> " at " + moment).orElse("")
+                        + end.map(moment -> " until " + moment).orElse("");
+            case SeatCommand.LeaveWaitlist(WaitlistId id) -> "take waitlist entry " + id + " off";
+            case SeatCommand.Notify(SeatId seat, String message) -> "notify who waits for seat " + seat;
+            case SeatCommand.Operation(String text, String sourceId) -> "operation " + line(text);
+            case SeatCommand.Tick() -> "tick";
+            case SeatCommand.SetRetention(int days) ->
+                days == 0 ? "keep history for ever" : "keep history for " + days + " days";
+            case SeatCommand.DropHistory() -> "drop history";
+            case SeatCommand.RaiseLevel(Level level, long asOf) -> "raise the cluster's level to " + level.number();
+            case SeatCommand.SinceOne newer -> describe(newer);
+        };
+    }
+
+    private static String describe(SeatCommand.OwnMessages command) {
+        return switch (command) {
+            case SeatCommand.ChooseMessages choose ->
+                "change how to write to user " + choose.user() + ": "
+                        + line(choose.texts().toString());
+            case SeatCommand.Subscribe subscribe ->
+                (subscribe.keys().isPresent() ? "add a browser to" : "remove a browser from")
+                        + " the notifications of user " + subscribe.user();
+            case SeatCommand.MarkAddress mark ->
+                (mark.bounces() ? "stop" : "resume") + " the mails to user " + mark.user();
+        };
+    }
+
+    private static String describe(MessagingCommand command) {
+        return switch (command) {
+            case MessagingCommand.QueueMessages queue ->
+                "queue " + queue.messages().size() + " messages to people"
+                        + queue.progress()
+                                .map(progress -> ", made of what happened before " + progress.readTo())
+                                .orElse(" once more");
+            case MessagingCommand.SettleMessages settle ->
+                "finish " + (settle.sent().size() + settle.dropped().size()) + " messages to people, and postpone "
+                        + settle.postponed().size();
+            case MessagingCommand.SetWebhook(Webhook webhook) ->
+                (webhook.isOn() ? "set" : "switch off") + " webhook " + line(webhook.name());
+            case MessagingCommand.RemoveWebhook(String name) -> "remove webhook " + line(name);
+        };
+    }
+
+    private static String describe(SeatCommand.SinceOne command) {
+        return switch (command) {
+            case SeatCommand.ChangeEnd(ReservationId id, Instant end) -> "end reservation " + id + " at " + end;
+            case SeatCommand.Move move ->
+                "move reservation " + move.reservation() + " to seat " + move.seat()
+                        + move.time()
+                                .map(time -> " from " + time.start() + " to " + time.end())
+                                .orElse("");
+            case SeatCommand.ReserveSeveral several ->
+                "reserve " + several.wanted().size() + " seats or times for user " + several.user();
+            case SeatCommand.SetTimeBack(Instant now) -> "set the time back to " + now;
+            case SeatCommand.SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) ->
+                "seat user " + user + " on seat " + seat + " until " + end + proof(proof);
+            case SeatCommand.StepAway(ReservationId id) -> "leave the seat of reservation " + id + " for a while";
+            case SeatCommand.End(ReservationId id) -> "end reservation " + id;
+            case SeatCommand.ChangeSeat change ->
+                "change seat " + change.seat() + ": " + line(ChangeTexts.of(change.change()));
+            case SeatCommand.SetPassword(UserId user, String hidden) -> "set the password of user " + user;
+            case SeatCommand.EraseUser(UserId user) -> "erase user " + user;
+            case SeatCommand.SinceTwo newer -> describe(newer);
+            case SeatCommand.LinkPerson link ->
+                "link " + line(link.studentId()) + " to " + line(link.identity().subject()) + " at "
+                        + line(link.identity().issuer());
+
+            case SeatCommand.SignOut(UserId user) -> "sign user " + user + " out everywhere";
+            case SeatCommand.SetCode code -> "let user " + code.user() + " set a password with a code";
+            case SeatCommand.ImportUsers users -> "import " + users.users().size() + " users";
+            case SeatCommand.ImportSeats seats -> "import " + seats.seats().size() + " seats";
+            case SeatCommand.ChangePlace change ->
+                "change the details" + place(change.scope()) + ": " + line(ChangeTexts.of(change.change()));
+            case SeatCommand.SetBookingRules rules ->
+                "set the rules for booking" + place(rules.scope()) + ": " + rules.values() + terms(rules.terms());
+            case SeatCommand.ChangeUser change ->
+                "change user " + change.user() + ": " + line(ChangeTexts.of(change.change()));
+            case SeatCommand.SetOpeningHours hours -> describe(hours);
+            case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> "renew the time zone " + line(zone.zone());
+        };
+    }
+
+    private static String describe(SeatCommand.SinceTwo command) {
+        return switch (command) {
+            case SeatCommand.OwnMessages own -> describe(own);
+            case NamesCommand names -> NamesCodec.describe(names);
+            case MessagingCommand messages -> describe(messages);
+            case ImportReservations list -> "import " + list.rows().size() + " past reservations";
+            case AccountCommand accounts -> AccountEndCodec.describe(accounts);
+            case LendingCommand lending -> LendingCodec.describe(lending);
+            case PresenceCommand.Arrive arrive ->
+                "user " + arrive.user() + " scanned a screen" + place(arrive.place()) + " at " + arrive.time();
+            case PresenceCommand.PassGate(UserId user, Passage passage, var recent) ->
+                "user " + user + (passage.entered() ? " entered " : " left ") + line(passage.branch()) + " at "
+                        + passage.time();
+            case PresenceCommand.ReportEmpty report ->
+                "report seat " + report.seat() + " as empty" + proof(report.proof());
+            case PresenceCommand.SeeScreen(Scope place) -> "note that a screen works" + place(place);
+            case PresenceCommand.SuspendPresence(Scope area) -> "ask for no code" + place(area);
+            case PartyCommand.ChangeParty change ->
+                "change the party of reservation " + change.reservation() + party(change.party());
+            case PartyCommand.AnswerInvitation answer ->
+                (answer.accepted() ? "confirm" : "decline") + " reservation " + answer.reservation() + " for user "
+                        + answer.guest();
+            case PartyCommand.DecideApproval decide ->
+                (decide.approved() ? "approve" : "refuse") + " reservation " + decide.reservation();
+        };
+    }
+
+    private static String proof(Optional<Proof> proof) {
+        return proof.map(kind -> ", proven by " + kind.field()).orElse("");
+    }
+
+    private static String party(PartyWish party) {
+        return party.isAlone()
+                ? ""
+                : ", " + party.people() + " people, " + party.guests().size() + " guests";
+    }
+
+    private static String terms(RuleTerms terms) {
+        return (terms.texts().isEmpty() ? "" : " " + line(terms.texts().toString()))
+                + terms.days()
+                        .map(days -> " from " + days.first() + " to " + days.last())
+                        .orElse("");
+    }
+
+    private static String describe(SeatCommand.SetOpeningHours hours) {
+        return "set the opening hours" + place(hours.scope())
+                + hours.usual()
+                        .map(usual -> ": " + line(usual.week().toString()))
+                        .orElse("")
+                + (hours.special().isEmpty() ? "" : ", special days " + line(ChangeTexts.ofDays(hours.special())))
+                + (hours.usualAgain().isEmpty()
+                        ? ""
+                        : ", usual days " + line(hours.usualAgain().toString()));
+    }
+
+    private static String place(Scope scope) {
+        return (scope.branch().isEmpty() ? "" : " in " + line(scope.branch()))
+                + (scope.area().isEmpty() ? "" : " / " + line(scope.area()))
+                + (scope.group().isEmpty() ? "" : " for " + line(scope.group()));
+    }
+
+    private static String line(String text) {
+        String start = text.length() <= TEXT_CHARS_MAX ? text : text.substring(0, TEXT_CHARS_MAX) + "…";
+        return start.replaceAll("\\p{Cntrl}", " ");
+    }
+}

@@ -1,0 +1,126 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.SeatId;
+import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.Event;
+import dlsms.wire.command.EventsRecord;
+import dlsms.wire.command.HistoryDropped;
+import dlsms.wire.command.LevelRaised;
+import dlsms.wire.command.Operation;
+import dlsms.wire.command.RetentionSet;
+import dlsms.wire.command.TimeSetBack;
+import dlsms.wire.command.WaiterNotified;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * Events as protobuf, for the outbox, and back. The secret of tokens, the hashes of passwords and the reservations that
+ * were dropped stay behind. Any thread.
+ */
+public final class EventCodec {
+
+    private EventCodec() {}
+
+    /** What one entry made happen, as it goes to the outbox. */
+    public static EventsRecord encode(LogPosition position, long stampMicros, Actor actor, List<SeatEvent> events) {
+        var record = EventsRecord.newBuilder()
+                .setIndex(position.index())
+                .setTerm(position.term())
+                .setStamp(stampMicros)
+                .setActor(ValueCodec.encode(actor));
+        events.forEach(event -> record.addEvents(encode(event)));
+        return record.build();
+    }
+
+    private static Event encode(SeatEvent event) {
+        var kind = Event.newBuilder();
+        switch (event) {
+            case SeatEvent.ClusterInitialized(Cluster cluster) ->
+                kind.setFounded(ClusterRecord.newBuilder().setClusterId(cluster.id()));
+            case SeatEvent.Changed changed -> ChangeCodec.put(kind, changed);
+            case SeatEvent.WaiterNotified notified ->
+                kind.setWaiterNotified(WaiterNotified.newBuilder()
+                        .setEntry(WaitlistCodec.encode(notified.entry()))
+                        .setSeatId(notified.seat().value())
+                        .setMessage(notified.message()));
+            case SeatEvent.RetentionSet(int before, int days) ->
+                kind.setRetentionSet(
+                        RetentionSet.newBuilder().setDaysBefore(before).setDays(days));
+            case SeatEvent.HistoryDropped(List<Reservation> dropped, int next) ->
+                kind.setHistoryDropped(HistoryDropped.newBuilder()
+                        .addAllReservationIds(
+                                dropped.stream().map(Reservation::number).toList())
+                        .setNext(next));
+            case SeatEvent.TimeSetBack(Instant before, Instant now) ->
+                kind.setTimeSetBack(
+                        TimeSetBack.newBuilder().setBefore(Micros.of(before)).setNow(Micros.of(now)));
+            case SeatEvent.LevelRaised(Level before, Level level) ->
+                kind.setLevelRaised(
+                        LevelRaised.newBuilder().setBefore(before.number()).setLevel(level.number()));
+            case NamesEvent names -> NamesCodec.put(kind, names);
+            case SeatEvent.MessagesChanged changed ->
+                throw new IllegalArgumentException("the outbox has no changes of messages");
+            case SeatEvent.OperationExecuted(String text, String sourceId) ->
+                kind.setOperationExecuted(Operation.newBuilder().setText(text).setSourceId(sourceId));
+        }
+        return kind.build();
+    }
+
+    /**
+     * What one entry made happen, as it came from the outbox: users have an empty hash, the cluster has an empty
+     * secret, and of dropped history there is only the number that is next.
+     *
+     * @throws CorruptDataException where it is no event that this version knows
+     */
+    public static OutboxEntry decode(EventsRecord record) {
+        return new OutboxEntry(
+                new LogPosition(record.getTerm(), record.getIndex()),
+                Micros.toInstant(record.getStamp()),
+                ValueCodec.decode(record.getActor()),
+                record.getEventsList().stream().map(EventCodec::decode).toList());
+    }
+
+    private static SeatEvent decode(Event event) {
+        return switch (event.getKindCase()) {
+            case FOUNDED -> new SeatEvent.ClusterInitialized(ValueCodec.decode(event.getFounded()));
+            case WAITER_NOTIFIED -> decode(event.getWaiterNotified());
+            case RETENTION_SET ->
+                new SeatEvent.RetentionSet(
+                        event.getRetentionSet().getDaysBefore(),
+                        event.getRetentionSet().getDays());
+            case HISTORY_DROPPED ->
+                new SeatEvent.HistoryDropped(
+                        List.of(), event.getHistoryDropped().getNext());
+            case LEVEL_RAISED ->
+                new SeatEvent.LevelRaised(
+                        Levels.decode(event.getLevelRaised().getBefore()),
+                        Levels.decode(event.getLevelRaised().getLevel()));
+            case TIME_SET_BACK ->
+                new SeatEvent.TimeSetBack(
+                        Micros.toInstant(event.getTimeSetBack().getBefore()),
+                        Micros.toInstant(event.getTimeSetBack().getNow()));
+            case OPERATION_EXECUTED ->
+                new SeatEvent.OperationExecuted(
+                        event.getOperationExecuted().getText(),
+                        event.getOperationExecuted().getSourceId());
+            case NAMES_KEPT, NAMES_DROPPED -> NamesCodec.decode(event);
+            case KIND_NOT_SET -> throw new CorruptDataException("an event in the outbox is of no known kind");
+            default -> ChangeCodec.decode(event);
+        };
+    }
+
+    private static SeatEvent decode(WaiterNotified notified) {
+        WaitlistEntry entry = WaitlistCodec.decode(notified.getEntry());
+        return SeatEvent.WaiterNotified.of(
+                entry.waiting(), entry, new SeatId(notified.getSeatId()), notified.getMessage());
+    }
+}

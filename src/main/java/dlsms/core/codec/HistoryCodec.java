@@ -1,0 +1,105 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountLife;
+import dlsms.core.seat.LimitPeriod;
+import dlsms.core.seat.PeriodUse;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.Micros;
+import dlsms.wire.command.AreaUse;
+import dlsms.wire.command.Standing;
+import dlsms.wire.command.WeekUse;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Encodes and decodes a user's history, which is a part of the account's record. */
+final class HistoryCodec {
+
+    private HistoryCodec() {}
+
+    static void write(AccountHistory history, Standing.Builder record) {
+        for (PeriodUse use : history.uses()) {
+            switch (use.period()) {
+                case WEEK ->
+                    record.setWeek(WeekUse.newBuilder()
+                            .setMonday(use.first().toEpochDay())
+                            .setMinutes(use.somewhere().minutes())
+                            .setReservations(use.somewhere().reservations())
+                            .addAllAreas(areas(use)));
+                case MONTH -> record.addMonths(encode(use));
+                case TERM -> record.addTerms(encode(use));
+            }
+        }
+        history.pauses().forEach(pause -> record.addPauses(ValueCodec.encode(pause)));
+        history.pausedFor().forEach(start -> record.addPausedFor(Micros.of(start)));
+        history.passage().map(PresenceCodec::encode).ifPresent(record::setPassage);
+        history.life().used().map(Micros::of).ifPresent(record::setUsed);
+        history.life().ends().map(Micros::of).ifPresent(record::setEnds);
+        record.setEndedByStaff(history.life().endedByStaff());
+    }
+
+    private static dlsms.wire.command.PeriodUse encode(PeriodUse use) {
+        return dlsms.wire.command.PeriodUse.newBuilder()
+                .setFirstDay(use.first().toEpochDay())
+                .addAllAreas(areas(use))
+                .build();
+    }
+
+    private static List<AreaUse> areas(PeriodUse use) {
+        return use.areas().entrySet().stream()
+                .map(each -> AreaUse.newBuilder()
+                        .setBranch(each.getKey().branch())
+                        .setArea(each.getKey().area())
+                        .setMinutes(each.getValue().minutes())
+                        .setReservations(each.getValue().reservations())
+                        .build())
+                .toList();
+    }
+
+    static AccountHistory read(Standing record) {
+        List<PeriodUse> uses = new ArrayList<>();
+        if (record.hasWeek()) {
+            WeekUse week = record.getWeek();
+            var somewhere = new PeriodUse.Amount(week.getMinutes(), week.getReservations());
+            uses.add(new PeriodUse(
+                    LimitPeriod.WEEK, LocalDate.ofEpochDay(week.getMonday()), somewhere, areas(week.getAreasList())));
+        }
+        record.getMonthsList().forEach(month -> uses.add(decode(LimitPeriod.MONTH, month)));
+        record.getTermsList().forEach(term -> uses.add(decode(LimitPeriod.TERM, term)));
+        return new AccountHistory(
+                uses,
+                record.getPausesList().stream().map(ValueCodec::decode).toList(),
+                record.getPausedForList().stream().map(Micros::toInstant).toList(),
+                record.hasPassage() ? Optional.of(PresenceCodec.decode(record.getPassage())) : Optional.empty(),
+                life(record));
+    }
+
+    private static AccountLife life(Standing record) {
+        return record.hasUsed() || record.hasEnds()
+                ? new AccountLife(
+                        ValueCodec.optional(record.hasUsed(), record.getUsed()),
+                        ValueCodec.optional(record.hasEnds(), record.getEnds()),
+                        record.getEndedByStaff())
+                : AccountLife.UNKNOWN;
+    }
+
+    private static PeriodUse decode(LimitPeriod period, dlsms.wire.command.PeriodUse record) {
+        return new PeriodUse(
+                period,
+                LocalDate.ofEpochDay(record.getFirstDay()),
+                PeriodUse.Amount.NONE,
+                areas(record.getAreasList()));
+    }
+
+    private static SortedMap<Scope, PeriodUse.Amount> areas(List<AreaUse> records) {
+        var areas = new TreeMap<Scope, PeriodUse.Amount>();
+        records.forEach(each -> areas.put(
+                new Scope(each.getBranch(), each.getArea()),
+                new PeriodUse.Amount(each.getMinutes(), each.getReservations())));
+        return areas;
+    }
+}

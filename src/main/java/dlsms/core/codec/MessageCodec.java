@@ -1,0 +1,253 @@
+package dlsms.core.codec;
+
+import com.google.protobuf.ByteString;
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.MessageProgress;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.UserSet;
+import dlsms.wire.command.AffectedPeople;
+import dlsms.wire.command.AnnouncementRecord;
+import dlsms.wire.command.LoanNewsRecord;
+import dlsms.wire.command.MessageProgressRecord;
+import dlsms.wire.command.MessageRecord;
+import dlsms.wire.command.NoticePosition;
+import dlsms.wire.command.NoticeRecord;
+import dlsms.wire.command.PostponedMessage;
+import dlsms.wire.command.QueueMessages;
+import dlsms.wire.command.SettleMessages;
+import dlsms.wire.command.WebhookRecord;
+import dlsms.wire.command.WebhookRecords;
+import java.util.List;
+import java.util.Optional;
+
+/** Messages to people, and the commands that change them. */
+public final class MessageCodec {
+
+    private MessageCodec() {}
+
+    public static MessageRecord encode(QueuedMessage message) {
+        return MessageRecord.newBuilder()
+                .setId(message.id())
+                .setChannel(message.channel().name())
+                .setTarget(message.target())
+                .setNotice(encode(message.notice()))
+                .setAttempts(message.attempts())
+                .setNextAttempt(Micros.of(message.nextAttempt()))
+                .setUsefulUntil(Micros.of(message.usefulUntil()))
+                .setProblem(message.problem())
+                .build();
+    }
+
+    /** @throws CorruptDataException if this release doesn't know the channel or the kind of notice */
+    public static QueuedMessage decode(MessageRecord message) {
+        return new QueuedMessage(
+                message.getId(),
+                constant(MessageChannel.class, message.getChannel()),
+                message.getTarget(),
+                decode(message.getNotice()),
+                message.getAttempts(),
+                Micros.toInstant(message.getNextAttempt()),
+                Micros.toInstant(message.getUsefulUntil()),
+                message.getProblem());
+    }
+
+    private static NoticeRecord encode(PersonalNotice notice) {
+        var record = NoticeRecord.newBuilder()
+                .setId(encode(notice.id()))
+                .setUserId(notice.user().value())
+                .setKind(notice.kind().name())
+                .setTime(Micros.of(notice.time()))
+                .setReason(notice.reason());
+        notice.reservation().map(ReservationCodec::encode).ifPresent(record::setReservation);
+        notice.seat().map(SeatId::value).ifPresent(record::setSeatId);
+        notice.until().map(Micros::of).ifPresent(record::setUntil);
+        notice.since().map(Micros::of).ifPresent(record::setSince);
+        notice.wanted().map(ValueCodec::encode).ifPresent(record::setWanted);
+        notice.loan().map(MessageCodec::encode).ifPresent(record::setLoan);
+        return record.build();
+    }
+
+    private static LoanNewsRecord encode(LoanNews news) {
+        var record = LoanNewsRecord.newBuilder().setStep(news.step().name()).setPlace(news.place());
+        news.application().map(AllocationCodec::encode).ifPresent(record::setApplication);
+        news.loan().map(LoanCodec::encode).ifPresent(record::setLoan);
+        return record.build();
+    }
+
+    private static LoanNews decode(LoanNewsRecord news) {
+        return new LoanNews(
+                constant(LoanNews.Step.class, news.getStep()),
+                news.hasApplication() ? Optional.of(AllocationCodec.decode(news.getApplication())) : Optional.empty(),
+                news.hasLoan() ? Optional.of(LoanCodec.decode(news.getLoan())) : Optional.empty(),
+                news.getPlace());
+    }
+
+    private static PersonalNotice decode(NoticeRecord notice) {
+        return new PersonalNotice(
+                decode(notice.getId()),
+                new UserId(notice.getUserId()),
+                constant(PersonalNotice.Kind.class, notice.getKind()),
+                Micros.toInstant(notice.getTime()),
+                notice.hasReservation()
+                        ? Optional.of(ReservationCodec.decode(notice.getReservation()))
+                        : Optional.empty(),
+                notice.getSeatId() == 0 ? Optional.empty() : Optional.of(new SeatId(notice.getSeatId())),
+                ValueCodec.optional(notice.hasUntil(), notice.getUntil()),
+                ValueCodec.optional(notice.hasSince(), notice.getSince()),
+                notice.getReason(),
+                notice.hasWanted() ? Optional.of(ValueCodec.decode(notice.getWanted())) : Optional.empty(),
+                notice.hasLoan() ? Optional.of(decode(notice.getLoan())) : Optional.empty());
+    }
+
+    private static <E extends Enum<E>> E constant(Class<E> type, String name) {
+        try {
+            return Enum.valueOf(type, name);
+        } catch (IllegalArgumentException e) {
+            throw new CorruptDataException("a message has the unknown value " + name, e);
+        }
+    }
+
+    private static NoticePosition encode(NoticeId id) {
+        return NoticePosition.newBuilder()
+                .setIndex(id.index())
+                .setNumber(id.number())
+                .build();
+    }
+
+    private static NoticeId decode(NoticePosition id) {
+        return new NoticeId(id.getIndex(), id.getNumber());
+    }
+
+    public static MessageProgressRecord encode(MessageProgress progress) {
+        return MessageProgressRecord.newBuilder()
+                .setReadTo(encode(progress.readTo()))
+                .setRemindedTo(Micros.of(progress.remindedTo()))
+                .setSent(progress.sent())
+                .setDropped(progress.dropped())
+                .build();
+    }
+
+    public static MessageProgress decode(MessageProgressRecord progress) {
+        return new MessageProgress(
+                decode(progress.getReadTo()),
+                Micros.toInstant(progress.getRemindedTo()),
+                progress.getSent(),
+                progress.getDropped());
+    }
+
+    static QueueMessages encode(MessagingCommand.QueueMessages command) {
+        var target = QueueMessages.newBuilder();
+        command.progress().map(MessageCodec::encode).ifPresent(target::setProgress);
+        command.after().map(MessageCodec::encode).ifPresent(target::setAfter);
+        command.messages().forEach(message -> target.addMessages(encode(message)));
+        command.affected().forEach(part -> target.addAffected(encode(part)));
+        return target.build();
+    }
+
+    static SeatCommand decode(QueueMessages command) {
+        return new MessagingCommand.QueueMessages(
+                command.hasAfter() ? Optional.of(decode(command.getAfter())) : Optional.empty(),
+                command.hasProgress() ? Optional.of(decode(command.getProgress())) : Optional.empty(),
+                command.getMessagesList().stream().map(MessageCodec::decode).toList(),
+                command.getAffectedList().stream().map(MessageCodec::decode).toList());
+    }
+
+    private static AffectedPeople encode(Announcement.Part part) {
+        return AffectedPeople.newBuilder()
+                .setIndex(part.index())
+                .setTime(Micros.of(part.time()))
+                .setReason(part.reason())
+                .addAllUserIds(part.people().stream().map(UserId::value).toList())
+                .build();
+    }
+
+    private static Announcement.Part decode(AffectedPeople part) {
+        return new Announcement.Part(
+                part.getIndex(),
+                Micros.toInstant(part.getTime()),
+                part.getReason(),
+                part.getUserIdsList().stream().map(UserId::new).toList());
+    }
+
+    public static AnnouncementRecord encode(Announcement announcement) {
+        return AnnouncementRecord.newBuilder()
+                .setNumber(announcement.number())
+                .setFirstIndex(announcement.firstIndex())
+                .setLastIndex(announcement.lastIndex())
+                .setTime(Micros.of(announcement.time()))
+                .setReason(announcement.reason())
+                .setPeople(ByteString.copyFrom(announcement.people().bytes()))
+                .setTold(ByteString.copyFrom(announcement.told().bytes()))
+                .build();
+    }
+
+    public static Announcement decode(AnnouncementRecord record) {
+        return new Announcement(
+                record.getNumber(),
+                record.getFirstIndex(),
+                record.getLastIndex(),
+                Micros.toInstant(record.getTime()),
+                record.getReason(),
+                UserSet.of(record.getPeople().toByteArray()),
+                UserSet.of(record.getTold().toByteArray()));
+    }
+
+    public static WebhookRecords encode(List<Webhook> webhooks) {
+        return WebhookRecords.newBuilder()
+                .addAllWebhooks(webhooks.stream().map(MessageCodec::encode).toList())
+                .build();
+    }
+
+    public static List<Webhook> decode(WebhookRecords webhooks) {
+        return webhooks.getWebhooksList().stream().map(MessageCodec::decode).toList();
+    }
+
+    static WebhookRecord encode(Webhook webhook) {
+        return WebhookRecord.newBuilder()
+                .setName(webhook.name())
+                .setUrl(webhook.url())
+                .setSecret(webhook.secret())
+                .setCreated(Micros.of(webhook.created()))
+                .setProblem(webhook.problem())
+                .build();
+    }
+
+    static Webhook decode(WebhookRecord webhook) {
+        return new Webhook(
+                webhook.getName(),
+                webhook.getUrl(),
+                webhook.getSecret(),
+                Micros.toInstant(webhook.getCreated()),
+                webhook.getProblem());
+    }
+
+    static SettleMessages encode(MessagingCommand.SettleMessages command) {
+        var target = SettleMessages.newBuilder().addAllSent(command.sent()).addAllDropped(command.dropped());
+        command.postponed()
+                .forEach(each -> target.addPostponed(PostponedMessage.newBuilder()
+                        .setId(each.id())
+                        .setUntil(Micros.of(each.until()))
+                        .setProblem(each.problem())));
+        return target.build();
+    }
+
+    static SeatCommand decode(SettleMessages command) {
+        return new MessagingCommand.SettleMessages(
+                command.getSentList(),
+                command.getDroppedList(),
+                command.getPostponedList().stream()
+                        .map(each -> new MessagingCommand.Postponed(
+                                each.getId(), Micros.toInstant(each.getUntil()), each.getProblem()))
+                        .toList());
+    }
+}

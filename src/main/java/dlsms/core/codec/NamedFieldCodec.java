@@ -1,0 +1,88 @@
+package dlsms.core.codec;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
+import dlsms.core.seat.AccountFlag;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Profile;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.value.NamedField;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads and writes texts, numbers and flags in any message that has a field for each {@link NamedField}. */
+public final class NamedFieldCodec {
+
+    private NamedFieldCodec() {}
+
+    /** Writes the texts and flags of an account. */
+    public static void write(AccountStanding standing, Message.Builder message) {
+        standing.flags().forEach(flag -> message.setField(descriptor(message, flag), true));
+        for (ProfileField field : ProfileField.values()) {
+            String text = standing.profile().get(field);
+            if (!text.isEmpty()) {
+                message.setField(descriptor(message, field), text);
+            }
+        }
+    }
+
+    static Profile read(Message message) {
+        return Profile.of(field -> (String) message.getField(descriptor(message, field)));
+    }
+
+    public static void write(Map<? extends NamedField, ?> values, Message.Builder message) {
+        values.forEach((field, value) -> message.setField(descriptor(message, field), value));
+    }
+
+    /**
+     * The texts that the message has.
+     *
+     * @param fields all that there can be
+     * @param message in a change its fields are optional: an empty text that is set removes the one before
+     */
+    public static <F extends Enum<F> & NamedField> SortedMap<F, String> read(F[] fields, Message message) {
+        return read(List.of(fields), message);
+    }
+
+    static <F extends Enum<F> & NamedField> SortedMap<F, String> read(List<F> fields, Message message) {
+        return read(fields, String.class, message);
+    }
+
+    /** Returns the flags of an account that the message has. A record has only those that are set. */
+    public static SortedMap<AccountFlag, Boolean> flags(Message message) {
+        return read(List.of(AccountFlag.values()), Boolean.class, message);
+    }
+
+    /** Returns the quantities of a seat that the message has. */
+    public static SortedMap<SeatQuantity, Integer> quantities(Message message) {
+        return read(List.of(SeatQuantity.values()), Integer.class, message);
+    }
+
+    /** Writes every quantity of a seat, the usual ones too. */
+    public static void writeQuantities(SeatDetails details, Message.Builder message) {
+        for (SeatQuantity field : SeatQuantity.values()) {
+            message.setField(descriptor(message, field), details.quantity(field));
+        }
+    }
+
+    private static <F extends Enum<F> & NamedField, V> SortedMap<F, V> read(
+            List<F> fields, Class<V> type, Message message) {
+        var values = new TreeMap<F, V>();
+        for (F field : fields) {
+            FieldDescriptor descriptor = descriptor(message, field);
+            if (message.hasField(descriptor)) {
+                values.put(field, type.cast(message.getField(descriptor)));
+            }
+        }
+        return values;
+    }
+
+    private static FieldDescriptor descriptor(MessageOrBuilder message, NamedField field) {
+        return message.getDescriptorForType().findFieldByName(field.field());
+    }
+}

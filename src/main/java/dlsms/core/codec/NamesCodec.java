@@ -1,0 +1,130 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.value.Figure;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.wire.command.Command;
+import dlsms.wire.command.DropNames;
+import dlsms.wire.command.Event;
+import dlsms.wire.command.RetentionSet;
+import dlsms.wire.command.SetRetention;
+import dlsms.wire.command.TotalsRecord;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Encodes the commands and events of {@code keep_names_days}, and the totals. */
+public final class NamesCodec {
+
+    private NamesCodec() {}
+
+    static void put(Command.Builder target, NamesCommand command) {
+        switch (command) {
+            case NamesCommand.KeepNames(int days) ->
+                target.setKeepNames(SetRetention.newBuilder().setDays(days));
+            case NamesCommand.DropNames drop -> {
+                DropNames.Builder encoded = encode(drop.before(), drop.reservations(), drop.waitlist());
+                drop.users().forEach(user -> encoded.addUserIds(user.value()));
+                drop.waits()
+                        .forEach(wait -> encoded.addWaitsBuilder()
+                                .setSeatId(wait.seat().value())
+                                .setTold(Micros.of(wait.told()))
+                                .setMinutes(wait.minutes()));
+                target.setDropNames(encoded);
+            }
+        }
+    }
+
+    private static DropNames.Builder encode(
+            Instant before, List<ReservationId> reservations, List<WaitlistId> waitlist) {
+        var encoded = DropNames.newBuilder().setBefore(Micros.of(before));
+        reservations.forEach(id -> encoded.addReservationIds(id.value()));
+        waitlist.forEach(id -> encoded.addWaitlistIds(id.value()));
+        return encoded;
+    }
+
+    static NamesCommand.DropNames decode(DropNames drop) {
+        return new NamesCommand.DropNames(
+                Micros.toInstant(drop.getBefore()),
+                drop.getReservationIdsList().stream().map(ReservationId::new).toList(),
+                drop.getWaitlistIdsList().stream().map(WaitlistId::new).toList(),
+                drop.getUserIdsList().stream().map(UserId::new).toList(),
+                drop.getWaitsList().stream()
+                        .map(wait -> new NamesCommand.Wait(
+                                new SeatId(wait.getSeatId()), Micros.toInstant(wait.getTold()), wait.getMinutes()))
+                        .toList());
+    }
+
+    static String describe(NamesCommand command) {
+        return switch (command) {
+            case NamesCommand.KeepNames(int days) -> "keep names for " + (days == 0 ? "ever" : days + " days");
+            case NamesCommand.DropNames drop ->
+                "drop names before " + drop.before() + ", "
+                        + drop.reservations().size() + " reservations";
+        };
+    }
+
+    static void put(Event.Builder target, NamesEvent event) {
+        switch (event) {
+            case NamesEvent.NamesKept(int before, int days) ->
+                target.setNamesKept(
+                        RetentionSet.newBuilder().setDaysBefore(before).setDays(days));
+            case NamesEvent.NamesDropped dropped ->
+                target.setNamesDropped(encode(dropped.before(), dropped.reservations(), dropped.waitlist()));
+            case NamesEvent.TotalsAdded added -> throw new IllegalArgumentException("the outbox has no totals");
+        }
+    }
+
+    static NamesEvent decode(Event event) {
+        if (event.hasNamesKept()) {
+            return new NamesEvent.NamesKept(
+                    event.getNamesKept().getDaysBefore(), event.getNamesKept().getDays());
+        }
+        NamesCommand.DropNames dropped = decode(event.getNamesDropped());
+        return new NamesEvent.NamesDropped(dropped.before(), dropped.reservations(), dropped.waitlist(), List.of());
+    }
+
+    public static TotalsRecord encode(DayTotals totals) {
+        var record = TotalsRecord.newBuilder()
+                .setBranch(totals.area().branch())
+                .setArea(totals.area().area())
+                .setDay(totals.day().toEpochDay());
+        totals.figures().forEach((figure, amounts) -> {
+            var series = record.addSeriesBuilder().setFigure(figure.number()).addAllAmounts(amounts.values());
+            int before = 0;
+            for (int key : amounts.keySet()) {
+                series.addKeySteps(key - before);
+                before = key;
+            }
+        });
+        return record.build();
+    }
+
+    /** @throws CorruptDataException if a series is unknown or incomplete */
+    public static DayTotals decode(TotalsRecord record) {
+        SortedMap<Figure, SortedMap<Integer, Long>> figures = new TreeMap<>();
+        for (TotalsRecord.Series series : record.getSeriesList()) {
+            Figure figure = Figure.of(series.getFigure())
+                    .filter(any -> series.getKeyStepsCount() == series.getAmountsCount())
+                    .orElseThrow(() -> new CorruptDataException("figure " + series.getFigure() + " can't be read"));
+            SortedMap<Integer, Long> amounts = new TreeMap<>();
+            int key = 0;
+            for (int at = 0; at < series.getAmountsCount(); at++) {
+                key += series.getKeySteps(at);
+                amounts.put(key, series.getAmounts(at));
+            }
+            figures.put(figure, amounts);
+        }
+        return new DayTotals(
+                new Scope(record.getBranch(), record.getArea()), LocalDate.ofEpochDay(record.getDay()), figures);
+    }
+}

@@ -1,0 +1,18 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.SeatEvent;
+import dlsms.engine.raft.LogPosition;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * The events of one committed entry. Users are without the hash of their password, the cluster without its secret.
+ *
+ * <p>{@link SeatEvent.HistoryDropped} lists no reservations here, so that dropped data isn't stored again. No
+ * reservation before its {@code next} exists any longer.
+ *
+ * @param stamp the state's time at that entry, never earlier than that of the previous one
+ * @param events the events in the order in which they happened; at least one
+ */
+public record OutboxEntry(LogPosition position, Instant stamp, Actor actor, List<SeatEvent> events) {}

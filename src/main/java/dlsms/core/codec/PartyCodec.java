@@ -1,0 +1,98 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.AnswerInvitation;
+import dlsms.wire.command.ChangeParty;
+import dlsms.wire.command.Command;
+import dlsms.wire.command.DecideApproval;
+import java.util.List;
+import java.util.Optional;
+
+/** The guests and the approval of reservations, and their commands. */
+final class PartyCodec {
+
+    private PartyCodec() {}
+
+    static dlsms.wire.command.Party encode(Party party) {
+        var record = encode(party.people(), party.guests())
+                .setConfirmationsNeeded(party.confirmationsNeeded())
+                .setApproved(party.approved());
+        party.confirmBy().map(Micros::of).ifPresent(record::setConfirmBy);
+        party.approveBy().map(Micros::of).ifPresent(record::setApproveBy);
+        return record.build();
+    }
+
+    static dlsms.wire.command.Party encode(PartyWish wish) {
+        return encode(wish.people(), wish.guests()).build();
+    }
+
+    private static dlsms.wire.command.Party.Builder encode(int people, List<Guest> guests) {
+        var record = dlsms.wire.command.Party.newBuilder().setPeople(people);
+        for (Guest guest : guests) {
+            var added =
+                    record.addGuestsBuilder().setUserId(guest.user().value()).setByMail(guest.byMail());
+            guest.accepted().ifPresent(added::setAccepted);
+        }
+        return record;
+    }
+
+    static Party decode(dlsms.wire.command.Party record) {
+        return new Party(
+                record.getPeople(),
+                guests(record),
+                record.getConfirmationsNeeded(),
+                ValueCodec.optional(record.hasConfirmBy(), record.getConfirmBy()),
+                ValueCodec.optional(record.hasApproveBy(), record.getApproveBy()),
+                record.getApproved());
+    }
+
+    static PartyWish wish(dlsms.wire.command.Party record) {
+        return record.getPeople() == 0 ? PartyWish.ALONE : new PartyWish(record.getPeople(), guests(record));
+    }
+
+    private static List<Guest> guests(dlsms.wire.command.Party record) {
+        return record.getGuestsList().stream()
+                .map(guest -> new Guest(
+                        new UserId(guest.getUserId()),
+                        guest.getByMail(),
+                        Optional.of(guest.getAccepted()).filter(any -> guest.hasAccepted())))
+                .toList();
+    }
+
+    static void put(Command.Builder target, PartyCommand command) {
+        int id = command.reservation().value();
+        switch (command) {
+            case PartyCommand.ChangeParty change ->
+                target.setChangeParty(
+                        ChangeParty.newBuilder().setReservationId(id).setParty(encode(change.party())));
+            case PartyCommand.AnswerInvitation answer ->
+                target.setAnswerInvitation(AnswerInvitation.newBuilder()
+                        .setReservationId(id)
+                        .setUserId(answer.guest().value())
+                        .setAccepted(answer.accepted()));
+            case PartyCommand.DecideApproval decide ->
+                target.setDecideApproval(
+                        DecideApproval.newBuilder().setReservationId(id).setApproved(decide.approved()));
+        }
+    }
+
+    static SeatCommand decode(ChangeParty command) {
+        return new PartyCommand.ChangeParty(new ReservationId(command.getReservationId()), wish(command.getParty()));
+    }
+
+    static SeatCommand decode(AnswerInvitation command) {
+        return new PartyCommand.AnswerInvitation(
+                new ReservationId(command.getReservationId()), new UserId(command.getUserId()), command.getAccepted());
+    }
+
+    static SeatCommand decode(DecideApproval command) {
+        return new PartyCommand.DecideApproval(new ReservationId(command.getReservationId()), command.getApproved());
+    }
+}

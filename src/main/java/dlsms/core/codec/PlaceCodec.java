@@ -1,0 +1,166 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.LibraryDetail;
+import dlsms.core.seat.LocalName;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlanShape;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.wire.command.AreaPlan;
+import dlsms.wire.command.ChangePlace;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** What staff have set for branches and areas, except for opening hours ({@link HoursCodec}). */
+final class PlaceCodec {
+
+    private PlaceCodec() {}
+
+    static dlsms.wire.command.BookingRules encode(BookingRules rules) {
+        var record = dlsms.wire.command.BookingRules.newBuilder()
+                .setNumber(rules.number())
+                .setBranch(rules.scope().branch())
+                .setArea(rules.scope().area())
+                .setGroup(rules.scope().group());
+        rules.values().forEach((rule, value) -> record.putValues(rule.name(), value));
+        rules.terms().texts().forEach((rule, text) -> record.putTexts(rule.name(), text));
+        rules.terms()
+                .days()
+                .ifPresent(days -> record.setFirstDay(days.first().toEpochDay())
+                        .setLastDay(days.last().toEpochDay()));
+        rules.since().forEach((rule, moment) -> record.putSince(rule.name(), Micros.of(moment)));
+        return record.setExplanation(rules.terms().explanation()).build();
+    }
+
+    static dlsms.wire.command.BookingRules encode(SeatCommand.SetBookingRules command) {
+        return encode(new BookingRules(0, command.scope(), command.values(), command.terms(), new TreeMap<>()));
+    }
+
+    /** @throws CorruptDataException where a rule is none that is known */
+    static BookingRules decode(dlsms.wire.command.BookingRules record) {
+        Optional<RuleTerms.Days> days = record.hasFirstDay()
+                ? Optional.of(new RuleTerms.Days(
+                        LocalDate.ofEpochDay(record.getFirstDay()), LocalDate.ofEpochDay(record.getLastDay())))
+                : Optional.empty();
+        return new BookingRules(
+                record.getNumber(),
+                new Scope(record.getBranch(), record.getArea(), record.getGroup()),
+                byRule(record.getValuesMap(), Function.identity()),
+                new RuleTerms(byRule(record.getTextsMap(), Function.identity()), days, record.getExplanation()),
+                byRule(record.getSinceMap(), Micros::toInstant));
+    }
+
+    private static <S, V> SortedMap<BookingRule, V> byRule(Map<String, S> stored, Function<S, V> read) {
+        var values = new TreeMap<BookingRule, V>();
+        stored.forEach((name, value) -> values.put(
+                BookingRule.of(name)
+                        .orElseThrow(() -> new CorruptDataException("no rule for booking is called " + name)),
+                read.apply(value)));
+        return values;
+    }
+
+    static dlsms.wire.command.PlaceDetails encode(PlaceDetails details) {
+        var record = dlsms.wire.command.PlaceDetails.newBuilder()
+                .setNumber(details.number())
+                .setBranch(details.scope().branch())
+                .setArea(details.scope().area())
+                .setName(details.name())
+                .setFloor(details.floor())
+                .setContact(details.contact())
+                .setPlan(encode(details.plan()));
+        details.library().forEach((detail, value) -> record.putLibrary(detail.name(), value));
+        NamedFieldCodec.write(details.localNames(), record);
+        details.screensOff().ifPresent(off -> {
+            record.setScreensOffSince(Micros.of(off.since()));
+            off.until().map(Micros::of).ifPresent(record::setScreensOffUntil);
+        });
+        return record.build();
+    }
+
+    static PlaceDetails decode(dlsms.wire.command.PlaceDetails record) {
+        return new PlaceDetails(
+                record.getNumber(),
+                new Scope(record.getBranch(), record.getArea()),
+                record.getName(),
+                record.getFloor(),
+                record.getContact(),
+                decode(record.getPlan()),
+                library(record.getLibraryMap()),
+                ValueCodec.optional(record.hasScreensOffSince(), record.getScreensOffSince())
+                        .map(since -> new PlaceDetails.ScreensOff(
+                                since, ValueCodec.optional(record.hasScreensOffUntil(), record.getScreensOffUntil()))),
+                NamedFieldCodec.read(LocalName.values(), record));
+    }
+
+    /** @throws CorruptDataException where a detail is none that is known */
+    private static SortedMap<LibraryDetail, String> library(Map<String, String> record) {
+        var details = new TreeMap<LibraryDetail, String>();
+        record.forEach((name, value) -> details.put(
+                LibraryDetail.of(name)
+                        .orElseThrow(() -> new CorruptDataException("no detail of a library is called " + name)),
+                value));
+        return details;
+    }
+
+    static AreaPlan encode(List<PlanShape> plan) {
+        var record = AreaPlan.newBuilder();
+        plan.forEach(shape -> record.addShapes(AreaPlan.Shape.newBuilder()
+                .setKind(shape.kind().name())
+                .setX(shape.x())
+                .setY(shape.y())
+                .setWidth(shape.width())
+                .setHeight(shape.height())
+                .setText(shape.text())));
+        return record.build();
+    }
+
+    /** @throws CorruptDataException where a kind is none that is known */
+    static List<PlanShape> decode(AreaPlan record) {
+        return record.getShapesList().stream()
+                .map(shape -> new PlanShape(
+                        Arrays.stream(PlanShape.Kind.values())
+                                .filter(kind -> kind.name().equals(shape.getKind()))
+                                .findFirst()
+                                .orElseThrow(() -> new CorruptDataException("no shape is a " + shape.getKind())),
+                        shape.getX(),
+                        shape.getY(),
+                        shape.getWidth(),
+                        shape.getHeight(),
+                        shape.getText()))
+                .toList();
+    }
+
+    static ChangePlace encode(SeatCommand.ChangePlace command) {
+        var encoded = ChangePlace.newBuilder()
+                .setBranch(command.scope().branch())
+                .setArea(command.scope().area());
+        command.change().name().ifPresent(encoded::setName);
+        command.change().floor().ifPresent(encoded::setFloor);
+        command.change().contact().ifPresent(encoded::setContact);
+        command.change().plan().map(PlaceCodec::encode).ifPresent(encoded::setPlan);
+        command.change().library().forEach((detail, value) -> encoded.putLibrary(detail.name(), value));
+        NamedFieldCodec.write(command.change().localNames(), encoded);
+        return encoded.build();
+    }
+
+    static SeatCommand decode(ChangePlace command) {
+        var change = new PlaceDetails.Change(
+                Optional.of(command.getName()).filter(any -> command.hasName()),
+                Optional.of(command.getFloor()).filter(any -> command.hasFloor()),
+                Optional.of(command.getContact()).filter(any -> command.hasContact()),
+                Optional.of(command.getPlan()).filter(any -> command.hasPlan()).map(PlaceCodec::decode),
+                library(command.getLibraryMap()),
+                NamedFieldCodec.read(LocalName.values(), command));
+        return new SeatCommand.ChangePlace(new Scope(command.getBranch(), command.getArea()), change);
+    }
+}

@@ -1,0 +1,135 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.Arrive;
+import dlsms.wire.command.Command;
+import dlsms.wire.command.PassGate;
+import dlsms.wire.command.Place;
+import dlsms.wire.command.ReportEmpty;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The commands of screens and gates, and proofs of presence. */
+final class PresenceCodec {
+
+    private PresenceCodec() {}
+
+    static String encode(Optional<Proof> proof) {
+        return proof.map(Proof::name).orElse("");
+    }
+
+    /** @throws CorruptDataException if the proof is none that is known */
+    static Optional<Proof> proof(String name) {
+        return name.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Stream.of(Proof.values())
+                        .filter(each -> each.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> new CorruptDataException("no proof of presence is called " + name)));
+    }
+
+    static dlsms.wire.command.Passage encode(Passage passage) {
+        return dlsms.wire.command.Passage.newBuilder()
+                .setBranch(passage.branch())
+                .setTime(Micros.of(passage.time()))
+                .setNumber(passage.number())
+                .setEntered(passage.entered())
+                .build();
+    }
+
+    static Passage decode(dlsms.wire.command.Passage record) {
+        return new Passage(
+                record.getBranch(), Micros.toInstant(record.getTime()), record.getNumber(), record.getEntered());
+    }
+
+    static void put(Command.Builder target, PresenceCommand command) {
+        switch (command) {
+            case PresenceCommand.Arrive(UserId user, Scope place, Instant time, List<ReservationId> recent) ->
+                target.setArrive(Arrive.newBuilder()
+                        .setUserId(user.value())
+                        .setPlace(encode(place))
+                        .setTime(Micros.of(time))
+                        .addAllRecentReservationIds(numbers(recent)));
+            case PresenceCommand.PassGate(UserId user, Passage passage, List<ReservationId> recent) ->
+                target.setPassGate(PassGate.newBuilder()
+                        .setUserId(user.value())
+                        .setPassage(encode(passage))
+                        .addAllRecentReservationIds(numbers(recent)));
+            case PresenceCommand.ReportEmpty(SeatId seat, Optional<Proof> proof) ->
+                target.setReportEmpty(
+                        ReportEmpty.newBuilder().setSeatId(seat.value()).setProof(encode(proof)));
+            case PresenceCommand.SeeScreen(Scope place) -> target.setSeeScreen(encode(place));
+            case PresenceCommand.SuspendPresence(Scope area) -> target.setSuspendPresence(encode(area));
+        }
+    }
+
+    private static Place encode(Scope place) {
+        return Place.newBuilder()
+                .setBranch(place.branch())
+                .setArea(place.area())
+                .build();
+    }
+
+    static Scope decode(Place place) {
+        return new Scope(place.getBranch(), place.getArea());
+    }
+
+    private static List<Integer> numbers(List<ReservationId> ids) {
+        return ids.stream().map(ReservationId::value).toList();
+    }
+
+    private static List<ReservationId> ids(List<Integer> numbers) {
+        return numbers.stream().map(ReservationId::new).toList();
+    }
+
+    static SeatCommand decode(Arrive command) {
+        return new PresenceCommand.Arrive(
+                new UserId(command.getUserId()),
+                decode(command.getPlace()),
+                Micros.toInstant(command.getTime()),
+                ids(command.getRecentReservationIdsList()));
+    }
+
+    static SeatCommand decode(PassGate command) {
+        return new PresenceCommand.PassGate(
+                new UserId(command.getUserId()),
+                decode(command.getPassage()),
+                ids(command.getRecentReservationIdsList()));
+    }
+
+    static SeatCommand decode(ReportEmpty command) {
+        return new PresenceCommand.ReportEmpty(new SeatId(command.getSeatId()), proof(command.getProof()));
+    }
+
+    /** Removes what the node has found out about presence, because it may differ between two tries of a request. */
+    static void clearProofs(Command.Builder target) {
+        if (target.hasCheckIn()) {
+            target.getCheckInBuilder().clearProof();
+        }
+        if (target.hasSitDown()) {
+            target.getSitDownBuilder().clearProof();
+        }
+        if (target.hasMove()) {
+            target.getMoveBuilder().clearProof();
+        }
+        if (target.hasReportEmpty()) {
+            target.getReportEmptyBuilder().clearProof();
+        }
+        if (target.hasArrive()) {
+            target.getArriveBuilder().clearRecentReservationIds();
+        }
+        if (target.hasPassGate()) {
+            target.getPassGateBuilder().clearRecentReservationIds();
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.Party;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.ChangeEnd;
+import dlsms.wire.command.Move;
+import dlsms.wire.command.ReservationRecord;
+import dlsms.wire.command.ReservationStatus;
+import dlsms.wire.command.Reserve;
+import dlsms.wire.command.ReserveSeveral;
+import dlsms.wire.command.SitDown;
+import java.util.Optional;
+
+/** Reservations, and the commands that change them. */
+public final class ReservationCodec {
+
+    private ReservationCodec() {}
+
+    public static ReservationRecord encode(Reservation reservation) {
+        var record = ReservationRecord.newBuilder()
+                .setId(reservation.id().value())
+                .setUserId(reservation.user().value())
+                .setSeatId(reservation.seat().value())
+                .setSlot(ValueCodec.encode(reservation.slot()))
+                .setStatus(encode(reservation.status()))
+                .setCreated(Micros.of(reservation.created()));
+        reservation.checkedIn().ifPresent(moment -> record.setCheckedIn(Micros.of(moment)));
+        reservation.checkInDeadline().ifPresent(moment -> record.setComeBy(Micros.of(moment)));
+        reservation
+                .details()
+                .origin()
+                .ifPresent(first -> record.setFirstId(first.id().value()).setFirstCreated(Micros.of(first.created())));
+        put(record, reservation.details());
+        return record.build();
+    }
+
+    private static void put(ReservationRecord.Builder record, ReservationDetails details) {
+        record.setProof(PresenceCodec.encode(details.proof())).setUncounted(details.uncounted());
+        details.report()
+                .ifPresent(
+                        report -> record.setReported(Micros.of(report.time())).setReportOpen(report.isOpen()));
+        if (!details.party().equals(Party.NONE)) {
+            record.setParty(PartyCodec.encode(details.party()));
+        }
+    }
+
+    /** @throws CorruptDataException where the status is none that is known */
+    public static Reservation decode(ReservationRecord reservation) {
+        return new Reservation(
+                new ReservationId(reservation.getId()),
+                new UserId(reservation.getUserId()),
+                new SeatId(reservation.getSeatId()),
+                ValueCodec.decode(reservation.getSlot()),
+                decode(reservation.getStatus()),
+                Micros.toInstant(reservation.getCreated()),
+                ValueCodec.optional(reservation.hasCheckedIn(), reservation.getCheckedIn()),
+                ValueCodec.optional(reservation.hasComeBy(), reservation.getComeBy()),
+                details(reservation));
+    }
+
+    private static ReservationDetails details(ReservationRecord record) {
+        return new ReservationDetails(
+                record.getFirstId() == 0
+                        ? Optional.empty()
+                        : Optional.of(new ReservationDetails.Origin(
+                                new ReservationId(record.getFirstId()), Micros.toInstant(record.getFirstCreated()))),
+                PresenceCodec.proof(record.getProof()),
+                record.getUncounted(),
+                ValueCodec.optional(record.hasReported(), record.getReported())
+                        .map(time -> new ReservationDetails.EmptyReport(time, record.getReportOpen())),
+                record.hasParty() ? PartyCodec.decode(record.getParty()) : Party.NONE);
+    }
+
+    static ReservationStatus encode(Reservation.Status status) {
+        return switch (status) {
+            case CONFIRMED -> ReservationStatus.CONFIRMED;
+            case CHECKED_IN -> ReservationStatus.CHECKED_IN;
+            case COMPLETED -> ReservationStatus.COMPLETED;
+            case CANCELLED -> ReservationStatus.CANCELLED;
+            case NO_SHOW -> ReservationStatus.NO_SHOW;
+        };
+    }
+
+    /** @throws CorruptDataException where the status is none that is known */
+    static Reservation.Status decode(ReservationStatus status) {
+        return switch (status) {
+            case CONFIRMED -> Reservation.Status.CONFIRMED;
+            case CHECKED_IN -> Reservation.Status.CHECKED_IN;
+            case COMPLETED -> Reservation.Status.COMPLETED;
+            case CANCELLED -> Reservation.Status.CANCELLED;
+            case NO_SHOW -> Reservation.Status.NO_SHOW;
+            case UNRECOGNIZED -> throw new CorruptDataException("a reservation has an unknown status");
+        };
+    }
+
+    static Reserve encode(SeatCommand.Reserve command) {
+        var reserve = encode(new SeatCommand.SeatTime(command.seat(), command.slot()))
+                .setUserId(command.user().value())
+                .setLate(command.late());
+        if (!command.party().isAlone()) {
+            reserve.setParty(PartyCodec.encode(command.party()));
+        }
+        return reserve.build();
+    }
+
+    private static Reserve.Builder encode(SeatCommand.SeatTime wanted) {
+        return Reserve.newBuilder().setSeatId(wanted.seat().value()).setSlot(ValueCodec.encode(wanted.slot()));
+    }
+
+    static SeatCommand decode(Reserve command) {
+        SeatCommand.SeatTime wanted = seatTime(command);
+        return new SeatCommand.Reserve(
+                new UserId(command.getUserId()),
+                wanted.seat(),
+                wanted.slot(),
+                command.getLate(),
+                PartyCodec.wish(command.getParty()));
+    }
+
+    private static SeatCommand.SeatTime seatTime(Reserve wanted) {
+        return new SeatCommand.SeatTime(new SeatId(wanted.getSeatId()), ValueCodec.decode(wanted.getSlot()));
+    }
+
+    static ReserveSeveral encode(SeatCommand.ReserveSeveral command) {
+        var several = ReserveSeveral.newBuilder().setUserId(command.user().value());
+        command.wanted().forEach(wanted -> several.addWanted(encode(wanted)));
+        if (!command.party().isAlone()) {
+            several.setParty(PartyCodec.encode(command.party()));
+        }
+        return several.build();
+    }
+
+    static SeatCommand decode(ReserveSeveral command) {
+        return new SeatCommand.ReserveSeveral(
+                new UserId(command.getUserId()),
+                command.getWantedList().stream().map(ReservationCodec::seatTime).toList(),
+                PartyCodec.wish(command.getParty()));
+    }
+
+    static dlsms.wire.command.ImportReservations encode(ImportReservations command) {
+        var list = dlsms.wire.command.ImportReservations.newBuilder().setComparedUpTo(command.comparedUpTo());
+        command.rows().forEach(row -> list.addReservations(encode(row.numbered(0))));
+        return list.build();
+    }
+
+    static SeatCommand decode(dlsms.wire.command.ImportReservations command) {
+        return new ImportReservations(
+                command.getReservationsList().stream()
+                        .map(record -> ImportReservations.Row.of(decode(record)))
+                        .toList(),
+                command.getComparedUpTo());
+    }
+
+    static SitDown encode(SeatCommand.SitDown command) {
+        return SitDown.newBuilder()
+                .setUserId(command.user().value())
+                .setSeatId(command.seat().value())
+                .setEnd(Micros.of(command.end()))
+                .setProof(PresenceCodec.encode(command.proof()))
+                .build();
+    }
+
+    static SeatCommand decode(SitDown command) {
+        return new SeatCommand.SitDown(
+                new UserId(command.getUserId()),
+                new SeatId(command.getSeatId()),
+                Micros.toInstant(command.getEnd()),
+                PresenceCodec.proof(command.getProof()));
+    }
+
+    static ChangeEnd encode(SeatCommand.ChangeEnd command) {
+        return ChangeEnd.newBuilder()
+                .setReservationId(command.reservation().value())
+                .setEnd(Micros.of(command.end()))
+                .build();
+    }
+
+    static SeatCommand decode(ChangeEnd command) {
+        return new SeatCommand.ChangeEnd(
+                new ReservationId(command.getReservationId()), Micros.toInstant(command.getEnd()));
+    }
+
+    static Move encode(SeatCommand.Move command) {
+        var move = Move.newBuilder()
+                .setReservationId(command.reservation().value())
+                .setSeatId(command.seat().value())
+                .setProof(PresenceCodec.encode(command.proof()));
+        command.time().map(ValueCodec::encode).ifPresent(move::setTime);
+        return move.build();
+    }
+
+    static SeatCommand decode(Move command) {
+        return new SeatCommand.Move(
+                new ReservationId(command.getReservationId()),
+                new SeatId(command.getSeatId()),
+                PresenceCodec.proof(command.getProof()),
+                command.hasTime() ? Optional.of(ValueCodec.decode(command.getTime())) : Optional.empty());
+    }
+}

@@ -1,0 +1,208 @@
+package dlsms.core.codec;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatText;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.wire.command.AddSeat;
+import dlsms.wire.command.ChangeSeat;
+import dlsms.wire.command.ImportSeats;
+import dlsms.wire.command.ImportedSeat;
+import dlsms.wire.command.SeatClosing;
+import dlsms.wire.command.SeatPosition;
+import dlsms.wire.command.SeatRecord;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Seats, and the commands that change them. */
+public final class SeatCodec {
+
+    private SeatCodec() {}
+
+    static SeatRecord encode(Seat seat) {
+        var record = SeatRecord.newBuilder()
+                .setId(seat.id().value())
+                .setBranch(seat.branch())
+                .setArea(seat.area())
+                .setHasPower(seat.power())
+                .setHasMonitor(seat.monitor())
+                .setMaintenance(seat.maintenance())
+                .setLabel(seat.label());
+        if (!seat.details().equals(SeatDetails.USUAL)) {
+            record.setDetails(encode(seat.details()));
+        }
+        return record.build();
+    }
+
+    /** @throws InvalidProtocolBufferException if they are none of {@link #bytes} */
+    public static SeatDetails details(byte[] bytes) throws InvalidProtocolBufferException {
+        return decode(dlsms.wire.command.SeatDetails.parseFrom(bytes));
+    }
+
+    public static byte[] bytes(SeatDetails details) {
+        return encode(details).toByteArray();
+    }
+
+    private static dlsms.wire.command.SeatDetails encode(SeatDetails details) {
+        var encoded = dlsms.wire.command.SeatDetails.newBuilder()
+                .setPeople(details.people()) // level 1 stores it even if it is usual
+                .setRetired(details.retired());
+        details.features().forEach(feature -> encoded.addFeatures(feature.name()));
+        details.closing().map(SeatCodec::encode).ifPresent(encoded::setClosing);
+        details.position().map(SeatCodec::encode).ifPresent(encoded::setPosition);
+        NamedFieldCodec.write(details.quantities(), encoded);
+        NamedFieldCodec.write(details.texts(), encoded);
+        details.lent().forEach(slot -> encoded.addLent(ValueCodec.encode(slot)));
+        return encoded.build();
+    }
+
+    static Seat decode(SeatRecord seat) {
+        return new Seat(
+                new SeatId(seat.getId()),
+                seat.getBranch(),
+                seat.getArea(),
+                seat.getHasPower(),
+                seat.getHasMonitor(),
+                seat.getMaintenance(),
+                seat.getLabel(),
+                seat.hasDetails() ? decode(seat.getDetails()) : SeatDetails.USUAL);
+    }
+
+    private static SeatDetails decode(dlsms.wire.command.SeatDetails details) {
+        return new SeatDetails(
+                details.getFeaturesList().stream().map(SeatFeature::valueOf).toList(),
+                NamedFieldCodec.quantities(details),
+                Optional.of(details.getClosing())
+                        .filter(any -> details.hasClosing())
+                        .map(SeatCodec::decode),
+                Optional.of(details.getPosition())
+                        .filter(any -> details.hasPosition())
+                        .map(SeatCodec::decode),
+                details.getRetired(),
+                NamedFieldCodec.read(SeatText.values(), details),
+                details.getLentList().stream().map(ValueCodec::decode).toList());
+    }
+
+    static SeatClosing encode(SeatDetails.Closing closing) {
+        return SeatClosing.newBuilder()
+                .setStart(Micros.of(closing.slot().start()))
+                .setEnd(Micros.of(closing.slot().end()))
+                .setReason(closing.reason())
+                .build();
+    }
+
+    static SeatDetails.Closing decode(SeatClosing closing) {
+        var slot = new Slot(Micros.toInstant(closing.getStart()), Micros.toInstant(closing.getEnd()));
+        return new SeatDetails.Closing(slot, closing.getReason());
+    }
+
+    static SeatPosition encode(SeatDetails.Position position) {
+        return SeatPosition.newBuilder().setX(position.x()).setY(position.y()).build();
+    }
+
+    static SeatDetails.Position decode(SeatPosition position) {
+        return new SeatDetails.Position(position.getX(), position.getY());
+    }
+
+    /** A seat's number; 0 for none. */
+    static Optional<SeatId> optionalSeat(int number) {
+        return number == 0 ? Optional.empty() : Optional.of(new SeatId(number));
+    }
+
+    static AddSeat encode(SeatCommand.AddSeat command) {
+        return AddSeat.newBuilder()
+                .setBranch(command.branch())
+                .setArea(command.area())
+                .setHasPower(command.power())
+                .setHasMonitor(command.monitor())
+                .setMaintenance(command.maintenance())
+                .build();
+    }
+
+    static SeatCommand decode(AddSeat seat) {
+        return new SeatCommand.AddSeat(
+                seat.getBranch(), seat.getArea(), seat.getHasPower(), seat.getHasMonitor(), seat.getMaintenance());
+    }
+
+    static ChangeSeat encode(SeatCommand.ChangeSeat command) {
+        return encode(command.change())
+                .setSeatId(command.seat().value())
+                .setCancelReservations(command.reserved() == SeatCommand.WhenReserved.CANCEL)
+                .setMoveReservations(command.reserved() == SeatCommand.WhenReserved.MOVE)
+                .build();
+    }
+
+    private static ChangeSeat.Builder encode(SeatChange change) {
+        var encoded = ChangeSeat.newBuilder();
+        change.label().ifPresent(encoded::setLabel);
+        change.power().ifPresent(encoded::setHasPower);
+        change.monitor().ifPresent(encoded::setHasMonitor);
+        change.maintenance().ifPresent(encoded::setMaintenance);
+        change.features().forEach((feature, has) -> encoded.putFeatures(feature.name(), has));
+        NamedFieldCodec.write(change.quantities(), encoded);
+        change.closing().map(SeatCodec::encode).ifPresent(encoded::setClosing);
+        change.position().map(SeatCodec::encode).ifPresent(encoded::setPosition);
+        change.retired().ifPresent(encoded::setRetired);
+        change.area().ifPresent(encoded::setArea);
+        NamedFieldCodec.write(change.texts(), encoded);
+        return encoded;
+    }
+
+    static SeatCommand decode(ChangeSeat command) {
+        SeatCommand.WhenReserved cancelled =
+                command.getCancelReservations() ? SeatCommand.WhenReserved.CANCEL : SeatCommand.WhenReserved.REFUSE;
+        return new SeatCommand.ChangeSeat(
+                new SeatId(command.getSeatId()),
+                change(command),
+                command.getMoveReservations() ? SeatCommand.WhenReserved.MOVE : cancelled);
+    }
+
+    private static SeatChange change(ChangeSeat change) {
+        SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
+        change.getFeaturesMap().forEach((name, has) -> features.put(SeatFeature.valueOf(name), has));
+        return new SeatChange(
+                Optional.of(change.getLabel()).filter(any -> change.hasLabel()),
+                Optional.of(change.getHasPower()).filter(any -> change.hasHasPower()),
+                Optional.of(change.getHasMonitor()).filter(any -> change.hasHasMonitor()),
+                Optional.of(change.getMaintenance()).filter(any -> change.hasMaintenance()),
+                features,
+                NamedFieldCodec.quantities(change),
+                Optional.of(change.getClosing())
+                        .filter(any -> change.hasClosing())
+                        .map(SeatCodec::decode),
+                Optional.of(change.getPosition())
+                        .filter(any -> change.hasPosition())
+                        .map(SeatCodec::decode),
+                Optional.of(change.getRetired()).filter(any -> change.hasRetired()),
+                Optional.of(change.getArea()).filter(any -> change.hasArea()),
+                NamedFieldCodec.read(SeatText.values(), change));
+    }
+
+    static ImportSeats encode(SeatCommand.ImportSeats command) {
+        var list = ImportSeats.newBuilder();
+        command.seats()
+                .forEach(row -> list.addSeats(ImportedSeat.newBuilder()
+                        .setBranch(row.branch())
+                        .setArea(row.area())
+                        .setChange(encode(row.change())
+                                .setSeatId(row.seat().map(SeatId::value).orElse(0)))));
+        return list.build();
+    }
+
+    static SeatCommand decode(ImportSeats command) {
+        return new SeatCommand.ImportSeats(command.getSeatsList().stream()
+                .map(row -> new SeatCommand.SeatRow(
+                        optionalSeat(row.getChange().getSeatId()),
+                        row.getBranch(),
+                        row.getArea(),
+                        change(row.getChange())))
+                .toList());
+    }
+}

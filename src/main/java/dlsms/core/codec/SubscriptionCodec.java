@@ -1,0 +1,51 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.Subscribe;
+import java.util.Optional;
+
+/** Browsers that show notifications. */
+final class SubscriptionCodec {
+
+    private SubscriptionCodec() {}
+
+    static dlsms.wire.command.PushSubscription encode(PushSubscription subscription) {
+        return encode(subscription.endpoint(), Optional.of(subscription.keys()))
+                .setCreated(Micros.of(subscription.created()))
+                .build();
+    }
+
+    private static dlsms.wire.command.PushSubscription.Builder encode(
+            String endpoint, Optional<PushSubscription.Keys> keys) {
+        var encoded = dlsms.wire.command.PushSubscription.newBuilder().setEndpoint(endpoint);
+        keys.ifPresent(each -> encoded.setPublicKey(each.publicKey()).setAuthSecret(each.authSecret()));
+        return encoded;
+    }
+
+    static PushSubscription decode(dlsms.wire.command.PushSubscription subscription) {
+        return new PushSubscription(
+                subscription.getEndpoint(), keys(subscription), Micros.toInstant(subscription.getCreated()));
+    }
+
+    private static PushSubscription.Keys keys(dlsms.wire.command.PushSubscription subscription) {
+        return new PushSubscription.Keys(subscription.getPublicKey(), subscription.getAuthSecret());
+    }
+
+    static Subscribe encode(SeatCommand.Subscribe command) {
+        return Subscribe.newBuilder()
+                .setUserId(command.user().value())
+                .setSubscription(encode(command.endpoint(), command.keys()))
+                .build();
+    }
+
+    static SeatCommand decode(Subscribe command) {
+        return new SeatCommand.Subscribe(
+                new UserId(command.getUserId()),
+                command.getSubscription().getEndpoint(),
+                Optional.of(keys(command.getSubscription()))
+                        .filter(keys -> !keys.publicKey().isEmpty()));
+    }
+}

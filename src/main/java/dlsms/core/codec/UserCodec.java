@@ -1,0 +1,225 @@
+package dlsms.core.codec;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.OneTimeCode;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.Branches;
+import dlsms.wire.command.ChangeUser;
+import dlsms.wire.command.ChooseMessages;
+import dlsms.wire.command.Identity;
+import dlsms.wire.command.ImportUsers;
+import dlsms.wire.command.ImportedUser;
+import dlsms.wire.command.LinkPerson;
+import dlsms.wire.command.MarkAddress;
+import dlsms.wire.command.Register;
+import dlsms.wire.command.SetCode;
+import dlsms.wire.command.UserRecord;
+import java.util.List;
+import java.util.Optional;
+
+/** Accounts, and the commands that change them. */
+public final class UserCodec {
+
+    private UserCodec() {}
+
+    /** As protobuf, with the hash of the password. */
+    public static UserRecord encode(User user) {
+        var record = UserRecord.newBuilder()
+                .setId(user.id().value())
+                .setStudentId(user.studentId())
+                .setName(user.name())
+                .setPasswordHash(user.passwordHash())
+                .setStaff(user.staff())
+                .setOperator(user.role() == Role.OPERATOR)
+                .setCreated(Micros.of(user.created()));
+        if (!user.standing().equals(AccountStanding.NEW)) {
+            record.setStanding(encode(user.standing()));
+        }
+        return record.build();
+    }
+
+    static User decode(UserRecord user) {
+        return new User(
+                new UserId(user.getId()),
+                user.getStudentId(),
+                user.getName(),
+                user.getPasswordHash(),
+                Role.of(user.getStaff(), user.getOperator()),
+                Micros.toInstant(user.getCreated()),
+                user.hasStanding() ? decode(user.getStanding()) : AccountStanding.NEW);
+    }
+
+    private static dlsms.wire.command.Standing encode(AccountStanding standing) {
+        var record = dlsms.wire.command.Standing.newBuilder()
+                .addAllNoShows(standing.noShows().stream().map(Micros::of).toList())
+                .addAllBranches(standing.branches());
+        NamedFieldCodec.write(standing, record);
+        standing.profile().bounced().map(Micros::of).ifPresent(record::setBounced);
+        HistoryCodec.write(standing.history(), record);
+        standing.identities().forEach(identity -> record.addIdentities(encode(identity)));
+        standing.subscriptions().forEach(each -> record.addSubscriptions(SubscriptionCodec.encode(each)));
+        standing.pausedUntil().ifPresent(until -> record.setPausedUntil(Micros.of(until)));
+        standing.signedOut().ifPresent(moment -> record.setSignedOut(Micros.of(moment)));
+        standing.code()
+                .ifPresent(code -> record.setCode(dlsms.wire.command.OneTimeCode.newBuilder()
+                        .setHash(code.hash())
+                        .setUntil(Micros.of(code.until()))));
+        return record.build();
+    }
+
+    private static AccountStanding decode(dlsms.wire.command.Standing standing) {
+        return new AccountStanding(
+                NamedFieldCodec.read(standing)
+                        .withBounce(ValueCodec.optional(standing.hasBounced(), standing.getBounced())),
+                List.copyOf(NamedFieldCodec.flags(standing).keySet()),
+                standing.getNoShowsList().stream().map(Micros::toInstant).toList(),
+                ValueCodec.optional(standing.hasPausedUntil(), standing.getPausedUntil()),
+                Optional.of(standing.getCode())
+                        .filter(any -> standing.hasCode())
+                        .map(code -> new OneTimeCode(code.getHash(), Micros.toInstant(code.getUntil()))),
+                ValueCodec.optional(standing.hasSignedOut(), standing.getSignedOut()),
+                standing.getBranchesList(),
+                HistoryCodec.read(standing),
+                standing.getIdentitiesList().stream().map(UserCodec::decode).toList(),
+                standing.getSubscriptionsList().stream()
+                        .map(SubscriptionCodec::decode)
+                        .toList());
+    }
+
+    private static Identity encode(ExternalIdentity identity) {
+        return Identity.newBuilder()
+                .setIssuer(identity.issuer())
+                .setSubject(identity.subject())
+                .build();
+    }
+
+    private static ExternalIdentity decode(Identity identity) {
+        return new ExternalIdentity(identity.getIssuer(), identity.getSubject());
+    }
+
+    static Register encode(SeatCommand.Register command) {
+        return Register.newBuilder()
+                .setStudentId(command.studentId())
+                .setName(command.name())
+                .setPasswordHash(command.passwordHash())
+                .setStaff(command.role() == Role.STAFF)
+                .build();
+    }
+
+    static SeatCommand decode(Register register) {
+        return new SeatCommand.Register(
+                register.getStudentId(), register.getName(), register.getPasswordHash(), Role.of(register.getStaff()));
+    }
+
+    static ChangeUser encode(SeatCommand.ChangeUser command) {
+        return encode(command.change()).setUserId(command.user().value()).build();
+    }
+
+    private static ChangeUser.Builder encode(UserChange change) {
+        var encoded = ChangeUser.newBuilder().setForgive(change.forgive()).setUnlink(change.unlink());
+        change.name().ifPresent(encoded::setName);
+        change.role().ifPresent(role -> encoded.setStaff(role == Role.STAFF).setOperator(role == Role.OPERATOR));
+        NamedFieldCodec.write(change.texts(), encoded);
+        NamedFieldCodec.write(change.flags(), encoded);
+        change.studentId().ifPresent(encoded::setStudentId);
+        change.branches()
+                .ifPresent(names -> encoded.setBranches(Branches.newBuilder().addAllNames(names)));
+        return encoded;
+    }
+
+    static SeatCommand decode(ChangeUser command) {
+        return new SeatCommand.ChangeUser(new UserId(command.getUserId()), change(command));
+    }
+
+    private static UserChange change(ChangeUser change) {
+        return new UserChange(
+                Optional.of(change.getName()).filter(any -> change.hasName()),
+                Optional.of(Role.of(change.getStaff(), change.getOperator())).filter(any -> change.hasStaff()),
+                NamedFieldCodec.read(ProfileField.values(), change),
+                NamedFieldCodec.flags(change),
+                change.getForgive(),
+                Optional.<List<String>>of(change.getBranches().getNamesList()).filter(any -> change.hasBranches()),
+                Optional.of(change.getStudentId()).filter(any -> change.hasStudentId()),
+                change.getUnlink());
+    }
+
+    static LinkPerson encode(SeatCommand.LinkPerson command) {
+        return LinkPerson.newBuilder()
+                .setIdentity(encode(command.identity()))
+                .setStudentId(command.studentId())
+                .setName(command.name())
+                .setTold(encode(command.told()))
+                .setProof(command.proof())
+                .build();
+    }
+
+    static SeatCommand decode(LinkPerson command) {
+        return new SeatCommand.LinkPerson(
+                decode(command.getIdentity()),
+                command.getStudentId(),
+                command.getName(),
+                change(command.getTold()),
+                command.getProof());
+    }
+
+    static ChooseMessages encode(SeatCommand.ChooseMessages command) {
+        var encoded = ChooseMessages.newBuilder().setUserId(command.user().value());
+        NamedFieldCodec.write(command.texts(), encoded);
+        return encoded.build();
+    }
+
+    static SeatCommand decode(ChooseMessages command) {
+        return new SeatCommand.ChooseMessages(
+                new UserId(command.getUserId()), NamedFieldCodec.read(ProfileField.WRITING, command));
+    }
+
+    static MarkAddress encode(SeatCommand.MarkAddress command) {
+        return MarkAddress.newBuilder()
+                .setUserId(command.user().value())
+                .setEmail(command.email())
+                .setBounces(command.bounces())
+                .build();
+    }
+
+    static SeatCommand decode(MarkAddress command) {
+        return new SeatCommand.MarkAddress(new UserId(command.getUserId()), command.getEmail(), command.getBounces());
+    }
+
+    static SetCode encode(SeatCommand.SetCode command) {
+        return SetCode.newBuilder()
+                .setUserId(command.user().value())
+                .setCodeHash(command.codeHash())
+                .setDays(command.days())
+                .build();
+    }
+
+    static SeatCommand decode(SetCode command) {
+        return new SeatCommand.SetCode(new UserId(command.getUserId()), command.getCodeHash(), command.getDays());
+    }
+
+    static ImportUsers encode(SeatCommand.ImportUsers command) {
+        var list = ImportUsers.newBuilder().setCodeDays(command.codeDays());
+        command.users()
+                .forEach(row -> list.addUsers(ImportedUser.newBuilder()
+                        .setStudentId(row.studentId())
+                        .setChange(encode(row.change()))
+                        .setCodeHash(row.codeHash())));
+        return list.build();
+    }
+
+    static SeatCommand decode(ImportUsers command) {
+        return new SeatCommand.ImportUsers(
+                command.getUsersList().stream()
+                        .map(row ->
+                                new SeatCommand.UserRow(row.getStudentId(), change(row.getChange()), row.getCodeHash()))
+                        .toList(),
+                command.getCodeDays());
+    }
+}

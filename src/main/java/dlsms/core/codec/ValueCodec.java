@@ -1,0 +1,76 @@
+package dlsms.core.codec;
+
+import com.google.protobuf.ByteString;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.Found;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Values that several records and commands have. */
+public final class ValueCodec {
+
+    private ValueCodec() {}
+
+    public static dlsms.wire.command.Slot encode(Slot slot) {
+        return dlsms.wire.command.Slot.newBuilder()
+                .setStart(Micros.of(slot.start()))
+                .setEnd(Micros.of(slot.end()))
+                .build();
+    }
+
+    public static Slot decode(dlsms.wire.command.Slot slot) {
+        return new Slot(Micros.toInstant(slot.getStart()), Micros.toInstant(slot.getEnd()));
+    }
+
+    public static dlsms.wire.command.Actor encode(Actor actor) {
+        return dlsms.wire.command.Actor.newBuilder()
+                .setUserId(actor.user().value())
+                .setStaff(actor.staff())
+                .setOperator(actor.role() == Role.OPERATOR)
+                .setName(actor.name())
+                .setReason(actor.reason())
+                .build();
+    }
+
+    public static Actor decode(dlsms.wire.command.Actor actor) {
+        return new Actor(
+                new UserId(actor.getUserId()),
+                Role.of(actor.getStaff(), actor.getOperator()),
+                actor.getName(),
+                actor.getReason());
+    }
+
+    /** As protobuf, with its secret. */
+    public static ClusterRecord encode(Cluster cluster) {
+        return ClusterRecord.newBuilder()
+                .setClusterId(cluster.id())
+                .setTokenSecret(ByteString.copyFrom(cluster.tokenSecret()))
+                .build();
+    }
+
+    public static Cluster decode(ClusterRecord cluster) {
+        return new Cluster(cluster.getClusterId(), cluster.getTokenSecret().toByteArray());
+    }
+
+    static Found encodeFound(Cluster cluster) {
+        return Found.newBuilder()
+                .setClusterId(cluster.id())
+                .setTokenSecret(ByteString.copyFrom(cluster.tokenSecret()))
+                .build();
+    }
+
+    static Cluster decode(Found found) {
+        return new Cluster(found.getClusterId(), found.getTokenSecret().toByteArray());
+    }
+
+    /** A moment that may be absent. */
+    public static Optional<Instant> optional(boolean present, long micros) {
+        return present ? Optional.of(Micros.toInstant(micros)) : Optional.empty();
+    }
+}

@@ -1,0 +1,36 @@
+package dlsms.core.hours;
+
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Times of day as text: 8:00, 08:30, 24:00. */
+public final class ClockTime {
+
+    static final int HOUR = 60;
+    static final int DAY = 24 * HOUR;
+
+    private static final Pattern TIME = Pattern.compile("([0-9]{1,2}):([0-9]{2})");
+
+    private ClockTime() {}
+
+    /** Parses a time to minutes after midnight. Empty if the text is not a time. */
+    public static OptionalInt minutes(String text) {
+        Matcher time = TIME.matcher(text.strip());
+        if (!time.matches()) {
+            return OptionalInt.empty();
+        }
+        int minutes = HOUR * Integer.parseInt(time.group(1)) + Integer.parseInt(time.group(2));
+        return Integer.parseInt(time.group(2)) < HOUR && minutes <= DAY ? OptionalInt.of(minutes) : OptionalInt.empty();
+    }
+
+    /** Formats a time such as 08:00. Minutes above 24:00 are shown as a time of the next day. */
+    public static String text(int minutes) {
+        int shown = minutes > DAY ? minutes - DAY : minutes;
+        return twoDigits(shown / HOUR) + ":" + twoDigits(shown % HOUR);
+    }
+
+    private static String twoDigits(int number) {
+        return (number < 10 ? "0" : "") + number;
+    }
+}

@@ -1,0 +1,61 @@
+package dlsms.core.hours;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * An opening time on a local day.
+ *
+ * @param from minutes after midnight
+ * @param until minutes after midnight; values above 1,440 are on the next day
+ */
+public record OpenSpan(int from, int until) {
+
+    static final OpenSpan WHOLE_DAY = new OpenSpan(0, ClockTime.DAY);
+
+    /** @throws IllegalArgumentException if it is empty, begins on another day or lasts longer than a day */
+    public OpenSpan {
+        if (from < 0 || from >= ClockTime.DAY || until <= from || until > from + ClockTime.DAY) {
+            throw new IllegalArgumentException("no time of opening: minutes " + from + " to " + until);
+        }
+    }
+
+    /** Creates an opening time between two times of day. If the second one is not later, it is on the next day. */
+    public static OpenSpan of(int opens, int closes) {
+        return new OpenSpan(opens, closes > opens ? closes : closes + ClockTime.DAY);
+    }
+
+    /** Sorts opening times and removes duplicates. */
+    public static List<OpenSpan> inOrder(List<OpenSpan> spans) {
+        return spans.size() < 2 // a fast path, because every reservation calls this
+                ? spans
+                : spans.stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(OpenSpan::from).thenComparing(OpenSpan::until))
+                        .toList();
+    }
+
+    /** Combines two lists in order. */
+    public static List<OpenSpan> both(List<OpenSpan> some, List<OpenSpan> more) {
+        return inOrder(Stream.concat(some.stream(), more.stream()).toList());
+    }
+
+    /** The moment when it begins on that day. */
+    public Instant begin(LocalDate day, ZoneOffsets zone) {
+        return zone.instant(day.atStartOfDay().plusMinutes(from));
+    }
+
+    /** The moment when it ends. */
+    public Instant end(LocalDate day, ZoneOffsets zone) {
+        return zone.instant(day.atStartOfDay().plusMinutes(until));
+    }
+
+    /** For example 08:00-22:00. */
+    @Override
+    public String toString() {
+        return ClockTime.text(from) + "-" + ClockTime.text(until);
+    }
+}

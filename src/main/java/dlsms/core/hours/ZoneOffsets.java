@@ -1,0 +1,80 @@
+package dlsms.core.hours;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.List;
+
+/**
+ * The offsets of a time zone from UTC. Time-zone rules differ between Java versions, so the rules of reservations don't
+ * use them directly. Instead, one node converts them to this table, and all nodes use it.
+ *
+ * @param zone id of the zone, such as Europe/Berlin
+ * @param data version of the time-zone rules, such as 2025b
+ * @param changes the changes of the offset in order; the first one also applies before its time
+ * @param until end of the table; the last change also applies after it
+ */
+public record ZoneOffsets(String zone, String data, List<Change> changes, Instant until) {
+
+    public static final ZoneOffsets UTC =
+            new ZoneOffsets("UTC", "", List.of(new Change(Instant.EPOCH, 0)), Instant.MAX);
+
+    /** @throws IllegalArgumentException if there is no change; UTC itself has one with the offset 0 */
+    public ZoneOffsets {
+        changes = List.copyOf(changes);
+        if (changes.isEmpty()) {
+            throw new IllegalArgumentException("no offset of " + zone);
+        }
+    }
+
+    /** From {@code at} on, local time is {@code seconds} ahead of UTC. */
+    public record Change(Instant at, int seconds) {}
+
+    /** How many seconds local time is ahead of UTC at a second since 1970. Clocks are changed at whole seconds. */
+    private int offset(long second) {
+        int low = 0;
+        int high = changes.size() - 1;
+        while (low < high) {
+            int middle = (low + high + 1) >> 1;
+            if (changes.get(middle).at().getEpochSecond() <= second) {
+                low = middle;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return changes.get(low).seconds();
+    }
+
+    /** The seconds since 1970 as local clocks count them. */
+    long localSecond(Instant moment) {
+        return moment.getEpochSecond() + offset(moment.getEpochSecond());
+    }
+
+    /** Converts a moment to local time. */
+    public LocalDateTime local(Instant moment) {
+        return LocalDateTime.ofEpochSecond(localSecond(moment), moment.getNano(), ZoneOffset.UTC);
+    }
+
+    /**
+     * Converts a local time to a moment. If clocks show it twice, the first moment counts. If they skip it, the result
+     * is later by the skipped time.
+     */
+    public Instant instant(LocalDateTime local) {
+        return instant(local.toEpochSecond(ZoneOffset.UTC)).plusNanos(local.getNano());
+    }
+
+    /** The same for the local time that is so many minutes after the midnight with which a day begins. */
+    public Instant instant(LocalDate day, int minutes) {
+        return instant(day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) + 60L * minutes);
+    }
+
+    private Instant instant(long localSecond) {
+        int before = offset(localSecond - ZoneOffset.MAX.getTotalSeconds());
+        int after = offset(localSecond - ZoneOffset.MIN.getTotalSeconds());
+        boolean isFirst =
+                before == after || offset(localSecond - before) == before || offset(localSecond - after) != after;
+        return Instant.ofEpochSecond(localSecond - (isFirst ? before : after));
+    }
+}

@@ -1,0 +1,64 @@
+package dlsms.core.lot;
+
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Orders tickets by a public number, after the model of RFC 3797. A ticket of weight w has w hashes and the smallest
+ * one counts, so it comes first with the probability w divided by the sum of all weights. docs/allocations.md
+ * publishes this method, so it must never change. The work can be done in parts. One thread.
+ */
+public final class DrawOrder<T> {
+
+    private final String number;
+    private final Function<T, Ticket> ticket;
+    private final Deque<T> unhashed;
+    private final SortedMap<byte[], T> byHash = new TreeMap<>(Arrays::compareUnsigned);
+
+    /** @param number is in the form of {@link PublicNumber#canonical} @param owners have different codes */
+    public DrawOrder(String number, Collection<T> owners, Function<T, Ticket> ticket) {
+        this.number = number;
+        this.ticket = ticket;
+        this.unhashed = new ArrayDeque<>(owners);
+    }
+
+    public static <T> List<T> of(String number, Collection<T> owners, Function<T, Ticket> ticket) {
+        return List.copyOf(new DrawOrder<>(number, owners, ticket).all());
+    }
+
+    public String number() {
+        return number;
+    }
+
+    /** Computes about this many more hashes. Returns whether the order is complete. */
+    public boolean advance(int hashesMax) {
+        var sha = new Sha256();
+        for (int hashes = 0; hashes < hashesMax && !unhashed.isEmpty(); ) {
+            Ticket next = ticket.apply(unhashed.getFirst());
+            byHash.put(smallest(sha, next), unhashed.removeFirst());
+            hashes += next.weight();
+        }
+        return unhashed.isEmpty();
+    }
+
+    private byte[] smallest(Sha256 sha, Ticket next) {
+        return IntStream.rangeClosed(1, next.weight())
+                .mapToObj(copy -> sha.of(number + " " + next.code() + " " + copy))
+                .min(Arrays::compareUnsigned)
+                .orElseThrow();
+    }
+
+    /** Does the rest of the work, and returns the owners in order. */
+    public Collection<T> all() {
+        advance(Integer.MAX_VALUE);
+        return Collections.unmodifiableCollection(byHash.values());
+    }
+}

@@ -1,0 +1,59 @@
+package dlsms.core.lot;
+
+import java.text.Normalizer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Names a number that nobody knows before its time and everybody can look up afterwards.
+ *
+ * @param name says which one it is, such as a lottery and the day of its draw
+ * @param url is the address of a page that publishes it
+ * @param time is when it comes to exist
+ * @param count says of how many whole numbers it consists; 0 means 64 hexadecimal digits, as drand has them
+ */
+public record PublicNumber(String name, String url, Instant time, int count) {
+
+    /** Fewer numbers would leave so few results that applicants could try them all. */
+    public static final int COUNT_MIN = 5;
+
+    public static final int COUNT_MAX = 20;
+
+    private static final Pattern DRAND_ANSWER = Pattern.compile("\"randomness\" ?: ?\"([^\"]*)\"");
+    private static final Pattern HEXADECIMAL = Pattern.compile("(?:0x)?([0-9a-f]{64})");
+    private static final Pattern BETWEEN = Pattern.compile("[ ,;.|/+、·•\\p{Pd}]+");
+    private static final Pattern WHOLE = Pattern.compile("[0-9]{1,18}");
+
+    /**
+     * Returns the one spelling of what somebody has pasted, or nothing if it is no such number. With a choice of
+     * spellings, staff could choose between several draws.
+     */
+    public Optional<String> canonical(String pasted) {
+        String text = Normalizer.normalize(pasted, Normalizer.Form.NFKC)
+                .replaceAll("\\p{Cf}", "")
+                .replaceAll("[\\s\\p{Z}]+", " ")
+                .toLowerCase(Locale.ROOT);
+        return count == 0 ? hexadecimal(text) : wholeNumbers(text);
+    }
+
+    private static Optional<String> hexadecimal(String text) {
+        Matcher answer = DRAND_ANSWER.matcher(text);
+        Matcher digits = HEXADECIMAL.matcher((answer.find() ? answer.group(1) : text).replaceAll("[ \"]", ""));
+        return digits.matches() ? Optional.of(digits.group(1)) : Optional.empty();
+    }
+
+    private Optional<String> wholeNumbers(String text) {
+        List<String> parts =
+                BETWEEN.splitAsStream(text).filter(part -> !part.isEmpty()).toList();
+        if (parts.size() != count || !parts.stream().allMatch(WHOLE.asMatchPredicate())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                parts.stream().map(Long::valueOf).sorted().map(String::valueOf).collect(Collectors.joining("-")));
+    }
+}

@@ -1,0 +1,255 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Decides what follows if somebody has scanned a screen or passed a gate. The time of that counts, although the command
+ * may come much later. A seat that was released in between is given again only if nobody else has it or an offer of it.
+ */
+final class ArrivalRules {
+
+    /** A passage that is older than this when it arrives comes from a gate that had no connection. */
+    private static final Duration LATE = Duration.ofMinutes(1);
+
+    /** A break that such a passage begins lasts at least this long from now, because the return may follow it. */
+    private static final Duration CATCHING_UP = Duration.ofMinutes(5);
+
+    private final Policy policy;
+    private final ReservationRules reservations;
+
+    ArrivalRules(Policy policy, ReservationRules reservations) {
+        this.policy = policy;
+        this.reservations = reservations;
+    }
+
+    /**
+     * The proof that a user was at a place at a time.
+     *
+     * @param known the user's live reservations there, and the recent ones that have left the state, by id
+     */
+    private record Arrival(Proof proof, Instant time, List<Reservation> known) {}
+
+    Decision arrive(RuleContext context, PresenceCommand.Arrive command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        List<Reservation> known = known(context, command.user(), command.place(), command.recent());
+        var arrival = new Arrival(Proof.CODE, notAfterNow(context, command.time()), known);
+        List<SeatEvent> events = arrived(context, arrival, new DoneSoFar());
+        var there = new TreeMap<ReservationId, Reservation>();
+        Stream.concat(known.stream(), changed(events).stream())
+                .filter(each -> each.status() == Status.CHECKED_IN && !each.isAway())
+                .filter(each -> each.slot().end().isAfter(context.now()))
+                .forEach(each -> there.put(each.id(), each));
+        return there.isEmpty() && events.isEmpty()
+                ? Decision.of(whyNot(context, known))
+                : new Decision(new Outcome.ReservedSeveral(List.copyOf(there.values())), events);
+    }
+
+    /** Names what is in the way of the user's next reservation there. */
+    private static Outcome.Rejected whyNot(RuleContext context, List<Reservation> known) {
+        return known.stream()
+                .filter(each -> each.status().isOpen() && each.slot().end().isAfter(context.now()))
+                .min(Comparator.comparing(each -> each.slot().start()))
+                .flatMap(next -> PartyRules.pending(context, next)
+                        .or(() -> ProofRules.refused(context, next, Optional.of(Proof.CODE)))
+                        .or(() -> Optional.of(BookingRuleChecks.checkInFrom(context, next))
+                                .filter(context.now()::isBefore)
+                                .map(from ->
+                                        Refusal.TOO_EARLY_TO_CHECK_IN.rejected().from(from))))
+                .orElseGet(Refusal.NOTHING_DUE::rejected);
+    }
+
+    /** The outcome is {@link Outcome.Done} for a passage that is outdated. */
+    Decision pass(RuleContext context, PresenceCommand.PassGate command) {
+        Passage passage = command.passage();
+        Optional<User> user = context.state().user(command.user());
+        if (user.isEmpty()) {
+            return Decision.of(Refusal.USER_UNKNOWN.rejected());
+        }
+        AccountStanding standing = user.get().standing();
+        if (!standing.history().passage().stream().allMatch(passage::isNewerThan)) {
+            return Decision.of(new Outcome.Done());
+        }
+        User after = user.get().with(standing.with(standing.history().with(passage)));
+        var done = new DoneSoFar();
+        done.changed(after);
+        var arrival = new Arrival(
+                Proof.GATE,
+                notAfterNow(context, passage.time()),
+                known(context, command.user(), new Scope(passage.branch(), ""), command.recent()));
+        List<SeatEvent> events = new ArrayList<>();
+        events.add(SeatEvent.Changed.updated(Cause.PASSED_GATE, user.get(), after));
+        events.addAll(passage.entered() ? arrived(context, arrival, done) : left(context, arrival));
+        return new Decision(new Outcome.ReservedSeveral(changed(events)), List.copyOf(events));
+    }
+
+    private static Instant notAfterNow(RuleContext context, Instant time) {
+        return time.isAfter(context.now()) ? context.now() : time;
+    }
+
+    private List<Reservation> known(RuleContext context, UserId user, Scope place, List<ReservationId> recent) {
+        var known = new TreeMap<ReservationId, Reservation>();
+        Stream.concat(
+                        context.state().reservationsOf(user).stream(),
+                        recent.stream().flatMap(id -> reservations.find(context, id).stream()))
+                .filter(each -> each.user().equals(user) && place.has(context.seatOf(each)))
+                .forEach(each -> known.put(each.id(), each));
+        return List.copyOf(known.values());
+    }
+
+    private static List<Reservation> changed(List<SeatEvent> events) {
+        return events.stream()
+                .flatMap(event -> event.changed().stream())
+                .map(SeatEvent.Changed::record)
+                .filter(Reservation.class::isInstance)
+                .map(Reservation.class::cast)
+                .toList();
+    }
+
+    private List<SeatEvent> arrived(RuleContext context, Arrival arrival, DoneSoFar done) {
+        List<SeatEvent> events = new ArrayList<>();
+        List<Reservation> givenAgain = new ArrayList<>();
+        for (Reservation each : arrival.known()) {
+            if (!ProofRules.needed(context, each).accepts(arrival.proof())) {
+                continue;
+            }
+            switch (each.status()) {
+                case CONFIRMED -> checkedIn(context, arrival, each).ifPresent(events::add);
+                case CHECKED_IN -> cameBack(context, arrival, each).ifPresent(events::add);
+                case NO_SHOW -> {
+                    if (isInTime(context, arrival, each) || wasThereBefore(arrival, each)) {
+                        NoShowRules.forgiven(context, each, done).ifPresent(events::add);
+                        givenAgain(context, arrival, each, givenAgain).ifPresent(givenAgain::add);
+                    }
+                }
+                case COMPLETED -> {
+                    if (each.checkedIn().stream().allMatch(arrival.time()::isAfter)
+                            && arrival.time().isBefore(each.slot().end())) {
+                        NoShowRules.forgiven(context, each, done).ifPresent(events::add);
+                    }
+                }
+                case CANCELLED -> {}
+            }
+        }
+        givenAgain.forEach(each -> events.add(SeatEvent.Changed.added(Cause.GIVEN_AGAIN, each)));
+        return List.copyOf(events);
+    }
+
+    private Optional<SeatEvent> checkedIn(RuleContext context, Arrival arrival, Reservation due) {
+        Reservation there = due.checkedInAt(arrival.time(), Optional.of(arrival.proof()));
+        return !due.isPending() && isInTime(context, arrival, due)
+                ? Optional.of(SeatEvent.Changed.updated(Cause.CHECKED_IN, due, there))
+                : Optional.empty();
+    }
+
+    /** Whether the user could have checked in at the time of the arrival, and some of the reservation is left. */
+    private boolean isInTime(RuleContext context, Arrival arrival, Reservation reservation) {
+        return !arrival.time().isBefore(reservation.created())
+                && !arrival.time().isBefore(BookingRuleChecks.checkInFrom(context, reservation))
+                && arrival.time()
+                        .isBefore(policy.releasedAt(reservation.confirmed()).orElseThrow())
+                && context.now().isBefore(reservation.slot().end());
+    }
+
+    private static Optional<SeatEvent> cameBack(RuleContext context, Arrival arrival, Reservation away) {
+        Instant left = away.details()
+                .report()
+                .filter(ReservationDetails.EmptyReport::isOpen)
+                .map(ReservationDetails.EmptyReport::time)
+                .orElseGet(() -> away.checkedIn().orElseThrow());
+        return away.checkInDeadline()
+                .filter(deadline -> new Slot(left, deadline).contains(arrival.time()))
+                .filter(any -> context.now().isBefore(away.slot().end()))
+                .map(any -> SeatEvent.Changed.updated(Cause.CAME_BACK, away, away.cameBack()));
+    }
+
+    /**
+     * Whether the user was there before the seat was released. Somebody who entered the building early couldn't check
+     * in by themselves while the gate had no connection.
+     */
+    private boolean wasThereBefore(Arrival arrival, Reservation missed) {
+        Instant released = policy.releasedAt(missed.confirmed()).orElseThrow();
+        Duration stay = arrival.proof() == Proof.GATE ? Passage.STAY_MAX : Duration.ZERO;
+        return arrival.time().isBefore(released)
+                && !arrival.time().plus(stay).isBefore(missed.slot().start());
+    }
+
+    /** @param made the seats that the same command has given again */
+    private Optional<Reservation> givenAgain(
+            RuleContext context, Arrival arrival, Reservation missed, List<Reservation> made) {
+        Slot rest = context.rest(missed.slot());
+        var request = new SeatRequest(missed.user(), rest, Optional.empty(), List.copyOf(made));
+        boolean isPossible = isInTime(context, arrival, missed)
+                && !context.state()
+                        .accounts()
+                        .orErased(missed.user())
+                        .standing()
+                        .blocked()
+                && ReservationRules.seatRefused(context, context.seatOf(missed), request)
+                        .isEmpty()
+                && context.state().offersOf(missed.seat()).stream()
+                        .noneMatch(entry -> entry.offer().orElseThrow().slot().overlaps(rest))
+                && reservations.full(context.state(), made.size()).isEmpty()
+                && !hasAnother(context, arrival, missed, rest)
+                && !PartyRules.hasGuestElsewhere(context, missed, rest);
+        return isPossible
+                ? Optional.of(ReservationRules.reservation(context, missed.seat(), request)
+                        .with(ReservationDetails.movedFrom(missed))
+                        .checkedInAt(context.now(), Optional.of(arrival.proof())))
+                : Optional.empty();
+    }
+
+    /** Whether the user has got the seat again before, or has reserved another one for that time since. */
+    private static boolean hasAnother(RuleContext context, Arrival arrival, Reservation missed, Slot rest) {
+        ReservationDetails.Origin origin = ReservationDetails.Origin.of(missed);
+        return arrival.known().stream()
+                        .anyMatch(each -> each.number() > missed.number()
+                                && ReservationDetails.Origin.of(each).equals(origin))
+                || context.state().reservationsOf(missed.user()).stream()
+                        .anyMatch(each -> each.status().isOpen()
+                                && each.slot().overlaps(rest)
+                                && each.created().isAfter(arrival.time()));
+    }
+
+    /** Where there are no breaks, leaving changes nothing. */
+    private static List<SeatEvent> left(RuleContext context, Arrival passage) {
+        Instant time = passage.time();
+        Instant earliest =
+                time.plus(LATE).isBefore(context.now()) ? context.now().plus(CATCHING_UP) : time;
+        return passage.known().stream()
+                .filter(each -> each.status() == Status.CHECKED_IN
+                        && !each.isAway()
+                        && !time.isBefore(each.checkedIn().orElseThrow())
+                        && context.now().isBefore(each.slot().end()))
+                .<SeatEvent>flatMap(there -> LocalDayRules.awayTime(context, there, time).stream()
+                        .map(time::plus)
+                        .map(back -> there.withCheckInDeadline(Optional.of(back.isBefore(earliest) ? earliest : back)))
+                        .map(away -> SeatEvent.Changed.updated(Cause.WENT_AWAY, there, away)))
+                .toList();
+    }
+}

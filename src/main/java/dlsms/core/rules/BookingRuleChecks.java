@@ -1,0 +1,182 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.RuleText;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.LiveReservation;
+import dlsms.core.seat.state.RuleBook;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Sets the rules for booking, and holds people to them. Staff are not bound: the audit log says that they did it. */
+public final class BookingRuleChecks {
+
+    private BookingRuleChecks() {}
+
+    /** All that is set for a place, in one step. */
+    static Decision set(RuleContext context, SeatCommand.SetBookingRules command) {
+        return context.at(command.scope(), scope -> set(context, command, scope));
+    }
+
+    private static Decision set(RuleContext context, SeatCommand.SetBookingRules command, Scope scope) {
+        RuleBook book = context.state().rules();
+        Optional<BookingRules> before = book.get(scope, command.terms().days());
+        return book.numberFor(scope, command.terms().days())
+                .map(number -> new BookingRules(number, scope, command.values(), command.terms(), new TreeMap<>()))
+                .map(after -> context.isFrom(Level.TWO) ? after.replacing(before, context.now()) : after)
+                .map(after -> Decision.set(Cause.BOOKING_RULES_SET, before, after, after.isEmpty()))
+                .orElseGet(() -> Decision.of(Refusal.limitReached("bookingRulesMax", PlaceRecord.NUMBERS_MAX)));
+    }
+
+    /**
+     * Why somebody can have no seat of a place for exactly this time: the rules of all its parts forbid it. Staff of a
+     * branch are not bound there.
+     */
+    public static Optional<Outcome.Rejected> refused(
+            SeatState state, Scope place, Optional<User> user, Slot slot, Instant now) {
+        List<String> own = user.map(each -> each.standing().branches()).orElse(List.of());
+        if (own.contains(place.branch()) || !own.isEmpty() && place.branch().isEmpty()) {
+            return Optional.empty();
+        }
+        String group = User.groupOf(user);
+        RuleBook book = state.rules();
+        List<Optional<Outcome.Rejected>> all = Stream.concat(
+                        Stream.of(place),
+                        book.all().stream().map(BookingRules::scope).filter(place::holds))
+                .map(part -> refused(book.asked(part.of(group), slot.start()), state, part, slot, now))
+                .toList();
+        return all.stream().allMatch(Optional::isPresent) ? all.getFirst() : Optional.empty();
+    }
+
+    /** Why nobody whom the rules bind can ever have a seat of the place for exactly this time. */
+    static Optional<Outcome.Rejected> refused(
+            BookingRules rules, SeatState state, Scope place, Slot slot, Instant now) {
+        Calendar calendar = state.calendars().at(place.of(""));
+        return wrongGroup(rules)
+                .or(() -> SlotRules.refused(rules, calendar, slot, now))
+                .or(() -> wrongTime(rules, state, calendar, slot, now));
+    }
+
+    /** @param rules those in effect for a user, which name the user's group */
+    static Optional<Outcome.Rejected> wrongGroup(BookingRules rules) {
+        String group = rules.scope().group();
+        String only = rules.text(BookingRule.GROUPS_ONLY).orElse("");
+        if (!only.isEmpty() && !RuleText.hasItem(only, group)) {
+            return Optional.of(Refusal.ONLY_FOR_GROUPS.rejected(BookingRule.GROUPS_ONLY.field(), only));
+        }
+        String excluded = rules.text(BookingRule.GROUPS_EXCLUDED).orElse("");
+        return RuleText.hasItem(excluded, group)
+                ? Optional.of(Refusal.NOT_FOR_GROUP.rejected(BookingRule.GROUPS_EXCLUDED.field(), excluded))
+                : Optional.empty();
+    }
+
+    static Optional<Outcome.Rejected> wrongTime(
+            BookingRules rules, SeatState state, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> tooShort = tooShort(rules, slot);
+        if (tooShort.isPresent()) {
+            return tooShort;
+        }
+        if (rules.has(BookingRule.MINUTES_MAX)
+                && slot.micros() > Micros.ofMinutes(rules.get(BookingRule.MINUTES_MAX))) {
+            return Optional.of(Refusal.LONGER_THAN_ALLOWED.rejected(rules.get(BookingRule.MINUTES_MAX)));
+        }
+        if (!rules.has(BookingRule.START_STEP_MINUTES) || !slot.start().isAfter(now)) {
+            return Optional.empty();
+        }
+        int step = rules.get(BookingRule.START_STEP_MINUTES);
+        // Below level 2 the steps were counted from midnight in UTC.
+        Instant next = state.level().compareTo(Level.TWO) >= 0
+                ? calendar.nextStep(slot.start(), step)
+                : nextStepOfUtc(slot.start(), step);
+        return next.equals(slot.start())
+                ? Optional.empty()
+                : Optional.of(Refusal.START_BETWEEN_STEPS.rejected(step).from(next));
+    }
+
+    static Optional<Outcome.Rejected> tooShort(BookingRules rules, Slot slot) {
+        return rules.has(BookingRule.MINUTES_MIN)
+                        && slot.micros() < Micros.ofMinutes(rules.get(BookingRule.MINUTES_MIN))
+                ? Optional.of(Refusal.TOO_SHORT.rejected(rules.get(BookingRule.MINUTES_MIN)))
+                : Optional.empty();
+    }
+
+    private static Instant nextStepOfUtc(Instant start, int minutes) {
+        Duration step = Duration.ofMinutes(minutes);
+        long past = start.toEpochMilli() % step.toMillis();
+        return past == 0 ? start : start.minusMillis(past).plus(step);
+    }
+
+    /** @param slot the whole time of the request, or the time that it adds to a reservation */
+    static Optional<Outcome.Rejected> hasSeatThen(RuledRequest asked, Slot slot) {
+        if (asked.context().isFrom(Level.TWO)) {
+            return SeatsAtATime.refused(asked, slot);
+        }
+        return asked.rules().value(BookingRule.SEATS_AT_A_TIME_MAX).flatMap(max -> {
+            List<Slot> then =
+                    open(asked.now(), asked.others()).filter(slot::overlaps).toList();
+            return then.size() >= max ? Optional.of(Refusal.HAS_SEAT_THEN.rejected(then.getFirst())) : Optional.empty();
+        });
+    }
+
+    static Optional<Outcome.Rejected> tooMany(RuledRequest asked) {
+        int max = asked.rules().limit(BookingRule.OPEN_RESERVATIONS_MAX);
+        if (asked.others().size() < max) {
+            return Optional.empty();
+        }
+        List<Slot> open = open(asked.now(), asked.countedWith(BookingRule.OPEN_RESERVATIONS_MAX))
+                .toList();
+        // The user may reserve again as soon as enough of them have ended.
+        return open.size() >= max
+                ? Optional.of(Refusal.TOO_MANY_OPEN
+                        .rejected(max)
+                        .from(open.get(open.size() - max).end()))
+                : Optional.empty();
+    }
+
+    /** Those that are not over, by their end. */
+    private static Stream<Slot> open(Instant now, List<LiveReservation> reservations) {
+        return reservations.stream()
+                .map(LiveReservation::reservation)
+                .filter(each -> each.status().isOpen() && each.slot().end().isAfter(now))
+                .map(Reservation::slot)
+                .sorted(Comparator.comparing(Slot::end));
+    }
+
+    /** Until when somebody must have come; empty: the usual time after the start. */
+    static Optional<Instant> checkInDeadline(RuleContext context, Seat seat, UserId user, Slot slot) {
+        int minutes = context.rules(seat, user)
+                .value(BookingRule.CHECK_IN_LATE_MINUTES)
+                .orElse(0);
+        return minutes > 0
+                ? Optional.of(context.fromNow(slot.start()).plus(Duration.ofMinutes(minutes)))
+                : Optional.empty();
+    }
+
+    /** From when on somebody can check in. */
+    static Instant checkInFrom(RuleContext context, Reservation reservation) {
+        int early = context.rules(reservation)
+                .value(BookingRule.CHECK_IN_EARLY_MINUTES)
+                .orElse(0);
+        return reservation.slot().start().minus(Duration.ofMinutes(early));
+    }
+}

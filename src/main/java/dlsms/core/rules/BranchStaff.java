@@ -1,0 +1,114 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.LendingCommand;
+import dlsms.core.seat.command.LoanCommand;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.WaitlistId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Staff of single branches: for what happens there they have the rights of staff, else those of students. */
+final class BranchStaff {
+
+    private final Function<ReservationId, Optional<Reservation>> past;
+
+    BranchStaff(Function<ReservationId, Optional<Reservation>> past) {
+        this.past = past;
+    }
+
+    /** The actor with the rights that they have for this command. */
+    Actor withRights(SeatState state, Actor actor, SeatCommand command) {
+        List<String> own =
+                state.user(actor.user()).map(user -> user.standing().branches()).orElse(List.of());
+        if (actor.operates() || own.isEmpty()) {
+            return actor;
+        }
+        List<Optional<String>> asked = branches(state, command).toList();
+        boolean worksThere = !asked.isEmpty()
+                && asked.stream()
+                        .allMatch(branch -> branch.filter(own::contains).isPresent());
+        return worksThere ? new Actor(actor.user(), Role.STAFF, actor.name(), actor.reason()) : actor;
+    }
+
+    /** Returns the branches that a command affects, or none if it needs library-wide rights. */
+    private Stream<Optional<String>> branches(SeatState state, SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.Move move -> Stream.of(of(state, move.reservation()), of(state, move.seat()));
+            case SeatCommand.OfReservation one -> Stream.of(of(state, one.reservation()));
+            case SeatCommand.OfSeat one -> Stream.of(of(state, one.seat()));
+            case SeatCommand.ReserveSeveral several -> several.wanted().stream().map(each -> of(state, each.seat()));
+            case SeatCommand.JoinWaitlist join ->
+                Stream.of(join.seat().map(seat -> of(state, seat)).orElseGet(() -> named(state, join.branch())));
+            case SeatCommand.LeaveWaitlist(WaitlistId entry) ->
+                Stream.of(state.waitlistEntry(entry).map(WaitlistEntry::branch));
+            case SeatCommand.AddSeat add -> Stream.of(named(state, add.branch()));
+            case SeatCommand.ImportSeats list ->
+                list.seats().stream()
+                        .map(row ->
+                                row.seat().map(seat -> of(state, seat)).orElseGet(() -> named(state, row.branch())));
+            case SeatCommand.SetBookingRules set ->
+                Stream.of(named(state, set.scope().branch()));
+            case SeatCommand.SetOpeningHours set ->
+                Stream.of(named(state, set.scope().branch()));
+            case SeatCommand.ChangePlace change ->
+                Stream.of(named(state, change.scope().branch()));
+            case LendingCommand lending -> Stream.of(of(state, lending));
+            case SeatCommand.InitializeCluster _, SeatCommand.RaiseLevel _, SeatCommand.Operation _ -> Stream.empty();
+            case SeatCommand.Tick _, SeatCommand.SetTimeBack _, SeatCommand.RenewTimeZone _ -> Stream.empty();
+            case SeatCommand.SetRetention _, SeatCommand.DropHistory _, NamesCommand _ -> Stream.empty();
+            case SeatCommand.Register _, SeatCommand.ChangeUser _, SeatCommand.LinkPerson _ -> Stream.empty();
+            case SeatCommand.SetPassword _, SeatCommand.SetCode _, SeatCommand.SignOut _ -> Stream.empty();
+            case SeatCommand.EraseUser _, SeatCommand.ImportUsers _, AccountCommand _ -> Stream.empty();
+            case SeatCommand.OwnMessages _, MessagingCommand _, ImportReservations _ -> Stream.empty();
+            case PresenceCommand.Arrive _, PresenceCommand.PassGate _ -> Stream.empty();
+            case PresenceCommand.SeeScreen _, PresenceCommand.SuspendPresence _ -> Stream.empty();
+        };
+    }
+
+    private static Optional<String> of(SeatState state, LendingCommand command) {
+        LoanBook book = state.loans();
+        return switch (command) {
+            case LoanCommand.AddLoanPlaces add -> named(state, add.branch());
+            case LoanCommand.OfPlace one -> book.place(one.place()).map(LoanPlace::branch);
+            case LoanCommand.OfLoan one ->
+                book.loan(one.loan()).flatMap(loan -> book.place(loan.place())).map(LoanPlace::branch);
+            case AllocationCommand.Announce announce ->
+                named(state, announce.terms().branch());
+            case AllocationCommand.OfAllocation one ->
+                book.allocation(one.allocation()).map(found -> found.terms().branch());
+        };
+    }
+
+    // The first release let a branch have no name, and for the rules no name means all of them.
+    private static Optional<String> named(SeatState state, String typed) {
+        return state.places().namedBranch(typed);
+    }
+
+    private static Optional<String> of(SeatState state, SeatId seat) {
+        return state.seat(seat).map(Seat::branch);
+    }
+
+    private Optional<String> of(SeatState state, ReservationId reservation) {
+        return state.reservation(reservation)
+                .or(() -> past.apply(reservation))
+                .flatMap(found -> of(state, found.seat()));
+    }
+}

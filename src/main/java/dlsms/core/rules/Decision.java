@@ -1,0 +1,25 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.SeatEvent;
+import java.util.List;
+import java.util.Optional;
+
+/** The result of a command: the caller's outcome and the events that change the state. It is computed only once. */
+public record Decision(Outcome outcome, List<SeatEvent> events) {
+
+    static Decision of(Outcome outcome, SeatEvent... events) {
+        return new Decision(outcome, List.of(events));
+    }
+
+    /** Staff have set something for a place. @param isEmpty it says nothing any more, so nothing is kept */
+    static Decision set(Cause cause, Optional<? extends PlaceRecord> before, PlaceRecord after, boolean isEmpty) {
+        var outcome = new Outcome.Changed(after);
+        return isEmpty
+                ? before.map(gone -> of(outcome, SeatEvent.Changed.removed(cause, gone)))
+                        .orElseGet(() -> of(outcome))
+                : of(outcome, new SeatEvent.Changed(cause, before.map(same -> same), Optional.of(after)));
+    }
+}

@@ -1,0 +1,55 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The changes of the current decision that aren't applied to the state yet. */
+final class DoneSoFar {
+
+    private final SortedSet<WaitlistId> hadTheirTurn = new TreeSet<>();
+    private final List<Offer> held = new ArrayList<>();
+    private final SortedMap<UserId, User> users = new TreeMap<>();
+
+    /** They are not told once more, and nothing is held for them any longer. */
+    void hadTurn(WaitlistEntry entry) {
+        hadTheirTurn.add(entry.id());
+    }
+
+    void told(WaitlistEntry entry) {
+        hadTurn(entry);
+        entry.offer().filter(Offer::held).ifPresent(held::add);
+    }
+
+    boolean hasHadTurn(WaitlistEntry entry) {
+        return hadTheirTurn.contains(entry.id());
+    }
+
+    /** Whether the seat is held for somebody in a part of the slot. */
+    boolean isHeld(SeatState state, SeatId seat, Slot slot) {
+        return held.stream()
+                        .anyMatch(offer ->
+                                offer.seat().equals(seat) && offer.slot().overlaps(slot))
+                || state.heldOffers(seat, slot).anyMatch(entry -> !hasHadTurn(entry));
+    }
+
+    void changed(User user) {
+        users.put(user.id(), user);
+    }
+
+    Optional<User> user(SeatState state, UserId id) {
+        return Optional.ofNullable(users.get(id)).or(() -> state.user(id));
+    }
+}

@@ -1,0 +1,59 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.OneTimeCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Whole lists of users and seats: what is new is added, what is there is changed. All of it or nothing. */
+final class ImportRules {
+
+    private final Policy policy;
+
+    ImportRules(Policy policy) {
+        this.policy = policy;
+    }
+
+    Decision users(RuleContext context, SeatCommand.ImportUsers command) {
+        var list = new UserImport(context, policy, command.codeDays());
+        return each(context, command.users(), list::take)
+                .orElseGet(() -> list.changes().decision(List.of()));
+    }
+
+    Decision seats(RuleContext context, SeatCommand.ImportSeats command) {
+        var list = new SeatImport(context, policy);
+        return each(context, command.seats(), list::take).orElseGet(list::decision);
+    }
+
+    /** Empty: every row was taken. */
+    private static <R> Optional<Decision> each(
+            RuleContext context, List<R> rows, Function<R, Optional<Outcome.Rejected>> take) {
+        int number = 0;
+        for (R row : rows) {
+            number += 1;
+            Optional<Outcome.Rejected> refused = take.apply(row);
+            if (refused.isPresent()) {
+                return Optional.of(Decision.of(refused.get().ofItem(number)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    static Decision setCode(RuleContext context, SeatCommand.SetCode command) {
+        OneTimeCode code = code(context, command.codeHash(), command.days());
+        return UserRules.changed(
+                context,
+                command.user(),
+                Cause.CODE_SET,
+                before -> before.with(before.standing().with(Optional.of(code))));
+    }
+
+    static OneTimeCode code(RuleContext context, String hash, int days) {
+        return new OneTimeCode(hash, context.now().plus(Duration.ofDays(days)));
+    }
+}

@@ -1,0 +1,40 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.StateRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** What comes of a list that is imported, row after row. */
+final class ImportedChanges {
+
+    private final List<SeatEvent> events = new ArrayList<>();
+    private int added;
+
+    void add(Cause cause, StateRecord record) {
+        events.add(SeatEvent.Changed.added(cause, record));
+        added += 1;
+    }
+
+    /** A row may say what is so already. */
+    void change(Cause cause, StateRecord before, StateRecord after) {
+        if (!after.equals(before)) {
+            events.add(SeatEvent.Changed.updated(cause, before, after));
+        }
+    }
+
+    /** How many are new so far. */
+    int added() {
+        return added;
+    }
+
+    /** @param others that follow from these */
+    Decision decision(List<SeatEvent> others) {
+        return new Decision(
+                new Outcome.Imported(added, events.size() - added),
+                Stream.concat(events.stream(), others.stream()).toList());
+    }
+}

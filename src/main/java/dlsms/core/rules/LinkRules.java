@@ -1,0 +1,133 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.Capacity;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.OneTimeCode;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.TypedText;
+import dlsms.core.seat.value.UserId;
+import java.util.Optional;
+
+/**
+ * Decides which account a person gets whom the university has confirmed. Universities give student IDs again, and an ID
+ * may by chance be that of an account that the library has made. So an ID alone opens no account that may belong to
+ * somebody else.
+ */
+final class LinkRules {
+
+    private final Policy policy;
+
+    LinkRules(Policy policy) {
+        this.policy = policy;
+    }
+
+    Decision link(RuleContext context, SeatCommand.LinkPerson command) {
+        SeatState state = context.state();
+        Optional<User> linked = state.userByIdentity(command.identity());
+        if (linked.isPresent()) {
+            return changed(Cause.USER_CHANGED, linked.get(), told(state, linked.get(), command));
+        }
+        Optional<User> known = state.userByStudentId(command.studentId());
+        if (known.isEmpty()) {
+            return added(context, command);
+        }
+        boolean hasCode = hasCode(context, known.get(), command);
+        return refused(known.get(), command, hasCode).map(Decision::of).orElseGet(() -> {
+            User own = hasCode ? withoutPassword(context, known.get()) : known.get();
+            return changed(Cause.USER_LINKED, known.get(), linked(told(state, own, command), command.identity()));
+        });
+    }
+
+    private static Optional<Outcome> refused(User user, SeatCommand.LinkPerson command, boolean hasCode) {
+        if (user.isErased()) {
+            return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
+        }
+        if (user.standing().identities().stream()
+                .anyMatch(each -> each.issuer().equals(command.identity().issuer()))) {
+            return Optional.of(Refusal.LINKED_TO_ANOTHER.rejected());
+        }
+        boolean isProven = user.passwordHash().isEmpty()
+                ? hasRightsOf(user, command.told().role())
+                : user.passwordHash().equals(command.proof());
+        return hasCode || isProven ? Optional.empty() : Optional.of(Refusal.LINK_NEEDS_PASSWORD.rejected());
+    }
+
+    /** Whether the role gives every right that the account has. */
+    private static boolean hasRightsOf(User user, Optional<Role> told) {
+        return told.equals(Optional.of(Role.STAFF))
+                || user.standing().branches().isEmpty()
+                        && (user.role() == Role.STUDENT || told.equals(Optional.of(user.role())));
+    }
+
+    private static boolean hasCode(RuleContext context, User user, SeatCommand.LinkPerson command) {
+        Optional<OneTimeCode> code = user.standing().code();
+        return code.filter(each ->
+                        each.hash().equals(command.proof()) && context.now().isBefore(each.until()))
+                .isPresent();
+    }
+
+    /** Removes the password: a person who needs a code doesn't know it, so somebody else may be signed in. */
+    private static User withoutPassword(RuleContext context, User user) {
+        return user.passwordHash().isEmpty() ? user : context.signedOut(user.withPassword(""));
+    }
+
+    /** A one-time code is of no use any more. */
+    private static User linked(User user, ExternalIdentity identity) {
+        return user.with(user.standing().with(Optional.empty()).with(identity));
+    }
+
+    /** Applies what the university says of the user. The name stays, because the library may have set it. */
+    private static User told(SeatState state, User user, SeatCommand.LinkPerson command) {
+        Optional<String> studentId = Optional.of(TypedText.clean(command.studentId()))
+                .filter(next -> !TypedText.same(next, user.studentId()) && !state.isTaken(next, user.id()));
+        return command.told()
+                .role(command.told().role().filter(next -> mayHave(state, user, next)))
+                .studentId(studentId)
+                .of(user);
+    }
+
+    /**
+     * Whether the university decides about the role. An account with a password gets its role from the library, because
+     * somebody else may know the password. The last administrator keeps the role, so that somebody can give rights
+     * back.
+     */
+    private static boolean mayHave(SeatState state, User user, Role next) {
+        return user.passwordHash().isEmpty() && (next == Role.STAFF || !state.isLastAdministrator(user));
+    }
+
+    private Decision added(RuleContext context, SeatCommand.LinkPerson command) {
+        SeatState state = context.state();
+        if (state.isTaken(command.studentId(), new UserId(0))) {
+            return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
+        }
+        if (Capacity.users(state) >= policy.usersMax()) {
+            return Decision.of(Refusal.limitReached("usersMax", policy.usersMax()));
+        }
+        var user = new User(
+                new UserId(state.lastIds().user() + 1),
+                TypedText.clean(command.studentId()),
+                command.name(),
+                "",
+                Role.STUDENT,
+                context.now(),
+                AccountStanding.NEW.with(command.identity()));
+        User told = command.told().of(user);
+        return Decision.of(new Outcome.Changed(told), SeatEvent.Changed.added(Cause.USER_REGISTERED, told));
+    }
+
+    private static Decision changed(Cause cause, User before, User after) {
+        var outcome = new Outcome.Changed(after.withoutHash());
+        return after.equals(before)
+                ? Decision.of(outcome)
+                : Decision.of(outcome, SeatEvent.Changed.updated(cause, before, after));
+    }
+}

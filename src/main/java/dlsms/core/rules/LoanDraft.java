@@ -1,0 +1,225 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.value.Slot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Collects the changes that one log entry makes to loans and allocations, and shows the records as they are after
+ * them. The times in which seats are lent follow from these records at the end.
+ */
+final class LoanDraft {
+
+    /** A seat remembers up to 50 past times of loans for the reports. */
+    private static final int PAST_TIMES_MAX = 50;
+
+    private final RuleContext context;
+    private final LoanBook book;
+    private final List<SeatEvent> events = new ArrayList<>();
+    private final SortedMap<Integer, Loan> loans = new TreeMap<>();
+    private final SortedMap<Integer, Allocation> allocations = new TreeMap<>();
+    private final SortedMap<Integer, Application> applications = new TreeMap<>();
+    private final SortedSet<Integer> touchedPlaces = new TreeSet<>();
+    private final SortedMap<Integer, Boolean> outOfOrder = new TreeMap<>(); // has the places that break or are repaired
+
+    LoanDraft(RuleContext context) {
+        this.context = context;
+        this.book = context.state().loans();
+    }
+
+    RuleContext context() {
+        return context;
+    }
+
+    Instant now() {
+        return context.now();
+    }
+
+    /** Returns the records as they were before this entry. */
+    LoanBook book() {
+        return book;
+    }
+
+    Loan loan(int number) {
+        return Optional.ofNullable(loans.get(number))
+                .or(() -> book.loan(number))
+                .orElseThrow();
+    }
+
+    Allocation allocation(int number) {
+        return Optional.ofNullable(allocations.get(number))
+                .or(() -> book.allocation(number))
+                .orElseThrow();
+    }
+
+    Application current(Application known) {
+        return applications.getOrDefault(known.number(), known);
+    }
+
+    <R extends LoanRecord> R add(Cause cause, R record) {
+        events.add(SeatEvent.Changed.added(cause, record));
+        return keep(record);
+    }
+
+    <R extends LoanRecord> R change(Cause cause, R before, R after) {
+        events.add(SeatEvent.Changed.updated(cause, before, after));
+        return keep(after);
+    }
+
+    void remove(Cause cause, LoanRecord record) {
+        events.add(SeatEvent.Changed.removed(cause, record));
+    }
+
+    private <R extends LoanRecord> R keep(R record) {
+        switch (record) {
+            case Loan loan -> {
+                loans.put(loan.number(), loan);
+                touch(loan.place());
+            }
+            case Allocation allocation -> allocations.put(allocation.number(), allocation);
+            case Application application -> applications.put(application.number(), application);
+            case LoanPlace place -> {
+                outOfOrder.put(place.number(), place.outOfOrder());
+                touch(place.number());
+            }
+        }
+        return record;
+    }
+
+    /** Notes that an allocation has begun or stopped to hold the place. */
+    void touch(int place) {
+        touchedPlaces.add(place);
+    }
+
+    /** Returns the times in which loans and allocations have the place. */
+    Stream<Slot> promised(int place) {
+        Stream<Loan> lent = Stream.concat(
+                book.loansAt(place).filter(loan -> !loans.containsKey(loan.number())),
+                loans.values().stream().filter(loan -> loan.place() == place));
+        Stream<Allocation> drawn = Stream.concat(
+                book.recentAllocations().filter(each -> !allocations.containsKey(each.number())),
+                allocations.values().stream());
+        return Stream.concat(
+                lent.flatMap(loan -> loan.held().stream()),
+                drawn.filter(each -> each.holds(place, now())).map(Allocation::period));
+    }
+
+    /** Returns why the place can't be given for the rest of that time. The reservations of a seat don't count. */
+    Optional<Outcome.Rejected> refuses(LoanPlace place, Slot slot) {
+        if (place.outOfOrder() || seat(place).filter(Seat::maintenance).isPresent()) {
+            return Optional.of(Refusal.PLACE_OUT_OF_ORDER.rejected("place", place.shown()));
+        }
+        return promised(place.number()).anyMatch(context.rest(slot)::overlaps)
+                ? Optional.of(Refusal.PLACE_PROMISED.rejected("place", place.shown()))
+                : Optional.empty();
+    }
+
+    /** As {@link #refuses}, but reservations count too. */
+    Optional<Outcome.Rejected> refusesOrReserved(LoanPlace place, Slot slot) {
+        return refuses(place, slot)
+                .or(() -> seat(place)
+                        .filter(seat -> !ClosingRules.hit(context, seat, seat.lent(List.of(slot)))
+                                .isEmpty())
+                        .map(seat -> Refusal.PLACE_PROMISED.rejected("place", place.shown())));
+    }
+
+    private Optional<Seat> seat(LoanPlace place) {
+        return place.seat().flatMap(context.state()::seat);
+    }
+
+    /** Returns the decision of a command that takes no reservation's time. */
+    Decision done(LoanRecord record) {
+        return new Decision(new Outcome.Changed(record), events());
+    }
+
+    /** Returns the events of changes that take no reservation's time. */
+    List<SeatEvent> events() {
+        return withSeats(changedSeats());
+    }
+
+    /** Returns the decision of a command that may take the time of reservations. */
+    Decision done(LoanRecord record, boolean cancelReservations, Policy policy) {
+        List<SeatEvent.Changed> seats = changedSeats();
+        List<Reservation> hit = seats.stream()
+                .flatMap(each ->
+                        ClosingRules.hit(context, (Seat) each.before().orElseThrow(), (Seat) each.record()).stream())
+                .toList();
+        if (!hit.isEmpty() && !cancelReservations) {
+            return Decision.of(Refusal.SEAT_HAS_RESERVATIONS.rejected(hit.size()));
+        }
+        if (hit.size() > policy.duePerTickMax()) {
+            return Decision.of(Refusal.limitReached("duePerTickMax", policy.duePerTickMax()));
+        }
+        hit.forEach(
+                each -> events.add(SeatEvent.Changed.updated(Cause.CANCELLED, each, ChangeRules.left(context, each))));
+        return new Decision(new Outcome.Changed(record), withSeats(seats));
+    }
+
+    private List<SeatEvent> withSeats(List<SeatEvent.Changed> seats) {
+        List<SeatEvent> all = new ArrayList<>(events);
+        for (SeatEvent.Changed seat : seats) {
+            all.add(seat);
+            all.addAll(ClosingRules.waitOn(context, (Seat) seat.record()));
+        }
+        return List.copyOf(all);
+    }
+
+    private List<SeatEvent.Changed> changedSeats() {
+        return touchedPlaces.stream()
+                .flatMap(place -> book.place(place).flatMap(this::seat).map(seat -> changed(seat, place)).stream())
+                .filter(changed -> !changed.before().equals(changed.after()))
+                .toList();
+    }
+
+    /** A seat is in maintenance while its place is out of order, so that nobody reserves a broken desk. */
+    private SeatEvent.Changed changed(Seat seat, int place) {
+        Seat after = seat.lent(lent(seat, place));
+        return outOfOrder.containsKey(place)
+                ? SeatEvent.Changed.updated(
+                        Cause.SEAT_CHANGED,
+                        seat,
+                        SeatChange.builder()
+                                .maintenance(outOfOrder.get(place))
+                                .build()
+                                .of(after))
+                : SeatEvent.Changed.updated(Cause.SEAT_LENT, seat, after);
+    }
+
+    /** The past stays as the seat has it, and the future follows from the records. */
+    private List<Slot> lent(Seat seat, int place) {
+        var future = new Slot(now(), Instant.MAX);
+        List<Slot> joined = new ArrayList<>();
+        Stream.concat(
+                        seat.details().lent().stream().flatMap(slot -> slot.without(future)),
+                        promised(place).filter(future::overlaps).map(future::within))
+                .sorted(Slot.ORDER)
+                .forEach(slot -> {
+                    boolean continues = !joined.isEmpty()
+                            && !slot.start().isAfter(joined.getLast().end());
+                    joined.add(continues ? joined.removeLast().around(slot) : slot);
+                });
+        int past = (int) joined.stream().filter(slot -> !future.overlaps(slot)).count();
+        return joined.subList(Math.max(0, past - PAST_TIMES_MAX), joined.size());
+    }
+}

@@ -1,0 +1,157 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Allocation.PlaceChange.Kind;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.LoanLimits;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.LoanCommand;
+import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.TypedText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Rules for the places that can be lent. */
+final class LoanPlaceRules {
+
+    private LoanPlaceRules() {}
+
+    static Decision add(RuleContext context, LoanCommand.AddLoanPlaces command) {
+        Optional<String> branch = context.state().places().namedBranch(command.branch());
+        if (branch.isEmpty()) {
+            return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
+        }
+        if (command.labels().size() + command.seats().size() > LoanLimits.ALLOCATION_PLACES_MAX) {
+            return Decision.of(Refusal.limitReached("allocationPlacesMax", LoanLimits.ALLOCATION_PLACES_MAX));
+        }
+        List<Seat> seats = command.seats().stream()
+                .flatMap(id -> context.state().seat(id).stream())
+                .filter(seat ->
+                        seat.branch().equals(branch.get()) && !seat.details().retired())
+                .toList();
+        return seats.size() < command.seats().size()
+                ? Decision.of(Refusal.SEAT_UNKNOWN.rejected())
+                : add(context, wanted(context, branch.get(), command, seats));
+    }
+
+    /** Returns the places without numbers. An area keeps the spelling that it has among seats or other places. */
+    private static List<LoanPlace> wanted(
+            RuleContext context, String branch, LoanCommand.AddLoanPlaces command, List<Seat> seats) {
+        String area = context.state().loans().places().stream()
+                .filter(place -> place.branch().equals(branch))
+                .map(LoanPlace::area)
+                .distinct()
+                .filter(known -> TypedText.same(known, command.area()))
+                .findFirst()
+                .orElseGet(() -> context.area(command.area()));
+        return Stream.concat(
+                        command.labels().stream()
+                                .map(label ->
+                                        new LoanPlace(0, branch, area, label, command.kind(), Optional.empty(), false)),
+                        seats.stream()
+                                .map(seat -> new LoanPlace(
+                                        0,
+                                        branch,
+                                        seat.area(),
+                                        seat.shown(),
+                                        LoanPlace.Kind.SEAT,
+                                        Optional.of(seat.id()),
+                                        false)))
+                .toList();
+    }
+
+    private static Decision add(RuleContext context, List<LoanPlace> wanted) {
+        LoanBook book = context.state().loans();
+        SortedSet<String> known =
+                book.places().stream().map(LoanPlaceRules::key).collect(Collectors.toCollection(TreeSet::new));
+        List<SeatEvent> events = new ArrayList<>();
+        for (LoanPlace place : wanted) {
+            if (known.add(key(place))) {
+                int number = LoanBook.nextNumber(book.places()) + events.size();
+                events.add(SeatEvent.Changed.added(
+                        Cause.LOAN_PLACE_ADDED,
+                        new LoanPlace(
+                                number,
+                                place.branch(),
+                                place.area(),
+                                place.label(),
+                                place.kind(),
+                                place.seat(),
+                                false)));
+            }
+        }
+        return book.places().size() + events.size() > LoanLimits.LOAN_PLACES_MAX
+                ? Decision.of(Refusal.limitReached("loanPlacesMax", LoanLimits.LOAN_PLACES_MAX))
+                : new Decision(new Outcome.Imported(events.size(), 0), List.copyOf(events));
+    }
+
+    private static String key(LoanPlace place) {
+        return place.seat()
+                .map(SeatId::toString)
+                .orElseGet(() -> String.join("\n", place.branch(), place.area(), TypedText.key(place.label())));
+    }
+
+    static Decision setOutOfOrder(LoanDraft draft, LoanPlace before, boolean outOfOrder, Policy policy) {
+        if (before.outOfOrder() == outOfOrder) {
+            return draft.done(before);
+        }
+        if (outOfOrder && draft.context().actor().reason().isBlank()) {
+            return Decision.of(Refusal.REASON_NEEDED.rejected());
+        }
+        if (!outOfOrder
+                && before.seat()
+                        .flatMap(draft.context().state()::seat)
+                        .filter(seat -> seat.details().retired())
+                        .isPresent()) {
+            return Decision.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
+        }
+        LoanPlace place = draft.change(Cause.LOAN_PLACE_CHANGED, before, before.withOutOfOrder(outOfOrder));
+        List<Allocation> concerned = draft.book()
+                .recentAllocations()
+                .filter(each -> outOfOrder ? each.holds(place.number(), draft.now()) : takesBack(draft, each, place))
+                .toList();
+        if (concerned.stream().anyMatch(each -> each.changes().size() >= LoanLimits.PLACE_CHANGES_MAX)) {
+            return Decision.of(Refusal.limitReached("placeChangesMax", LoanLimits.PLACE_CHANGES_MAX));
+        }
+        Kind kind = outOfOrder ? Kind.OUT_OF_ORDER : Kind.PUT_BACK;
+        concerned.forEach(allocation -> new Line(draft, allocation.number()).change(kind, place.number()));
+        if (outOfOrder) {
+            // The allocations have ended their own loans. Those of a cancelled one are left, and direct ones.
+            String reason = draft.context().actor().reason();
+            draft.book()
+                    .loansAt(place.number())
+                    .forEach(loan ->
+                            LoanRules.giveBack(draft, draft.loan(loan.number()), Application.Why.REMOVED, reason));
+        }
+        return draft.done(place, outOfOrder, policy);
+    }
+
+    /** A repaired place returns to the allocations that it left by breaking. Nobody was promised it meanwhile. */
+    private static boolean takesBack(LoanDraft draft, Allocation allocation, LoanPlace place) {
+        return allocation.isRunning(draft.now())
+                && allocation.whyOut(place.number()).equals(Optional.of(Kind.OUT_OF_ORDER));
+    }
+
+    static Decision remove(LoanDraft draft, LoanPlace place) {
+        if (draft.book().loansAt(place.number()).findAny().isPresent()
+                || draft.book()
+                        .recentAllocations()
+                        .anyMatch(each -> each.terms().has(place.number()))) {
+            return Decision.of(Refusal.PLACE_IN_USE.rejected());
+        }
+        draft.remove(Cause.LOAN_PLACE_REMOVED, place);
+        return draft.done(place);
+    }
+}

@@ -1,0 +1,163 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.state.LiveReservation;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Holds people to what depends on the days of the place where a seat stands: opening hours, how many days ahead they
+ * may reserve, how much on one day. Staff are not bound.
+ */
+final class LocalDayRules {
+
+    private static final long DAY_MICROS = Micros.ofMinutes(24 * 60);
+
+    private LocalDayRules() {}
+
+    /** Whether somebody is there whose time counts towards a limit: no cancelling gives it back to them. */
+    static boolean countsUse(RuleContext context, Reservation reservation) {
+        return reservation.status() == Reservation.Status.CHECKED_IN && limitsUse(context.rules(reservation));
+    }
+
+    /** Whether there is a limit for a day, a week, a month or a term. */
+    static boolean limitsUse(BookingRules rules) {
+        return limitsDays(rules) || PeriodRules.isLimited(rules);
+    }
+
+    private static boolean limitsDays(BookingRules rules) {
+        return rules.has(BookingRule.DAY_MINUTES_MAX) || rules.has(BookingRule.DAY_RESERVATIONS_MAX);
+    }
+
+    static Optional<Outcome.Rejected> closed(RuledRequest asked) {
+        Calendar calendar = asked.calendar();
+        Slot slot = asked.context().rest(asked.slot());
+        Instant closes = calendar.openUntil(slot.start(), slot.end());
+        return closes.isBefore(slot.end())
+                ? Optional.of(Refusal.CLOSED.rejected(
+                        new Slot(closes, calendar.nextOpening(closes).orElse(slot.end()))))
+                : Optional.empty();
+    }
+
+    /** Nobody has a seat on a day that isn't open yet by beginning on the day before. Below level 2 they could. */
+    static Optional<Outcome.Rejected> tooEarlyToAsk(RuledRequest asked) {
+        Instant last = asked.context().isFrom(Level.TWO)
+                ? asked.slot().end().minusNanos(1_000)
+                : asked.slot().start();
+        return tooEarlyToAsk(asked.context(), asked.rules(), asked.calendar(), last);
+    }
+
+    /** @param moment of the day that must be open */
+    static Optional<Outcome.Rejected> tooEarlyToAsk(
+            RuleContext context, BookingRules rules, Calendar calendar, Instant moment) {
+        if (!rules.has(BookingRule.AHEAD_DAYS_MAX)) {
+            return Optional.empty();
+        }
+        int days = rules.get(BookingRule.AHEAD_DAYS_MAX);
+        LocalDate day = context.isFrom(Level.TWO) ? calendar.openingDay(moment) : calendar.day(moment);
+        Instant opens = at(
+                calendar,
+                day.minusDays(days),
+                rules.value(BookingRule.AHEAD_FROM).orElse(0));
+        return context.now().isBefore(opens)
+                ? Optional.of(Refusal.DAY_NOT_OPEN_YET.rejected(days).from(opens))
+                : Optional.empty();
+    }
+
+    static Optional<Outcome.Rejected> tooMuchOfADay(RuledRequest asked) {
+        if (!limitsDays(asked.rules()) || asked.request().isUncounted(asked.rules())) {
+            return Optional.empty();
+        }
+        int minutesMax = asked.rules().limit(BookingRule.DAY_MINUTES_MAX);
+        int numberMax = asked.rules().limit(BookingRule.DAY_RESERVATIONS_MAX);
+        LocalDate date = asked.calendar().day(asked.slot().start());
+        Instant begin = asked.calendar().begin(date);
+        while (begin.isBefore(asked.slot().end())) {
+            date = date.plusDays(1);
+            var day = new Slot(begin, asked.calendar().begin(date));
+            if (microsWanted(asked, day) > Micros.ofMinutes(minutesMax)) {
+                return Optional.of(Refusal.DAY_TOO_LONG.rejected(minutesMax).from(day.end()));
+            }
+            if (asked.others().size() >= numberMax && count(asked, day) >= numberMax) {
+                return Optional.of(Refusal.DAY_HAS_ENOUGH.rejected(numberMax).from(day.end()));
+            }
+            begin = day.end();
+        }
+        return Optional.empty();
+    }
+
+    private static long count(RuledRequest asked, Slot day) {
+        return asked.countedWith(BookingRule.DAY_RESERVATIONS_MAX).stream()
+                .filter(each ->
+                        each.overlaps(Micros.of(day.start()), Micros.of(day.end())) && counts(each, asked.now()))
+                .filter(each -> !asked.context().hasMovedOn(each.reservation(), BookingRule.DAY_RESERVATIONS_MAX))
+                .count();
+    }
+
+    private static long microsWanted(RuledRequest asked, Slot day) {
+        long from = Micros.of(day.start());
+        long until = Micros.of(day.end());
+        long wanted = Math.max(0, asked.slot().within(day).micros());
+        for (LiveReservation each : asked.countedWith(BookingRule.DAY_MINUTES_MAX)) {
+            if (each.overlaps(from, until) && counts(each, asked.now())) {
+                wanted += Math.min(each.end(), until) - Math.max(each.start(), from);
+            }
+        }
+        return wanted;
+    }
+
+    /** What ended more than a day ago may have left the state, so it never counts. */
+    private static boolean counts(LiveReservation other, Instant now) {
+        return !other.isUncounted() && other.end() > Micros.of(now) - DAY_MICROS;
+    }
+
+    /** How long the user may be away if they leave at that moment; empty: nobody may. */
+    static Optional<Duration> awayTime(RuleContext context, Reservation reservation, Instant moment) {
+        BookingRules rules = context.rules(reservation);
+        return rules.value(BookingRule.MEAL_AWAY_MINUTES)
+                .filter(minutes -> meals(context, reservation, moment).anyMatch(meal -> meal.contains(moment)))
+                .or(() -> rules.value(BookingRule.AWAY_MINUTES))
+                .map(Duration::ofMinutes);
+    }
+
+    /** When one may leave, where that is at meals only; absent: no longer today. */
+    static Optional<Instant> mealBegins(RuleContext context, Reservation reservation) {
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        return context.rules(reservation).value(BookingRule.MEAL_AWAY_MINUTES).stream()
+                .flatMap(any -> meals(context, reservation, context.now()))
+                .map(Slot::start)
+                .filter(context.now()::isBefore)
+                .findFirst()
+                .filter(start -> !start.isAfter(
+                        calendar.begin(calendar.day(context.now()).plusDays(1))));
+    }
+
+    private static Stream<Slot> meals(RuleContext context, Reservation reservation, Instant moment) {
+        BookingRules rules = context.rules(reservation);
+        Calendar calendar = context.calendar(context.seatOf(reservation));
+        LocalDate today = calendar.day(moment);
+        return rules.text(BookingRule.MEALTIMES)
+                .map(list -> SlotRules.around(list, calendar, moment).stream())
+                .orElseGet(() -> Stream.of(new Slot(
+                        at(calendar, today, rules.value(BookingRule.MEAL_FROM).orElse(0)),
+                        at(
+                                calendar,
+                                today,
+                                rules.value(BookingRule.MEAL_UNTIL).orElse(BookingRule.MEAL_UNTIL.max())))));
+    }
+
+    private static Instant at(Calendar calendar, LocalDate day, int minutes) {
+        return calendar.zone().instant(day, minutes);
+    }
+}

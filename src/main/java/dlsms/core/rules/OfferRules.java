@@ -1,0 +1,186 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Tells those who wait that a seat is free, one after the other. Where staff have set it so, the seat is held for
+ * whoever was told until it is the next one's turn.
+ */
+final class OfferRules {
+
+    /** The message for a waiter if nobody gives another one. */
+    static final String SEAT_AVAILABLE = "A seat has become available";
+
+    private OfferRules() {}
+
+    /** Tells the oldest waiter whom it fits that {@code given} back is free from now or its start on. */
+    static List<SeatEvent> seatFreed(RuleContext context, Reservation given, DoneSoFar done) {
+        // A user who has just given the seat back doesn't want it. The first release told them nevertheless.
+        Predicate<WaitlistEntry> others =
+                entry -> context.state().level() == Level.ZERO || !entry.user().equals(given.user());
+        return tellNext(context, new Free(given.seat(), given.slot()), others, done);
+    }
+
+    /** Staff have opened a seat again, which nobody has in that time: tells the oldest waiter whom it fits. */
+    static List<SeatEvent> opened(RuleContext context, Seat seat, Slot slot) {
+        return tellNext(context, seat, slot, entry -> true, new DoneSoFar());
+    }
+
+    /** A waiter has had their turn: the next one has theirs, if the seat is still free. */
+    static List<SeatEvent> offerOver(RuleContext context, WaitlistEntry told, DoneSoFar done) {
+        done.hadTurn(told);
+        List<SeatEvent> events = new ArrayList<>();
+        events.add(SeatEvent.Changed.updated(Cause.OFFER_OVER, told, told.with(Optional.empty())));
+        events.addAll(declined(context, told, done));
+        return events;
+    }
+
+    /** The same, where the waiter has left. */
+    static List<SeatEvent> declined(RuleContext context, WaitlistEntry told, DoneSoFar done) {
+        done.hadTurn(told);
+        return told.offer()
+                .map(offer -> tellNextIfFree(
+                        context,
+                        new Free(offer.seat(), offer.slot()),
+                        next -> !next.user().equals(told.user()), // who may wait for the branch, too
+                        done))
+                .orElse(List.of());
+    }
+
+    /** Ends the offers of those who have reserved the seat, and offers the time that they left to the next waiter. */
+    static List<SeatEvent> taken(RuleContext context, List<Reservation> made, DoneSoFar done) {
+        if (made.size() == 1 && context.state().offersOf(made.getFirst().seat()).isEmpty()) {
+            return List.of();
+        }
+        List<SeatEvent> events = new ArrayList<>();
+        made.stream().map(Reservation::seat).distinct().forEach(seat -> {
+            List<Reservation> here =
+                    made.stream().filter(each -> each.seat().equals(seat)).toList();
+            for (WaitlistEntry entry : context.state().offersOf(seat)) {
+                Slot offered = entry.offer().orElseThrow().slot();
+                if (here.stream()
+                        .anyMatch(each ->
+                                each.user().equals(entry.user()) && each.slot().overlaps(offered))) {
+                    done.hadTurn(entry);
+                    events.add(SeatEvent.Changed.updated(Cause.OFFER_TAKEN, entry, entry.with(Optional.empty())));
+                    without(offered, here)
+                            .forEach(rest -> events.addAll(tellNextIfFree(
+                                    context,
+                                    new Free(seat, rest),
+                                    next -> !next.user().equals(entry.user()),
+                                    done)));
+                }
+            }
+        });
+        return events;
+    }
+
+    private static List<Slot> without(Slot whole, List<Reservation> taken) {
+        List<Slot> left = List.of(whole);
+        for (Reservation each : taken) {
+            left = left.stream().flatMap(part -> part.without(each.slot())).toList();
+        }
+        return left;
+    }
+
+    /** Why the seat isn't free for this user, though nobody has it. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, UserId user, Seat seat, Slot slot) {
+        return context.actor().staff() || context.state().offersOf(seat.id()).isEmpty()
+                ? Optional.empty()
+                : context.state()
+                        .heldOffers(seat.id(), slot)
+                        .filter(entry -> !entry.user().equals(user))
+                        .flatMap(entry -> entry.offer().stream())
+                        .min((one, other) ->
+                                one.slot().start().compareTo(other.slot().start()))
+                        .map(offer -> Refusal.OFFERED.rejected(offer.slot()).from(offer.until()));
+    }
+
+    /** Nobody has reserved the seat in that time. */
+    private record Free(SeatId seat, Slot slot) {
+
+        Free fromNow(RuleContext context) {
+            return new Free(seat, context.rest(slot));
+        }
+    }
+
+    private static List<SeatEvent> tellNextIfFree(
+            RuleContext context, Free offered, Predicate<WaitlistEntry> who, DoneSoFar done) {
+        Free rest = offered.fromNow(context);
+        return context.state().overlapping(rest.seat(), rest.slot()).isPresent()
+                ? List.of()
+                : tellNext(context, rest, who, done);
+    }
+
+    private static List<SeatEvent> tellNext(
+            RuleContext context, Free freed, Predicate<WaitlistEntry> who, DoneSoFar done) {
+        return context.state()
+                .seat(freed.seat())
+                .map(seat -> tellNext(context, seat, freed.fromNow(context).slot(), who, done))
+                .orElse(List.of());
+    }
+
+    private static List<SeatEvent> tellNext(
+            RuleContext context, Seat seat, Slot slot, Predicate<WaitlistEntry> who, DoneSoFar done) {
+        if (context.state().waitlist().all().isEmpty()
+                || !slot.end().isAfter(slot.start())
+                || seat.isClosed(slot)
+                || done.isHeld(context.state(), seat.id(), slot)) {
+            return List.of();
+        }
+        Predicate<WaitlistEntry> next = who.and(entry -> !done.hasHadTurn(entry))
+                .and(entry -> done.user(context.state(), entry.user())
+                        .filter(user -> UserRules.mayReserve(user, context.now()))
+                        .isPresent())
+                .and(entry -> mayAskFor(
+                        context.by(entry.user()), seat, entry.desired().orElse(slot.start())));
+        Optional<SeatEvent.WaiterNotified> told = context.state()
+                .waitlist()
+                .oldestFitting(seat, slot, next)
+                .map(waiter -> tell(context, seat, slot, waiter));
+        told.ifPresent(event -> done.told(event.entry()));
+        return told.<List<SeatEvent>>map(List::of).orElse(List.of());
+    }
+
+    /** Whether the actor may reserve there, and this far ahead. Else an offer would be useless. */
+    static boolean mayAskFor(RuleContext asked, Seat seat, Instant start) {
+        RuleContext own = asked.about(new Slot(start, start));
+        BookingRules rules = own.binding(seat, own.actor().user());
+        return BookingRuleChecks.wrongGroup(rules)
+                .or(() -> DeadlineRules.tooEarlyToAsk(rules, start, own.now()))
+                .or(() -> LocalDayRules.tooEarlyToAsk(own, rules, own.calendar(seat), start))
+                .isEmpty();
+    }
+
+    /** An offer, where staff have set for how long it counts. */
+    static SeatEvent.WaiterNotified tell(RuleContext context, Seat seat, Slot slot, WaitlistEntry waiter) {
+        BookingRules rules = context.about(slot).rules(seat, waiter.user());
+        Optional<Integer> holds = rules.value(BookingRule.HOLD_MINUTES).filter(minutes -> minutes > 0);
+        Optional<Offer> offer = Stream.concat(holds.stream(), rules.value(BookingRule.OFFER_MINUTES).stream())
+                .findFirst()
+                .map(minutes ->
+                        new Offer(seat.id(), slot, context.now().plus(Duration.ofMinutes(minutes)), holds.isPresent()));
+        return SeatEvent.WaiterNotified.of(
+                waiter, waiter.notifiedAt(context.now()).with(offer), seat.id(), SEAT_AVAILABLE);
+    }
+}

@@ -1,0 +1,92 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.PeriodUse;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.state.SeatState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides which facts about people are older than {@code keep_names_days}. */
+public final class OldFacts {
+
+    private final SeatState state;
+    private final Instant before;
+    private final Instant noShowsBefore;
+
+    private OldFacts(SeatState state, Instant before, Instant now) {
+        this.state = state;
+        this.before = before;
+        int noShowDays = state.rules().all().stream()
+                .flatMap(rules -> rules.value(BookingRule.NO_SHOW_DAYS).stream())
+                .reduce(NoShowRules.DAYS_USUAL, Math::max);
+        Instant counted = now.minus(Duration.ofDays(noShowDays));
+        this.noShowsBefore = counted.isBefore(before) ? counted : before;
+    }
+
+    /** Is absent if names are kept for ever. */
+    public static Optional<OldFacts> of(SeatState state, Instant now) {
+        return state.retention().names().oldBefore(now).map(before -> new OldFacts(state, before, now));
+    }
+
+    /** Returns the moment before which everything is old. */
+    public Instant before() {
+        return before;
+    }
+
+    public static boolean isOverBefore(Instant moment, Reservation reservation) {
+        return !reservation.status().isOpen() && reservation.slot().end().isBefore(moment);
+    }
+
+    /** Somebody who still waits for any time stays on the list. */
+    public boolean isOld(WaitlistEntry entry) {
+        return entry.offer().isEmpty()
+                && entry.created().isBefore(before)
+                && entry.notified()
+                        .or(entry::end)
+                        .or(entry::desired)
+                        .filter(before::isAfter)
+                        .isPresent();
+    }
+
+    /** Returns the account without its old facts, or nothing if it has none. What a rule still counts stays. */
+    public Optional<User> forgetting(User user) {
+        AccountStanding standing = user.standing();
+        AccountHistory history = standing.history();
+        if (standing.noShows().isEmpty() && history.equals(AccountHistory.NONE)) {
+            return Optional.empty();
+        }
+        var left = new AccountHistory(
+                history.uses().stream().filter(use -> !isOld(user, use)).toList(),
+                history.pauses(),
+                history.pausedFor().stream().allMatch(noShowsBefore::isAfter) ? List.of() : history.pausedFor(),
+                history.passage().filter(passage -> !passage.time().isBefore(before)),
+                history.life());
+        List<Instant> noShows = standing.noShows().stream()
+                .filter(start -> !start.isBefore(noShowsBefore))
+                .toList();
+        return Optional.of(
+                        user.with(standing.with(noShows, standing.pausedUntil()).with(left)))
+                .filter(after -> !after.equals(user));
+    }
+
+    private boolean isOld(User user, PeriodUse use) {
+        Collection<Scope> areas =
+                use.areas().isEmpty() ? List.of(Scope.ALL) : use.areas().keySet();
+        return areas.stream().allMatch(area -> {
+            BookingRules rules = state.rules().at(area.of(user.standing().group()), before);
+            LocalDate last = use.period().around(use.first(), rules).last();
+            return last.isBefore(state.calendars().at(area).day(before));
+        });
+    }
+}

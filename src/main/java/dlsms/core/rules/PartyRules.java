@@ -1,0 +1,244 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.state.RuleBook;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Rules for rooms: the number of people, guests who must confirm, and approval by staff. */
+final class PartyRules {
+
+    /** Where no time is set, guests have until the start, and at least this long. */
+    private static final Duration CONFIRM_TIME_MIN = Duration.ofMinutes(15);
+
+    private final ReservationRules reservations;
+    private final TickRules ticks;
+
+    PartyRules(ReservationRules reservations, TickRules ticks) {
+        this.reservations = reservations;
+        this.ticks = ticks;
+    }
+
+    /** Why the user can't have the seat with these people. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, SeatRequest request, PartyWish wish) {
+        if (isPlain(context, wish)) {
+            return Optional.empty();
+        }
+        BookingRules rules = context.binding(seat, request.user());
+        boolean needsMore = rules.value(BookingRule.PEOPLE_MIN).orElse(1) > 1
+                || rules.isOn(BookingRule.CONFIRMATIONS_MIN)
+                || rules.isOn(BookingRule.APPROVAL_HOURS);
+        if (!needsMore && wish.isAlone()) {
+            return Optional.empty();
+        }
+        if (request.sitsDown() && request.instead().isEmpty()) {
+            return Optional.of(Refusal.RESERVATION_NEEDED.rejected());
+        }
+        long invited =
+                wish.guests().stream().filter(each -> !each.hasDeclined()).count();
+        return wrongGuests(context, request.user(), wish)
+                .or(() -> Optional.of(seat.details().people())
+                        .filter(max -> !context.actor().staff() && wish.people() > max)
+                        .map(Refusal.TOO_MANY_PEOPLE::rejected))
+                .or(() -> rules.value(BookingRule.CONFIRMATIONS_MIN)
+                        .filter(min -> invited < min)
+                        .map(Refusal.TOO_FEW_GUESTS::rejected))
+                .or(() -> rules.value(BookingRule.PEOPLE_MIN)
+                        .filter(min -> wish.people() < min)
+                        .map(Refusal.TOO_FEW_PEOPLE::rejected));
+    }
+
+    /** Whether somebody comes alone to a library that has no rules for rooms. */
+    private static boolean isPlain(RuleContext context, PartyWish wish) {
+        RuleBook book = context.state().rules();
+        return wish.isAlone()
+                && !book.isSet(BookingRule.PEOPLE_MIN)
+                && !book.isSet(BookingRule.CONFIRMATIONS_MIN)
+                && !book.isSet(BookingRule.APPROVAL_HOURS);
+    }
+
+    private static Optional<Outcome.Rejected> wrongGuests(RuleContext context, UserId host, PartyWish wish) {
+        if (wish.guests().size() > PartyWish.GUESTS_MAX) {
+            return Optional.of(Refusal.limitReached("guestsMax", PartyWish.GUESTS_MAX));
+        }
+        var named = new TreeSet<>(List.of(host));
+        return wish.guests().stream()
+                .map(Guest::user)
+                .filter(guest ->
+                        !named.add(guest) || context.state().user(guest).isEmpty())
+                .findFirst()
+                .map(guest -> Refusal.GUEST_UNKNOWN.rejected("guest", guest.toString()));
+    }
+
+    /** Returns a new reservation with its people, and with what the rules make it wait for. */
+    static Reservation with(RuleContext context, Reservation made, PartyWish wish) {
+        if (isPlain(context, wish)) {
+            return made;
+        }
+        BookingRules rules = context.binding(made);
+        int needed = rules.value(BookingRule.CONFIRMATIONS_MIN).orElse(0);
+        Optional<Instant> approveBy = rules.positive(BookingRule.APPROVAL_HOURS)
+                .map(hours -> context.now().plus(Duration.ofHours(hours)));
+        if (wish.isAlone() && needed == 0 && approveBy.isEmpty()) {
+            return made;
+        }
+        Party party = new Party(1, List.of(), needed, made.party().confirmBy(), approveBy, false)
+                .with(wish.people(), wish.guests(), confirmDeadline(context, made));
+        return made.with(made.details().with(party));
+    }
+
+    /** An approval is for one seat, so the rules of the new one decide again. A move by staff changes nothing. */
+    static Reservation moved(RuleContext context, Reservation there, boolean inTime) {
+        if (context.actor().staff()) {
+            return there;
+        }
+        Party old = there.party();
+        // Nobody gets more time for their guests by moving, but a deadline that is the start moves with it.
+        Optional<Instant> confirmBy = old.confirmBy()
+                .filter(any -> context.rules(there).isOn(BookingRule.CONFIRMATIONS_MIN))
+                .filter(any -> !inTime || context.rules(there).has(BookingRule.CONFIRM_MINUTES));
+        var guestsOnly = new Party(old.people(), old.guests(), 0, confirmBy, Optional.empty(), false);
+        return with(context, there.with(there.details().with(guestsOnly)), old.wish());
+    }
+
+    private static Instant confirmDeadline(RuleContext context, Reservation reservation) {
+        Instant earliest = context.now().plus(CONFIRM_TIME_MIN);
+        Instant start = reservation.slot().start();
+        return context.rules(reservation)
+                .value(BookingRule.CONFIRM_MINUTES)
+                .map(minutes -> context.now().plus(Duration.ofMinutes(minutes)))
+                .orElse(start.isAfter(earliest) ? start : earliest);
+    }
+
+    /** Why the user can't check in yet. Staff can check them in all the same. */
+    static Optional<Outcome.Rejected> pending(RuleContext context, Reservation reservation) {
+        if (!reservation.isPending() || context.actor().staff()) {
+            return Optional.empty();
+        }
+        Party party = reservation.party();
+        return Optional.of(
+                party.confirmBy().isPresent()
+                        ? Refusal.NOT_CONFIRMED_YET.rejected(party.confirmationsNeeded())
+                        : Refusal.NOT_APPROVED_YET.rejected());
+    }
+
+    /** Time can be added only while staff have yet to decide. */
+    static Optional<Outcome.Rejected> extensionRefused(RuleContext context, Reservation reservation) {
+        boolean isUndecided =
+                reservation.isPending() && reservation.party().approveBy().isPresent();
+        return context.binding(reservation).isOn(BookingRule.APPROVAL_HOURS) && !isUndecided
+                ? Optional.of(Refusal.APPROVAL_NEEDED.rejected())
+                : Optional.empty();
+    }
+
+    Decision decide(RuleContext context, PartyCommand command) {
+        return switch (command) {
+            case PartyCommand.ChangeParty change -> change(context, change);
+            case PartyCommand.AnswerInvitation answer -> answer(context, answer);
+            case PartyCommand.DecideApproval decide -> approval(context, decide);
+        };
+    }
+
+    private Decision change(RuleContext context, PartyCommand.ChangeParty command) {
+        var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_CHANGE_PARTY, status -> !status.isOpen());
+        return reservations.change(context, command.reservation(), wrong, found -> {
+            List<Guest> guests = command.party().guests().stream()
+                    .map(named -> found.party().guest(named.user()).orElse(named))
+                    .toList();
+            var wish = new PartyWish(command.party().people(), guests);
+            return refused(context, context.seatOf(found), SeatRequest.insteadOf(found, found.slot()), wish)
+                    .map(Decision::of)
+                    .orElseGet(() -> changed(context, Cause.PARTY_CHANGED, found, wish));
+        });
+    }
+
+    private static Decision changed(RuleContext context, Cause cause, Reservation before, PartyWish wish) {
+        Party party = before.party().with(wish.people(), wish.guests(), confirmDeadline(context, before));
+        Reservation after = before.with(before.details().with(party));
+        return after.equals(before)
+                ? Decision.of(new Outcome.Changed(before))
+                : Decision.of(new Outcome.Changed(after), SeatEvent.Changed.updated(cause, before, after));
+    }
+
+    private Decision answer(RuleContext context, PartyCommand.AnswerInvitation command) {
+        UserId guest = command.guest();
+        if (!context.actor().mayActFor(guest)) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        Optional<Reservation> found = context.state()
+                .reservation(command.reservation())
+                .filter(each ->
+                        each.status().isOpen() && each.party().guest(guest).isPresent());
+        List<SeatEvent> ended = found.map(each -> ticks.endIfDue(context, each)).orElse(List.of());
+        if (found.isEmpty() || !ended.isEmpty()) {
+            return new Decision(Refusal.NOT_INVITED.rejected(), ended);
+        }
+        Party party = found.get().party();
+        List<Guest> guests = party.guests().stream()
+                .map(each -> each.user().equals(guest) ? each.answering(command.accepted()) : each)
+                .toList();
+        Cause cause = command.accepted() ? Cause.GUEST_CONFIRMED : Cause.GUEST_DECLINED;
+        return elsewhere(context, guest, found.get())
+                .filter(any -> command.accepted())
+                .map(slot -> Decision.of(Refusal.GUEST_BUSY.rejected(slot)))
+                .orElseGet(() -> changed(context, cause, found.get(), new PartyWish(party.people(), guests)));
+    }
+
+    /** Whether a guest who has confirmed is in another room at that time. */
+    static boolean hasGuestElsewhere(RuleContext context, Reservation room, Slot time) {
+        return room.party().guests().stream()
+                .filter(Guest::hasConfirmed)
+                .anyMatch(
+                        guest -> elsewhere(context, guest.user(), room.in(time)).isPresent());
+    }
+
+    /** The time of another room in which the guest is then. Else the same friends could confirm a room each. */
+    private static Optional<Slot> elsewhere(RuleContext context, UserId guest, Reservation wanted) {
+        return Stream.concat(
+                        context.state().parties().invitationsOf(guest).stream()
+                                .filter(each ->
+                                        each.party().guest(guest).orElseThrow().hasConfirmed()),
+                        context.state().reservationsOf(guest).stream()
+                                .filter(each -> each.status().isOpen()
+                                        && !each.party().guests().isEmpty()))
+                .filter(each -> !each.user().equals(wanted.user()))
+                .map(Reservation::slot)
+                .filter(wanted.slot()::overlaps)
+                .findFirst();
+    }
+
+    private Decision approval(RuleContext context, PartyCommand.DecideApproval command) {
+        var wrong = new ReservationRules.WrongStatus(
+                Refusal.NOT_AWAITING_APPROVAL, status -> status != Reservation.Status.CONFIRMED);
+        return reservations.change(context, command.reservation(), wrong, found -> {
+            if (found.party().approveBy().isEmpty()) {
+                return Decision.of(Refusal.NOT_AWAITING_APPROVAL.rejected(found.status()));
+            }
+            Reservation after = command.approved()
+                    ? found.with(found.details().with(found.party().withApproval()))
+                    : found.with(Reservation.Status.CANCELLED);
+            var outcome = new Outcome.Changed(after);
+            return command.approved()
+                    ? Decision.of(outcome, SeatEvent.Changed.updated(Cause.APPROVED, found, after))
+                    : ReservationRules.freeing(
+                            context, outcome, SeatEvent.Changed.updated(Cause.APPROVAL_REFUSED, found, after), found);
+        });
+    }
+}

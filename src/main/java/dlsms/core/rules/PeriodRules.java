@@ -1,0 +1,215 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.LimitPeriod;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PeriodUse;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.LiveReservation;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Limits how much a user may reserve in a week, a month and a term. A reservation counts in the period in which it
+ * starts. Past reservations leave the state after a day, so the user's account remembers their sum.
+ */
+final class PeriodRules {
+
+    private PeriodRules() {}
+
+    /** One period at the place of a request. */
+    private record Period(LimitPeriod kind, LocalDate first, Slot time) {}
+
+    static boolean isLimited(BookingRules rules) {
+        return LimitPeriod.WEEK.isLimitedBy(rules)
+                || LimitPeriod.MONTH.isLimitedBy(rules)
+                || LimitPeriod.TERM.isLimitedBy(rules);
+    }
+
+    /** Why the user can't have the seat then. */
+    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
+        if (!isLimited(asked.rules()) || asked.request().isUncounted(asked.rules())) {
+            return Optional.empty();
+        }
+        Calendar calendar = asked.calendar();
+        LocalDate day = calendar.day(asked.slot().start());
+        Optional<Outcome.Rejected> refused = Optional.empty();
+        for (LimitPeriod kind : LimitPeriod.ALL) {
+            if (refused.isEmpty() && kind.isLimitedBy(asked.rules())) {
+                RuleTerms.Days days = kind.around(day, asked.rules());
+                var time = new Slot(
+                        calendar.begin(days.first()), calendar.begin(days.last().plusDays(1)));
+                refused = refused(asked, new Period(kind, days.first(), time));
+            }
+        }
+        return refused;
+    }
+
+    private static Optional<Outcome.Rejected> refused(RuledRequest asked, Period period) {
+        BookingRules rules = asked.rules();
+        BookingRule minutesMax = period.kind().minutesMax();
+        if (rules.has(minutesMax)
+                && had(asked, minutesMax, period).plus(amount(asked.slot())).minutes() > rules.get(minutesMax)) {
+            return Optional.of(tooLong(period.kind())
+                    .rejected(rules.get(minutesMax))
+                    .from(period.time().end()));
+        }
+        BookingRule numberMax = period.kind().reservationsMax();
+        return rules.has(numberMax) && had(asked, numberMax, period).reservations() >= rules.get(numberMax)
+                ? Optional.of(hasEnough(period.kind())
+                        .rejected(rules.get(numberMax))
+                        .from(period.time().end()))
+                : Optional.empty();
+    }
+
+    private static Refusal tooLong(LimitPeriod kind) {
+        return switch (kind) {
+            case WEEK -> Refusal.WEEK_TOO_LONG;
+            case MONTH -> Refusal.MONTH_TOO_LONG;
+            case TERM -> Refusal.TERM_TOO_LONG;
+        };
+    }
+
+    private static Refusal hasEnough(LimitPeriod kind) {
+        return switch (kind) {
+            case WEEK -> Refusal.WEEK_HAS_ENOUGH;
+            case MONTH -> Refusal.MONTH_HAS_ENOUGH;
+            case TERM -> Refusal.TERM_HAS_ENOUGH;
+        };
+    }
+
+    /** What counts towards a limit at the seat. */
+    private static PeriodUse.Amount had(RuledRequest asked, BookingRule limit, Period period) {
+        Optional<User> user = asked.context().state().user(asked.user());
+        Optional<PeriodUse> use = user.isEmpty()
+                ? Optional.empty()
+                : user.get().standing().history().use(period.kind(), period.first());
+        PeriodUse.Amount had = use.isEmpty()
+                ? PeriodUse.Amount.NONE
+                : used(asked.context(), limit, asked.seat(), asked.user(), use.get());
+        long from = Micros.of(period.time().start());
+        long until = Micros.of(period.time().end());
+        int minutes = 0;
+        int count = 0;
+        for (LiveReservation each : asked.countedWith(limit)) {
+            if (each.start() >= from && each.start() < until && each.status().isOpen() && !each.isUncounted()) {
+                minutes += minutes(each.end() - each.start());
+                count += 1;
+            }
+        }
+        return had.plus(new PeriodUse.Amount(minutes, count));
+    }
+
+    private static PeriodUse.Amount used(
+            RuleContext context, BookingRule limit, Seat seat, UserId user, PeriodUse use) {
+        Optional<Scope> place = context.setFor(limit, Scope.of(seat), user);
+        return use.areas().entrySet().stream()
+                .filter(area -> context.setFor(limit, area.getKey(), user).equals(place))
+                .map(Map.Entry::getValue)
+                .reduce(use.somewhere(), PeriodUse.Amount::plus);
+    }
+
+    private static PeriodUse.Amount amount(Slot slot) {
+        return new PeriodUse.Amount(minutes(slot.micros()), 1);
+    }
+
+    private static int minutes(long micros) {
+        return (int) (micros / Micros.ofMinutes(1));
+    }
+
+    /** The same decision; where it completes reservations, their users' accounts remember them. */
+    static Decision counted(RuleContext context, Decision decision) {
+        SortedMap<UserId, User> users = new TreeMap<>(); // those whom the decision changes
+        SortedMap<UserId, List<PeriodUse>> uses = new TreeMap<>();
+        for (SeatEvent event : decision.events()) {
+            if (event instanceof SeatEvent.Changed changed) {
+                if (changed.cause() == Cause.USER_ERASED) {
+                    return decision; // nothing is remembered of them
+                }
+                if (changed.record() instanceof User user) {
+                    users.put(user.id(), user);
+                }
+                completed(changed)
+                        .ifPresent(over -> uses(context.about(over.slot()), over, changed.cause(), decision)
+                                .forEach(use -> uses.computeIfAbsent(over.user(), user -> new ArrayList<>())
+                                        .add(use)));
+            }
+        }
+        if (uses.isEmpty()) {
+            return decision;
+        }
+        List<SeatEvent> events = new ArrayList<>(decision.events());
+        uses.forEach((id, added) -> Optional.ofNullable(users.get(id))
+                .or(() -> context.state().user(id))
+                .ifPresent(user -> events.add(SeatEvent.Changed.updated(Cause.USE_COUNTED, user, with(user, added)))));
+        return new Decision(decision.outcome(), List.copyOf(events));
+    }
+
+    private static User with(User user, List<PeriodUse> uses) {
+        AccountHistory history = user.standing().history();
+        for (PeriodUse use : uses) {
+            history = history.with(use);
+        }
+        return user.with(user.standing().with(history));
+    }
+
+    private static Optional<Reservation> completed(SeatEvent.Changed changed) {
+        return changed.before().isPresent()
+                        && changed.before().get() instanceof Reservation before
+                        && before.status().isOpen()
+                        && changed.record() instanceof Reservation after
+                        && after.status() == Status.COMPLETED
+                        && !after.details().uncounted()
+                ? Optional.of(after)
+                : Optional.empty();
+    }
+
+    /** Whether it counts as one with the reservation that takes its place. */
+    private static boolean goesOn(RuleContext context, BookingRule limit, Reservation left, Decision decision) {
+        return !context.isFrom(Level.TWO)
+                || decision.events().stream()
+                        .flatMap(event -> event.changed().stream())
+                        .filter(changed -> changed.before().isEmpty() && changed.record() instanceof Reservation)
+                        .map(changed -> (Reservation) changed.record())
+                        .anyMatch(next -> next.user().equals(left.user())
+                                && next.slot().start().equals(left.slot().end())
+                                && context.isSameLimit(limit, left.user(), left.seat(), next.seat()));
+    }
+
+    /** The use that a finished reservation adds to each period for which there is a limit. */
+    private static Stream<PeriodUse> uses(RuleContext context, Reservation over, Cause cause, Decision decision) {
+        BookingRules rules = context.rules(over);
+        return LimitPeriod.ALL.stream().filter(kind -> kind.isLimitedBy(rules)).map(kind -> {
+            Seat seat = context.seatOf(over);
+            LocalDate first = kind.around(context.calendar(seat).day(over.slot().start()), rules)
+                    .first();
+            PeriodUse.Amount amount = amount(over.slot());
+            boolean goesOn = cause == Cause.MOVED && goesOn(context, kind.reservationsMax(), over, decision);
+            PeriodUse.Amount counted = goesOn ? amount.goingOn() : amount;
+            return context.isFrom(Level.TWO)
+                    ? PeriodUse.at(Scope.of(seat), kind, first, counted)
+                    : PeriodUse.somewhere(first, counted);
+        });
+    }
+}

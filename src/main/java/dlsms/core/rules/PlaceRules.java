@@ -1,0 +1,35 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.PlaceTable;
+import dlsms.core.seat.value.Level;
+import java.util.Optional;
+
+/** Changes what is said of the library, its branches and areas. */
+final class PlaceRules {
+
+    private PlaceRules() {}
+
+    static Decision change(RuleContext context, SeatCommand.ChangePlace command) {
+        return context.at(
+                command.scope(),
+                // Below level 2 nothing could be said of the whole library.
+                scope -> scope.branch().isEmpty() && !context.isFrom(Level.TWO)
+                        ? Decision.of(Refusal.BRANCH_UNKNOWN.rejected())
+                        : change(context, Cause.PLACE_CHANGED, command.change(), scope));
+    }
+
+    static Decision change(RuleContext context, Cause cause, PlaceDetails.Change change, Scope scope) {
+        PlaceTable<PlaceDetails> details = context.state().places().details();
+        Optional<PlaceDetails> before = details.get(scope);
+        return details.numberFor(scope)
+                .map(number -> change.of(before.orElse(PlaceDetails.none(number, scope))))
+                .map(after -> Decision.set(cause, before, after, after.isEmpty()))
+                .orElseGet(() -> Decision.of(Refusal.limitReached("placeDetailsMax", PlaceRecord.NUMBERS_MAX)));
+    }
+}

@@ -1,0 +1,120 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Presence;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.util.Optional;
+
+/** Decides which proof of presence a check-in needs, and which one the user has. */
+public final class ProofRules {
+
+    private ProofRules() {}
+
+    /** The proof that is needed at a place now. While the screens of an area are off, it needs no code. */
+    public static Presence needed(SeatState state, Scope area, BookingRules rules) {
+        Presence set = Presence.of(rules);
+        boolean isSuspended = set == Presence.CODE
+                && state.places()
+                        .details()
+                        .get(area)
+                        .flatMap(PlaceDetails::suspendedSince)
+                        .isPresent();
+        return isSuspended ? Presence.NONE : set;
+    }
+
+    static Presence needed(RuleContext context, Reservation reservation) {
+        return context.state().rules().isSet(BookingRule.PRESENCE)
+                ? needed(context.state(), Scope.of(context.seatOf(reservation)), context.rules(reservation))
+                : Presence.NONE;
+    }
+
+    /** The best proof that the user of a reservation has. @param shown what the command says */
+    static Optional<Proof> proof(RuleContext context, Reservation reservation, Optional<Proof> shown) {
+        return context.state().rules().isSet(BookingRule.PRESENCE)
+                        && Presence.of(context.rules(reservation)) != Presence.NONE
+                ? proof(context, reservation.user(), reservation, shown)
+                : shown;
+    }
+
+    /** The best proof that somebody is at the seat of a reservation. */
+    static Optional<Proof> proof(RuleContext context, UserId user, Reservation at, Optional<Proof> shown) {
+        if (context.actor().staff()) {
+            return Optional.of(Proof.DESK);
+        }
+        return shown.filter(needed(context, at)::accepts)
+                .or(() -> context.state()
+                        .user(user)
+                        .flatMap(each -> each.standing().history().passage())
+                        .filter(passage ->
+                                passage.showsPresence(context.seatOf(at).branch(), context.now()))
+                        .map(passage -> Proof.GATE));
+    }
+
+    /** Why that proof isn't enough at the seat of a reservation. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, Reservation reservation, Optional<Proof> proof) {
+        Presence needed = needed(context, reservation);
+        Optional<Refusal> refusal = switch (needed) {
+            case NONE -> Optional.empty();
+            case NETWORK -> Optional.of(Refusal.NETWORK_NEEDED);
+            case CODE -> Optional.of(Refusal.CODE_NEEDED);
+            case DESK -> Optional.of(Refusal.DESK_NEEDED);
+        };
+        return refusal.filter(any -> proof.filter(needed::accepts).isEmpty()).map(Refusal::rejected);
+    }
+
+    /** A return needs a proof after a report that the seat is empty, and where the library wants one. */
+    static Optional<Outcome.Rejected> returnRefused(RuleContext context, Reservation away, Optional<Proof> shown) {
+        return away.isReportedEmpty() || context.rules(away).isOn(BookingRule.PRESENCE_ON_RETURN)
+                ? refused(context, away, proof(context, away, shown))
+                : Optional.empty();
+    }
+
+    /**
+     * Why somebody who has checked in can't move. Without this check they could check in where no proof is needed and
+     * move from there, or answer a report by moving.
+     */
+    static Optional<Outcome.Rejected> moveRefused(
+            RuleContext context, Reservation from, Reservation there, Optional<Proof> shown) {
+        if (from.isAway() && returnRefused(context, from, shown).isPresent()) {
+            return returnRefused(context, from, shown);
+        }
+        return Scope.of(context.seatOf(from)).equals(Scope.of(context.seatOf(there)))
+                ? Optional.empty()
+                : refused(
+                        context,
+                        there,
+                        moved(context, from, there, shown).details().proof());
+    }
+
+    /** The reservation at the new seat with its proof. The old proof counts within the branch. */
+    static Reservation moved(RuleContext context, Reservation from, Reservation there, Optional<Proof> shown) {
+        boolean isSameBranch =
+                context.seatOf(from).branch().equals(context.seatOf(there).branch());
+        Optional<Proof> proof = from.details()
+                .proof()
+                .filter(old -> isSameBranch && needed(context, there).accepts(old))
+                .or(() -> proof(context, there, shown));
+        return there.with(there.details().withProof(proof));
+    }
+
+    /** Whether the user may have found no code while they had to check in or come back. */
+    static boolean wereScreensOff(RuleContext context, Reservation missed) {
+        return Presence.of(context.rules(missed)) == Presence.CODE
+                && context.state()
+                        .places()
+                        .details()
+                        .get(Scope.of(context.seatOf(missed)))
+                        .flatMap(PlaceDetails::screensOff)
+                        .filter(off -> off.overlaps(new Slot(missed.slot().start(), context.now())))
+                        .isPresent();
+    }
+}

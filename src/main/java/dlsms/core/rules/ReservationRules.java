@@ -1,0 +1,286 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reserving seats, checking in, giving them back. */
+final class ReservationRules {
+
+    private final Policy policy;
+    private final Function<ReservationId, Optional<Reservation>> past;
+    private final TickRules ticks;
+
+    ReservationRules(Policy policy, Function<ReservationId, Optional<Reservation>> past, TickRules ticks) {
+        this.policy = policy;
+        this.past = past;
+        this.ticks = ticks;
+    }
+
+    Decision reserve(RuleContext context, SeatCommand.Reserve command) {
+        Slot slot = command.late() ? command.slot() : context.sinceFree(command.seat(), command.slot());
+        return reserve(context, command, new SeatRequest(command.user(), slot));
+    }
+
+    Decision reserve(RuleContext asked, SeatCommand.Reserve command, SeatRequest request) {
+        RuleContext context = asked.about(request.slot());
+        return refused(context, command.seat(), request, command.party())
+                .map(Decision::of)
+                .orElseGet(() -> {
+                    Reservation reservation =
+                            PartyRules.with(context, reservation(context, command.seat(), request), command.party());
+                    return lost(context, reservation)
+                            .filter(any -> !command.late())
+                            .map(Decision::of)
+                            .orElseGet(() -> new Decision(
+                                    new Outcome.Reserved(reservation),
+                                    added(context, Cause.RESERVED, List.of(reservation), new DoneSoFar())));
+                });
+    }
+
+    /** Why it would be a no-show at once. It works from now on. */
+    private Optional<Outcome.Rejected> lost(RuleContext context, Reservation made) {
+        return context.isFrom(Level.TWO) && policy.isLost(made, context.now())
+                ? Optional.of(Refusal.STARTED_TOO_LONG_AGO
+                        .rejected(policy.noShowGrace().toMinutes())
+                        .from(context.now()))
+                : Optional.empty();
+    }
+
+    /** All or none. */
+    Decision reserveSeveral(RuleContext context, SeatCommand.ReserveSeveral command) {
+        if (command.wanted().size() > SeatCommand.ReserveSeveral.MAX) {
+            return Decision.of(Refusal.limitReached("reservationsAtOnceMax", SeatCommand.ReserveSeveral.MAX));
+        }
+        List<Reservation> made = new ArrayList<>();
+        for (SeatCommand.SeatTime wanted : command.wanted()) {
+            Slot slot = context.sinceFree(wanted.seat(), wanted.slot());
+            var request = new SeatRequest(command.user(), slot, Optional.empty(), List.copyOf(made));
+            Reservation next = reservation(context, wanted.seat(), request);
+            Optional<Outcome.Rejected> refused =
+                    refused(context, wanted.seat(), request, command.party()).or(() -> lost(context, next));
+            if (refused.isPresent()) {
+                return Decision.of(refused.get().ofItem(made.size() + 1));
+            }
+            made.add(PartyRules.with(context, next, command.party()));
+        }
+        return new Decision(
+                new Outcome.ReservedSeveral(List.copyOf(made)), added(context, Cause.RESERVED, made, new DoneSoFar()));
+    }
+
+    /** As it is made when nothing is in the way. */
+    static Reservation reservation(RuleContext context, SeatId id, SeatRequest request) {
+        return new Reservation(
+                new ReservationId(context.state().lastIds().reservation()
+                        + 1
+                        + request.made().size()),
+                request.user(),
+                id,
+                request.slot(),
+                Status.CONFIRMED,
+                context.now(),
+                Optional.empty(),
+                context.state()
+                        .seat(id)
+                        .flatMap(seat -> BookingRuleChecks.checkInDeadline(
+                                context.about(request.slot()), seat, request.user(), request.slot())),
+                ReservationDetails.USUAL);
+    }
+
+    /** What happens when these are made. */
+    static List<SeatEvent> added(RuleContext context, Cause cause, List<Reservation> made, DoneSoFar done) {
+        List<SeatEvent> events = new ArrayList<>();
+        made.forEach(reservation -> events.add(SeatEvent.Changed.added(cause, reservation)));
+        events.addAll(OfferRules.taken(context, made, done));
+        return List.copyOf(events);
+    }
+
+    /** Why the user can't have the seat then. */
+    Optional<Outcome.Rejected> refused(RuleContext asked, SeatId id, SeatRequest request, PartyWish party) {
+        RuleContext context = asked.about(request.slot());
+        if (!context.actor().mayActFor(request.user())) {
+            return Optional.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        if (context.state().user(request.user()).isEmpty()) {
+            return Optional.of(Refusal.USER_UNKNOWN.rejected());
+        }
+        Optional<Seat> found = context.state().seat(id);
+        if (found.isEmpty()) {
+            return Optional.of(Refusal.SEAT_UNKNOWN.rejected());
+        }
+        Seat seat = found.get();
+        return context.refuses(policy, seat, request.slot())
+                .or(() -> seatRefused(context, seat, request))
+                .or(() -> byRules(context, seat, request))
+                .or(() -> PartyRules.refused(context, seat, request, party))
+                .or(() -> full(context.state(), request.made().size()));
+    }
+
+    /** Why the library's own rules don't let the user have the seat then. */
+    static Optional<Outcome.Rejected> byRules(RuleContext asked, Seat seat, SeatRequest request) {
+        return asked.actor().staff()
+                ? Optional.empty()
+                : RuledRequest.of(asked.about(request.slot()), seat, request).refused();
+    }
+
+    /** Why nobody, or not this user, can have the seat then. */
+    static Optional<Outcome.Rejected> seatRefused(RuleContext context, Seat seat, SeatRequest request) {
+        if (seat.maintenance()) {
+            return Optional.of(Refusal.SEAT_IN_MAINTENANCE.rejected());
+        }
+        Slot slot = request.slot();
+        if (seat.isClosed(slot)) {
+            Optional<Slot> lent = seat.lentIn(slot);
+            Slot closed =
+                    lent.orElseGet(() -> seat.details().closing().orElseThrow().slot());
+            Refusal why = lent.isPresent() ? Refusal.SEAT_LENT : Refusal.SEAT_CLOSED_THEN;
+            return Optional.of(why.rejected(closed).from(closed.end()));
+        }
+        return firstTaken(context, seat, request)
+                .map(Refusal.SEAT_TAKEN::rejected)
+                .or(() -> OfferRules.refused(context, request.user(), seat, slot));
+    }
+
+    /** Returns the earliest time in the way, of the state's reservations and those that the same command has made. */
+    private static Optional<Slot> firstTaken(RuleContext context, Seat seat, SeatRequest request) {
+        Optional<Reservation> found = context.state().overlapping(seat.id(), request.slot());
+        if (found.isPresent() && request.replaces(found.get())) {
+            var after = new Slot(found.get().slot().end(), request.slot().end());
+            found = after.start().isBefore(after.end())
+                    ? context.state().overlapping(seat.id(), after)
+                    : Optional.empty();
+        }
+        Optional<Slot> first = found.map(Reservation::slot);
+        for (Reservation made : request.made()) {
+            boolean isEarlier =
+                    first.isEmpty() || made.slot().start().isBefore(first.get().start());
+            if (isEarlier && made.seat().equals(seat.id()) && made.slot().overlaps(request.slot())) {
+                first = Optional.of(made.slot());
+            }
+        }
+        return first;
+    }
+
+    Optional<Outcome.Rejected> full(SeatState state, int made) {
+        if (state.liveReservations() >= policy.liveReservationsMax() - made) {
+            return Optional.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()));
+        }
+        // Numbers are never given twice, so one day they may run out.
+        if (state.lastIds().reservation() >= Integer.MAX_VALUE - made) {
+            return Optional.of(Refusal.limitReached("reservationNumbersMax", Integer.MAX_VALUE));
+        }
+        return Optional.empty();
+    }
+
+    Decision checkIn(RuleContext context, SeatCommand.CheckIn command) {
+        var wrong = new WrongStatus(Refusal.CANNOT_CHECK_IN, status -> !status.isOpen());
+        return change(context, command.reservation(), wrong, found -> {
+            if (found.isAway()) {
+                return comeBack(context, found, command.proof());
+            }
+            return found.status() == Status.CONFIRMED
+                    ? checkIn(context, found, command.proof())
+                    : Decision.of(Refusal.CANNOT_CHECK_IN.rejected(found.status()));
+        });
+    }
+
+    private static Decision comeBack(RuleContext context, Reservation reservation, Optional<Proof> shown) {
+        Reservation there = reservation.cameBack();
+        return ProofRules.returnRefused(context, reservation, shown)
+                .map(Decision::of)
+                .orElseGet(() -> Decision.of(
+                        new Outcome.CheckedIn(there), SeatEvent.Changed.updated(Cause.CAME_BACK, reservation, there)));
+    }
+
+    private static Decision checkIn(RuleContext context, Reservation reservation, Optional<Proof> shown) {
+        Instant from = BookingRuleChecks.checkInFrom(context, reservation);
+        if (context.now().isBefore(from)) {
+            var early = Refusal.TOO_EARLY_TO_CHECK_IN.rejected();
+            return Decision.of(context.state().level() == Level.ZERO ? early : early.from(from));
+        }
+        if (!context.now().isBefore(reservation.slot().end())) {
+            return Decision.of(Refusal.TOO_LATE_TO_CHECK_IN.rejected());
+        }
+        Optional<Proof> proof = ProofRules.proof(context, reservation, shown);
+        Optional<Outcome.Rejected> refused =
+                PartyRules.pending(context, reservation).or(() -> ProofRules.refused(context, reservation, proof));
+        if (refused.isPresent()) {
+            return Decision.of(refused.get());
+        }
+        Reservation checkedIn = reservation.checkedInAt(context.now(), proof);
+        return Decision.of(
+                new Outcome.CheckedIn(checkedIn), SeatEvent.Changed.updated(Cause.CHECKED_IN, reservation, checkedIn));
+    }
+
+    Decision cancel(RuleContext context, SeatCommand.Cancel command) {
+        var wrong = new WrongStatus(Refusal.CANNOT_CANCEL, status -> !status.isOpen());
+        return change(context, command.reservation(), wrong, found -> {
+            Optional<Outcome.Rejected> late = DeadlineRules.tooLateToCancel(context, found);
+            if (late.isPresent()) {
+                return Decision.of(late.get());
+            }
+            Reservation cancelled = LocalDayRules.countsUse(context, found)
+                    ? found.endedAt(context.now())
+                    : found.with(Status.CANCELLED);
+            return freeing(
+                    context,
+                    new Outcome.Cancelled(cancelled),
+                    SeatEvent.Changed.updated(Cause.CANCELLED, found, cancelled),
+                    found);
+        });
+    }
+
+    /** A decision by which {@code given} back is free for those who wait. */
+    static Decision freeing(RuleContext context, Outcome outcome, SeatEvent event, Reservation given) {
+        return new Decision(
+                outcome,
+                Stream.concat(Stream.of(event), OfferRules.seatFreed(context, given, new DoneSoFar()).stream())
+                        .toList());
+    }
+
+    /** Which status is in the way of a change, and what is said then. */
+    record WrongStatus(Refusal refusal, Predicate<Status> is) {}
+
+    /** Goes on with {@code change} where the actor may, and where time has not ended the reservation by now. */
+    Decision change(RuleContext context, ReservationId id, WrongStatus wrong, Function<Reservation, Decision> change) {
+        Optional<Reservation> found = find(context, id);
+        if (found.isEmpty()) {
+            return Decision.of(Refusal.RESERVATION_UNKNOWN.rejected());
+        }
+        Reservation reservation = found.get();
+        if (!context.actor().mayActFor(reservation.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        List<SeatEvent> ended = ticks.endIfDue(context, reservation);
+        Status status = (ended.isEmpty() ? reservation : reservation.overAt(context.now())).status();
+        return wrong.is().test(status)
+                ? new Decision(wrong.refusal().rejected(status), ended)
+                : change.apply(reservation);
+    }
+
+    /** Finds a reservation in the state or in the history. */
+    Optional<Reservation> find(RuleContext context, ReservationId id) {
+        return context.state().reservation(id).or(() -> past.apply(id));
+    }
+}

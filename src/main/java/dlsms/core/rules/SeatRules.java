@@ -1,0 +1,159 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.LoanCommand;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The rules of reservations as a function. */
+public final class SeatRules {
+
+    private final CatalogueRules catalogue;
+    private final ReservationRules reservations;
+    private final StayRules stays;
+    private final ChangeRules changes;
+    private final WaitlistRules waitlist;
+    private final TickRules ticks;
+    private final ClosingRules closing;
+    private final NamesRules names;
+    private final HistoryRules history;
+    private final ImportRules imports;
+    private final ReservationImport pastImport;
+    private final EraseRules erasing;
+    private final LinkRules linking;
+    private final BranchStaff branchStaff;
+    private final PresenceRules presence;
+    private final PartyRules parties;
+    private final LoanRules loans;
+    private final AllocationRules allocations;
+
+    /** Knows no reservation but those of the state. */
+    public SeatRules(Policy policy) {
+        this(policy, id -> Optional.empty());
+    }
+
+    /**
+     * @param past finds reservations that have left the state, so that the answer to a late check-in can say why. It
+     *     must know exactly those that left by the entries before this one: all nodes must give the same answer
+     */
+    public SeatRules(Policy policy, Function<ReservationId, Optional<Reservation>> past) {
+        this.catalogue = new CatalogueRules(policy);
+        this.waitlist = new WaitlistRules(policy);
+        this.ticks = new TickRules(policy);
+        this.reservations = new ReservationRules(policy, past, ticks);
+        this.stays = new StayRules(reservations);
+        this.changes = new ChangeRules(policy, reservations);
+        this.closing = new ClosingRules(policy, changes);
+        this.names = new NamesRules(policy, past);
+        this.history = new HistoryRules(policy, past);
+        this.imports = new ImportRules(policy);
+        this.pastImport = new ReservationImport(policy, past);
+        this.erasing = new EraseRules(policy);
+        this.linking = new LinkRules(policy);
+        this.branchStaff = new BranchStaff(past);
+        this.presence = new PresenceRules(new ArrivalRules(policy, reservations));
+        this.parties = new PartyRules(reservations, ticks);
+        this.loans = new LoanRules(policy);
+        this.allocations = new AllocationRules(policy);
+    }
+
+    /**
+     * What {@code command} means at {@code now}, which goes back by {@code SeatEvent.TimeSetBack} only. Changes
+     * nothing: {@link SeatState#apply}
+     * does.
+     */
+    public Decision decide(SeatState state, Actor actor, Instant now, SeatCommand command) {
+        var context = new RuleContext(state, withRights(state, actor, command), now);
+        boolean isForOthers =
+                command instanceof SeatCommand.ForStaff && !context.actor().staff()
+                        || command instanceof SeatCommand.ForOperators
+                                && !context.actor().operates();
+        return isForOthers
+                ? Decision.of(Refusal.NOT_ALLOWED.rejected())
+                : PeriodRules.counted(context, decide(aboutItsReservation(context, command), command));
+    }
+
+    private static RuleContext aboutItsReservation(RuleContext context, SeatCommand command) {
+        return command instanceof SeatCommand.OfReservation one
+                        && context.state().rules().hasDays()
+                ? context.state()
+                        .reservation(one.reservation())
+                        .map(found -> context.about(found.slot()))
+                        .orElse(context)
+                : context;
+    }
+
+    /** The actor with the rights that they have for this command: those of staff if it concerns their own branch. */
+    public Actor withRights(SeatState state, Actor actor, SeatCommand command) {
+        return branchStaff.withRights(state, actor, command);
+    }
+
+    private Decision decide(RuleContext context, SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.InitializeCluster found -> catalogue.found(context, found);
+            case SeatCommand.Register register -> catalogue.register(context, register);
+            case SeatCommand.AddSeat addSeat -> catalogue.addSeat(context, addSeat);
+            case SeatCommand.Reserve reserve -> reservations.reserve(context, reserve);
+            case SeatCommand.CheckIn checkIn -> reservations.checkIn(context, checkIn);
+            case SeatCommand.Cancel cancel -> reservations.cancel(context, cancel);
+            case SeatCommand.ChangeEnd change -> changes.changeEnd(context, change);
+            case SeatCommand.Move move -> changes.move(context, move);
+            case SeatCommand.ReserveSeveral several -> reservations.reserveSeveral(context, several);
+            case SeatCommand.JoinWaitlist join -> waitlist.join(context, join);
+            case SeatCommand.LeaveWaitlist leave -> waitlist.leave(context, leave);
+            case SeatCommand.Notify notify -> waitlist.notify(context, notify);
+            case SeatCommand.Operation operation -> catalogue.operation(context, operation);
+            case SeatCommand.Tick tick -> ticks.tick(context);
+            case SeatCommand.SetRetention retention -> history.setRetention(context, retention);
+            case SeatCommand.DropHistory drop -> history.drop(context);
+            case SeatCommand.SitDown sitDown -> stays.sitDown(context, sitDown);
+            case SeatCommand.StepAway away -> stays.stepAway(context, away);
+            case SeatCommand.End end -> stays.end(context, end);
+            case SeatCommand.ChangeSeat change -> closing.changeSeat(context, change);
+            case SeatCommand.SetPassword password -> catalogue.setPassword(context, password);
+            case SeatCommand.SetBookingRules rules -> BookingRuleChecks.set(context, rules);
+            case SeatCommand.EraseUser erase -> erasing.erase(context, erase);
+            case SeatCommand.LinkPerson link -> linking.link(context, link);
+
+            case SeatCommand.SignOut out -> UserRules.signOut(context, out);
+            case SeatCommand.SetCode code -> ImportRules.setCode(context, code);
+            case SeatCommand.ImportUsers users -> imports.users(context, users);
+            case SeatCommand.ImportSeats seats -> imports.seats(context, seats);
+            case SeatCommand.ChangeUser change -> UserRules.change(context, change);
+            case SeatCommand.SetOpeningHours hours -> OpeningRules.set(context, hours);
+            case SeatCommand.ChangePlace change -> PlaceRules.change(context, change);
+            case SeatCommand.RenewTimeZone renew -> OpeningRules.renew(context, renew);
+            case SeatCommand.SinceTwo newer -> decide(context, newer);
+            case SeatCommand.SetTimeBack back -> TimeRules.setBack(context, back);
+            case SeatCommand.RaiseLevel raise -> LevelRules.raise(context, raise);
+        };
+    }
+
+    private Decision decide(RuleContext context, SeatCommand.SinceTwo command) {
+        return switch (command) {
+            case SeatCommand.OwnMessages own -> UserRules.decide(context, own);
+            case NamesCommand old -> names.decide(context, old);
+            case MessagingCommand messages -> MessageRules.decide(context, messages);
+            case PresenceCommand present -> presence.decide(context, present);
+            case PartyCommand party -> parties.decide(context, party);
+            case ImportReservations list -> pastImport.decide(context, list);
+            case AccountCommand accounts -> AccountEndRules.decide(context, accounts);
+            case LoanCommand loan -> loans.decide(context, loan);
+            case AllocationCommand allocation -> allocations.decide(context, allocation);
+        };
+    }
+}

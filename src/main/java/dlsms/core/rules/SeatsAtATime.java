@@ -1,0 +1,69 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.state.LiveReservation;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Slot;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Holds people to how many seats they have for the same time. It counts everywhere: nobody has a desk and a room at
+ * once where either is to be had alone, in whatever order they are reserved.
+ */
+final class SeatsAtATime {
+
+    private SeatsAtATime() {}
+
+    /** A seat that the user has then. @param max so many may be theirs at once while they have it */
+    private record Held(Slot slot, int max) {}
+
+    /** Why the user can't have one more seat in that time. */
+    static Optional<Outcome.Rejected> refused(RuledRequest asked, Slot slot) {
+        if (asked.context().actor().staff()) {
+            return Optional.empty();
+        }
+        long from = Micros.of(slot.start());
+        long until = Micros.of(slot.end());
+        List<Held> held = new ArrayList<>();
+        for (LiveReservation each : asked.others()) {
+            if (each.overlaps(from, until) && each.status().isOpen() && each.end() > Micros.of(asked.now())) {
+                Reservation then = each.reservation();
+                held.add(new Held(then.slot(), max(asked.context().rules(then))));
+            }
+        }
+        if (held.isEmpty()) {
+            return Optional.empty();
+        }
+        int max = max(asked.rules());
+        // As many as ever are theirs when one of them begins.
+        return Stream.concat(
+                        Stream.of(slot.start()),
+                        held.stream().map(each -> each.slot().start()))
+                .filter(moment -> !moment.isBefore(slot.start()))
+                .distinct()
+                .sorted()
+                .flatMap(moment -> refused(held, moment, max).stream())
+                .findFirst();
+    }
+
+    private static Optional<Outcome.Rejected> refused(List<Held> held, Instant moment, int max) {
+        List<Held> then =
+                held.stream().filter(each -> each.slot().contains(moment)).toList();
+        int least = then.stream().mapToInt(Held::max).reduce(max, Math::min);
+        return then.size() < least
+                ? Optional.empty()
+                : Optional.of(Refusal.HAS_SEAT_THEN.rejected(then.getFirst().slot(), least));
+    }
+
+    private static int max(BookingRules rules) {
+        return rules.limit(BookingRule.SEATS_AT_A_TIME_MAX);
+    }
+}

@@ -1,0 +1,122 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.RuleText;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The rules about the form of a reservation's time: fixed slots of a day, and lengths in steps. */
+public final class SlotRules {
+
+    private SlotRules() {}
+
+    static Optional<Outcome.Rejected> refused(RuledRequest asked) {
+        // The rest of a reservation that moves has any length.
+        return asked.request().instead().isPresent() && !asked.slot().start().isAfter(asked.now())
+                ? notASlot(asked.rules(), asked.calendar(), asked.slot(), asked.now())
+                : refused(asked.rules(), asked.calendar(), asked.slot(), asked.now());
+    }
+
+    /** Why the rules allow no reservation of exactly this time. */
+    static Optional<Outcome.Rejected> refused(BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+        Optional<Outcome.Rejected> notASlot = notASlot(rules, calendar, slot, now);
+        return notASlot.isPresent() ? notASlot : betweenSteps(rules, calendar, slot, now);
+    }
+
+    private static Optional<Outcome.Rejected> notASlot(
+            BookingRules rules, Calendar calendar, Slot wanted, Instant now) {
+        return rules.text(BookingRule.SLOTS).flatMap(text -> {
+            List<Slot> slots = around(text, calendar, wanted.start());
+            boolean hasBegun = !wanted.start().isAfter(now);
+            boolean fits = slots.stream()
+                    .filter(first -> hasBegun
+                            ? first.contains(wanted.start())
+                            : first.start().equals(wanted.start()))
+                    .anyMatch(first -> leadsTo(slots, first.end(), wanted.end()));
+            Optional<Instant> next = slots.stream()
+                    .map(Slot::start)
+                    .filter(start -> !start.isBefore(wanted.start()))
+                    .findFirst();
+            return fits
+                    ? Optional.empty()
+                    : Optional.of(Refusal.NOT_A_SLOT
+                            .rejected(BookingRule.SLOTS.field(), text)
+                            .from(next));
+        });
+    }
+
+    /** Whether slots without gaps lead from one moment to the other. */
+    private static boolean leadsTo(List<Slot> slots, Instant from, Instant to) {
+        var reached = new TreeSet<>(List.of(from));
+        slots.stream().filter(slot -> reached.contains(slot.start())).forEachOrdered(slot -> reached.add(slot.end()));
+        return reached.contains(to);
+    }
+
+    /** The periods of a list on the day of a moment and on the days before and after it, in order. */
+    static List<Slot> around(String list, Calendar calendar, Instant moment) {
+        List<OpenSpan> spans = RuleText.items(list).stream()
+                .flatMap(item -> RuleText.span(item).stream())
+                .toList();
+        LocalDate today = calendar.day(moment);
+        return Stream.of(today.minusDays(1), today, today.plusDays(1))
+                .flatMap(day -> spans.stream()
+                        .map(span -> new Slot(span.begin(day, calendar.zone()), span.end(day, calendar.zone()))))
+                .filter(slot -> slot.start().isBefore(slot.end()))
+                .toList();
+    }
+
+    /** A reservation that starts at once may end at a step of the clock instead. */
+    private static Optional<Outcome.Rejected> betweenSteps(
+            BookingRules rules, Calendar calendar, Slot slot, Instant now) {
+        if (!rules.has(BookingRule.LENGTH_STEP_MINUTES)) {
+            return Optional.empty();
+        }
+        int step = rules.get(BookingRule.LENGTH_STEP_MINUTES);
+        boolean fits = slot.start().isAfter(now)
+                ? isMultiple(slot, step)
+                : isMultiple(slot.inMinutes(), step)
+                        || calendar.nextStep(slot.end(), step).equals(slot.end());
+        return fits ? Optional.empty() : Optional.of(Refusal.LENGTH_BETWEEN_STEPS.rejected(step));
+    }
+
+    private static boolean isMultiple(Slot slot, int minutes) {
+        return slot.micros() % Micros.ofMinutes(minutes) == 0;
+    }
+
+    /**
+     * Returns the ends to try for somebody who wants a seat for a while after a moment, the best first.
+     *
+     * @param after now, or the end of their reservation
+     * @param usual the ends to try where these rules are not set
+     */
+    public static List<Instant> ends(SeatState state, Seat seat, UserId user, Instant after, List<Instant> usual) {
+        BookingRules rules = new RuleContext(state, Actor.SYSTEM, after).rules(seat, user);
+        Calendar calendar = state.calendars().at(seat);
+        Stream<Instant> ofSlots = rules.text(BookingRule.SLOTS).stream()
+                .flatMap(text -> around(text, calendar, after).stream())
+                .filter(slot -> slot.contains(after))
+                .map(Slot::end);
+        Stream<Instant> ofSteps = rules.value(BookingRule.LENGTH_STEP_MINUTES).stream()
+                .flatMap(step -> Stream.concat(
+                        usual.stream().map(end -> calendar.nextStep(end, step)),
+                        Stream.of(after.plus(Duration.ofMinutes(step)))));
+        List<Instant> fitting = Stream.concat(ofSlots, ofSteps).distinct().toList();
+        return fitting.isEmpty() ? usual : fitting;
+    }
+}

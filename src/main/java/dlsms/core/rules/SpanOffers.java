@@ -1,0 +1,287 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.Hours;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * Tells people who wait for a seat for a whole span of time that one is free. A command may have ended several
+ * reservations and offers and opened seats. So this runs after its events are applied, within the same log entry.
+ */
+public final class SpanOffers {
+
+    private final RuleContext context;
+    private final SortedMap<SeatId, Slot> freed = new TreeMap<>(); // from the first freed moment to the last
+    private final SortedMap<SeatId, SortedSet<UserId>> leaving = new TreeMap<>(); // had the seat or an offer of it
+    private final SortedSet<WaitlistId> beginning = new TreeSet<>(); // waiting entries that are new or count again
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> open = new TreeMap<>(); // whether an area is open then
+    private final SortedMap<Scope, SortedMap<Slot, Boolean>> wanted = new TreeMap<>(); // whether anybody waits for it
+
+    private SpanOffers(RuleContext context) {
+        this.context = context;
+    }
+
+    /**
+     * Applies the events of a decision to the state. Then tells people on the waitlist who can no longer get a seat,
+     * and those for whom one is free now.
+     *
+     * @param happens applies an event to the state
+     * @return the same outcome, with all events that were applied
+     */
+    public static Decision apply(SeatState state, Instant now, Decision decision, Consumer<SeatEvent> happens) {
+        var context = new RuleContext(state, Actor.SYSTEM, now);
+        var waits = HopelessWaits.before(context, decision.events());
+        decision.events().forEach(happens);
+        List<SeatEvent> hopeless = waits.after();
+        hopeless.forEach(happens);
+        if (hopeless.isEmpty() && !state.waitlist().isForSpans()) {
+            return decision;
+        }
+        List<SeatEvent> all = new ArrayList<>(decision.events());
+        all.addAll(hopeless);
+        var offers = new SpanOffers(context);
+        decision.events().forEach(event -> event.changed().ifPresent(offers::look));
+        decision.events().forEach(offers::removeTold);
+        Optional<SeatEvent.WaiterNotified> next = offers.next();
+        while (next.isPresent()) {
+            happens.accept(next.get());
+            all.add(next.get());
+            next = offers.next();
+        }
+        return new Decision(decision.outcome(), List.copyOf(all));
+    }
+
+    private void look(SeatEvent.Changed changed) {
+        switch (changed.record()) {
+            case Reservation after ->
+                changed.before().map(Reservation.class::cast).ifPresent(before -> look(before, after));
+            case Seat seat -> {
+                if (!changed.before().equals(changed.after())) {
+                    addFreed(seat.id(), new Slot(context.now(), Instant.MAX));
+                }
+            }
+            case WaitlistEntry entry ->
+                look(
+                        changed.before().map(WaitlistEntry.class::cast),
+                        changed.after().map(WaitlistEntry.class::cast));
+            case User after -> changed.before().map(User.class::cast).ifPresent(before -> look(before, after));
+            case OpeningHours hours ->
+                placeChanged(
+                        hours,
+                        changedTimes(
+                                changed.before().map(OpeningHours.class::cast),
+                                changed.after().map(OpeningHours.class::cast),
+                                context.now()));
+            case BookingRules rules -> placeChanged(rules, new Slot(context.now(), Instant.MAX));
+            case PlaceDetails details -> {}
+            case LoanRecord record -> {}
+        }
+    }
+
+    private void placeChanged(PlaceRecord set, Slot when) {
+        context.state().seats().stream().filter(set.scope()::has).forEach(seat -> addFreed(seat.id(), when));
+    }
+
+    /**
+     * Returns the time in which the opening hours may differ; empty if they are the same. If only special days differ,
+     * it begins a day before the first of them and ends two days after the last. Otherwise it is all time from now on.
+     */
+    static Slot changedTimes(Optional<OpeningHours> before, Optional<OpeningHours> after, Instant now) {
+        Hours old = before.map(OpeningHours::hours).orElse(Hours.NONE);
+        Hours next = after.map(OpeningHours::hours).orElse(Hours.NONE);
+        if (!old.week().equals(next.week())
+                || !before.flatMap(OpeningHours::zone).equals(after.flatMap(OpeningHours::zone))) {
+            return new Slot(now, Instant.MAX);
+        }
+        var days = new TreeSet<>(old.special().keySet());
+        days.addAll(next.special().keySet());
+        days.removeIf(
+                day -> Objects.equals(old.special().get(day), next.special().get(day)));
+        return days.isEmpty()
+                ? new Slot(now, now)
+                : new Slot(
+                        days.first().minusDays(1).atStartOfDay().toInstant(ZoneOffset.UTC),
+                        days.last().plusDays(3).atStartOfDay().toInstant(ZoneOffset.UTC));
+    }
+
+    private void look(Reservation before, Reservation after) {
+        boolean shorter = after.slot().end().isBefore(before.slot().end());
+        if (before.status().isOpen() && (shorter || !after.status().isOpen())) {
+            // Even if its time is over, the rest of a waiter's span that has already begun may be free now.
+            Instant now = context.now();
+            boolean isOver = !before.slot().end().isAfter(now);
+            addFreed(before.seat(), isOver ? new Slot(now, now.plus(1, ChronoUnit.MICROS)) : before.slot());
+            leaving.computeIfAbsent(before.seat(), key -> new TreeSet<>()).add(before.user());
+        }
+    }
+
+    /** If the decision has told somebody of a seat without making an offer, it no longer counts as freed. */
+    private void removeTold(SeatEvent event) {
+        if (event instanceof SeatEvent.WaiterNotified told
+                && told.entry().offer().isEmpty()) {
+            freed.remove(told.seat());
+        }
+    }
+
+    private void look(Optional<WaitlistEntry> before, Optional<WaitlistEntry> after) {
+        Optional<Offer> offer = after.flatMap(WaitlistEntry::offer);
+        before.ifPresent(entry -> entry.offer()
+                .filter(over -> !offer.equals(Optional.of(over)))
+                .ifPresent(over -> {
+                    addFreed(over.seat(), over.slot());
+                    leaving.computeIfAbsent(over.seat(), key -> new TreeSet<>()).add(entry.user());
+                }));
+        after.filter(entry -> entry.notified().isEmpty()).map(WaitlistEntry::id).ifPresent(beginning::add);
+    }
+
+    /** If staff unblock a user or end a pause early, a seat may already be free for the user's waitlist entries. */
+    private void look(User before, User after) {
+        if (!UserRules.mayReserve(before, context.now()) && UserRules.mayReserve(after, context.now())) {
+            context.state().waitlistOf(after.id()).forEach(entry -> beginning.add(entry.id()));
+        }
+    }
+
+    private void addFreed(SeatId seat, Slot slot) {
+        if (slot.end().isAfter(context.now())) {
+            freed.merge(seat, slot, Slot::around);
+        }
+    }
+
+    /** The next waiter to tell. Apply the event to the state before you ask again. */
+    private Optional<SeatEvent.WaiterNotified> next() {
+        while (!freed.isEmpty()) {
+            SeatId id = freed.firstKey();
+            Slot when = freed.get(id);
+            var next = context.state()
+                    .seat(id)
+                    .filter(seat -> isWanted(seat, when))
+                    .flatMap(seat -> tellOldest(seat, when));
+            if (!isOffer(next)) {
+                freed.remove(id);
+            }
+            if (next.isPresent()) {
+                return next;
+            }
+        }
+        while (!beginning.isEmpty()) {
+            WaitlistId id = beginning.first();
+            var next = context.state()
+                    .waitlistEntry(id)
+                    .filter(entry -> entry.notified().isEmpty())
+                    .flatMap(entry -> entry.span()
+                            .flatMap(span -> seats(context.state(), entry)
+                                    .filter(seat -> isFree(seat, span) && mayHave(seat, entry))
+                                    .findFirst()
+                                    .flatMap(seat ->
+                                            tellOldest(seat, span)))); // an older entry that also fits comes first
+            if (!isOffer(next)) {
+                beginning.remove(id);
+            }
+            if (next.isPresent()) {
+                return next;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Whether anybody waits for this seat, or for any seat of its area or branch at a time when the area is open. Staff
+     * may close thousands of seats at once, so the second answer is computed only once for each area.
+     */
+    private boolean isWanted(Seat seat, Slot when) {
+        return context.state().waitlist().isForSeat(seat.id())
+                || wanted.computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
+                        .computeIfAbsent(
+                                when,
+                                then -> context.state()
+                                        .waitlist()
+                                        .isForArea(Scope.of(seat), then, span -> isOpen(seat, context.rest(span))));
+    }
+
+    /** Whether the waiter got an offer. Then only that time is taken, and other times can still be offered. */
+    private static boolean isOffer(Optional<SeatEvent.WaiterNotified> told) {
+        return told.filter(event -> event.entry().offer().isPresent()).isPresent();
+    }
+
+    /** Tells the oldest fitting waiter. Those who had the seat or an offer of it until now come last. */
+    private Optional<SeatEvent.WaiterNotified> tellOldest(Seat seat, Slot when) {
+        SortedSet<UserId> last = leaving.getOrDefault(seat.id(), new TreeSet<>());
+        return context.state()
+                .waitlist()
+                .oldestForSpan(
+                        seat,
+                        when,
+                        span -> isFree(seat, span),
+                        List.of(
+                                entry -> !last.contains(entry.user()) && mayHave(seat, entry),
+                                entry -> last.contains(entry.user()) && mayHave(seat, entry)))
+                .map(entry ->
+                        OfferRules.tell(context, seat, context.rest(entry.span().orElseThrow()), entry));
+    }
+
+    /** The seat that the entry names, or all seats of its area or branch. */
+    static Stream<Seat> seats(SeatState state, WaitlistEntry entry) {
+        return entry.seat()
+                .map(id -> state.seat(id).stream())
+                .orElseGet(() -> state.seats().stream().filter(entry::isForPlaceOf));
+    }
+
+    /** Whether the seat is open and free for the rest of the span, and nobody has an offer of it then. */
+    private boolean isFree(Seat seat, Slot span) {
+        Slot rest = context.rest(span);
+        return rest.end().isAfter(rest.start())
+                && isOpen(seat, rest) // the cheapest check: staff may close thousands of seats
+                && !seat.isClosed(rest)
+                && context.state().overlapping(seat.id(), rest).isEmpty()
+                && context.state().offersOf(seat.id()).stream()
+                        .flatMap(entry -> entry.offer().stream())
+                        .noneMatch(offer -> offer.slot().overlaps(rest));
+    }
+
+    private boolean isOpen(Seat seat, Slot slot) {
+        return open.computeIfAbsent(Scope.of(seat), area -> new TreeMap<>(Slot.ORDER))
+                .computeIfAbsent(slot, then -> context.calendar(seat).isOpen(then.start(), then.end()));
+    }
+
+    /** Whether the rules allow it. The user's other reservations don't count, because the user may give them up. */
+    private boolean mayHave(Seat seat, WaitlistEntry entry) {
+        return refused(context, seat, entry.user(), context.rest(entry.span().orElseThrow()))
+                .isEmpty();
+    }
+
+    /** Why the library's rules don't let the user have the seat then, even without any other reservation. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, Seat seat, UserId id, Slot slot) {
+        return RuledRequest.alone(context.by(id).about(slot), seat, new SeatRequest(id, slot))
+                .refused();
+    }
+}

@@ -1,0 +1,73 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.Slot;
+import java.util.List;
+import java.util.Optional;
+
+/** Being there: sitting down on a free seat, leaving for a while, coming back, leaving early. */
+final class StayRules {
+
+    private final ReservationRules reservations;
+
+    StayRules(ReservationRules reservations) {
+        this.reservations = reservations;
+    }
+
+    /** Reserved and checked in with one entry, so that nobody comes between. */
+    Decision sitDown(RuleContext context, SeatCommand.SitDown command) {
+        var slot = new Slot(context.now(), command.end());
+        var request = new SeatRequest(command.user(), slot, Optional.empty(), List.of(), true);
+        Decision reserved =
+                reservations.reserve(context, new SeatCommand.Reserve(command.user(), command.seat(), slot), request);
+        if (!(reserved.outcome() instanceof Outcome.Reserved(Reservation reservation))) {
+            return reserved;
+        }
+        Optional<Proof> proof = ProofRules.proof(context, reservation, command.proof());
+        Reservation there = reservation
+                .with(reservation.details().withUncounted(request.isUncounted(context.rules(reservation))))
+                .checkedInAt(context.now(), proof);
+        return ProofRules.refused(context, reservation, proof)
+                .map(Decision::of)
+                .orElseGet(() -> new Decision(
+                        new Outcome.Reserved(there),
+                        ReservationRules.added(context, Cause.SAT_DOWN, List.of(there), new DoneSoFar())));
+    }
+
+    Decision stepAway(RuleContext context, SeatCommand.StepAway command) {
+        var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_LEAVE, status -> status != Status.CHECKED_IN);
+        return reservations.change(context, command.reservation(), wrong, found -> stepAway(context, found));
+    }
+
+    private static Decision stepAway(RuleContext context, Reservation reservation) {
+        if (reservation.isAway()) {
+            return Decision.of(new Outcome.Changed(reservation)); // since the first time
+        }
+        return LocalDayRules.awayTime(context, reservation, context.now())
+                .map(time -> {
+                    Reservation away = reservation.withCheckInDeadline(
+                            Optional.of(context.now().plus(time)));
+                    return Decision.of(
+                            new Outcome.Changed(away), SeatEvent.Changed.updated(Cause.WENT_AWAY, reservation, away));
+                })
+                .orElseGet(() ->
+                        Decision.of(Refusal.NO_BREAKS.rejected().from(LocalDayRules.mealBegins(context, reservation))));
+    }
+
+    /** The rest of the time is free for others. */
+    Decision end(RuleContext context, SeatCommand.End command) {
+        var wrong = new ReservationRules.WrongStatus(Refusal.CANNOT_END, status -> status != Status.CHECKED_IN);
+        return reservations.change(context, command.reservation(), wrong, found -> {
+            Reservation ended = found.endedAt(context.now());
+            return ReservationRules.freeing(
+                    context, new Outcome.Changed(ended), SeatEvent.Changed.updated(Cause.ENDED, found, ended), found);
+        });
+    }
+}

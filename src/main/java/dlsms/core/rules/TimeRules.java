@@ -1,0 +1,30 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatCommand;
+import java.time.Duration;
+
+/** The way back for a state whose time lies in the future. */
+final class TimeRules {
+
+    /**
+     * Completed reservations leave the state a day after their end, see {@code Policy.reservationMax}. So within a day
+     * the state still has all reservations that a new one could overlap.
+     */
+    static final long HOURS_MAX = 24;
+
+    private TimeRules() {}
+
+    /** Nothing happens where it doesn't lie in the future any more. */
+    static Decision setBack(RuleContext context, SeatCommand.SetTimeBack command) {
+        Duration ahead = Duration.between(command.now(), context.now());
+        if (ahead.compareTo(Duration.ofHours(HOURS_MAX)) > 0) {
+            return Decision.of(Refusal.limitReached("timeSetBackHoursMax", HOURS_MAX));
+        }
+        return ahead.isPositive()
+                ? Decision.of(new Outcome.Done(), new SeatEvent.TimeSetBack(context.now(), command.now()))
+                : Decision.of(new Outcome.Done());
+    }
+}

@@ -1,0 +1,77 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.Capacity;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.OneTimeCode;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.TypedText;
+import dlsms.core.seat.value.UserId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A list of users that is being imported. */
+final class UserImport {
+
+    private final RuleContext context;
+    private final Policy policy;
+    private final int codeDays;
+    private final Map<String, User> seen = new TreeMap<>(); // by the key of the student id
+    private final ImportedChanges changes = new ImportedChanges();
+
+    UserImport(RuleContext context, Policy policy, int codeDays) {
+        this.context = context;
+        this.policy = policy;
+        this.codeDays = codeDays;
+    }
+
+    ImportedChanges changes() {
+        return changes;
+    }
+
+    /** Empty: it was taken. */
+    Optional<Outcome.Rejected> take(SeatCommand.UserRow row) {
+        SeatState state = context.state();
+        String key = TypedText.key(row.studentId());
+        Optional<User> before = Optional.ofNullable(seen.get(key)).or(() -> state.userByStudentId(row.studentId()));
+        if (before.isPresent()) {
+            if (context.actor().user().equals(before.get().id()) && row.change().isHarsh()) {
+                return Optional.of(Refusal.OWN_ACCOUNT.rejected());
+            }
+            User after = row.change().of(before.get());
+            if (after.life().endedByStaff()) {
+                after = after.with(after.life().kept()); // The person is on the university's list again.
+            }
+            changes.change(Cause.USER_CHANGED, before.get(), after);
+            seen.put(key, after);
+            return Optional.empty();
+        }
+        if (state.isTaken(row.studentId(), new UserId(0))) {
+            return Optional.of(Refusal.STUDENT_ID_TAKEN.rejected());
+        }
+        if (Capacity.users(state) + changes.added() >= policy.usersMax()) {
+            return Optional.of(Refusal.limitReached("usersMax", policy.usersMax()));
+        }
+        User user = user(row);
+        changes.add(Cause.USER_REGISTERED, user);
+        seen.put(key, user);
+        return Optional.empty();
+    }
+
+    private User user(SeatCommand.UserRow row) {
+        Optional<OneTimeCode> code = Optional.of(row.codeHash())
+                .filter(hash -> !hash.isEmpty())
+                .map(hash -> ImportRules.code(context, hash, codeDays));
+        String id = TypedText.clean(row.studentId());
+        var number = new UserId(context.state().lastIds().user() + 1 + changes.added());
+        return row.change()
+                .of(new User(number, id, id, "", Role.STUDENT, context.now(), AccountStanding.NEW.with(code)));
+    }
+}

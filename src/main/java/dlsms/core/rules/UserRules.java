@@ -1,0 +1,182 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.MessageChoices;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Profile;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.state.PlaceNames;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Changes of accounts, and whether their users may reserve. */
+final class UserRules {
+
+    private UserRules() {}
+
+    static Decision decide(RuleContext context, SeatCommand.OwnMessages command) {
+        return switch (command) {
+            case SeatCommand.ChooseMessages choose -> chooseMessages(context, choose);
+            case SeatCommand.Subscribe subscribe -> subscribe(context, subscribe);
+            case SeatCommand.MarkAddress mark -> markAddress(context, mark);
+        };
+    }
+
+    static Decision change(RuleContext context, SeatCommand.ChangeUser command) {
+        // So that there is always somebody who can give rights back.
+        if (context.actor().user().equals(command.user()) && command.change().isHarsh()) {
+            return Decision.of(Refusal.OWN_ACCOUNT.rejected());
+        }
+        if (command.change()
+                .studentId()
+                .filter(id -> context.state().isTaken(id, command.user()))
+                .isPresent()) {
+            return Decision.of(Refusal.STUDENT_ID_TAKEN.rejected());
+        }
+        Optional<List<String>> branches = command.change().branches();
+        PlaceNames places = context.state().places();
+        if (branches.stream()
+                .flatMap(List::stream)
+                .anyMatch(each -> places.namedBranch(each).isEmpty())) {
+            return Decision.of(Refusal.BRANCH_UNKNOWN.rejected());
+        }
+        Optional<List<String>> names = branches.map(
+                all -> all.stream().map(places::branch).distinct().sorted().toList());
+        UserChange change = command.change().at(names);
+        // The person who was linked by mistake may be signed in.
+        Decision changed = changed(
+                context,
+                command.user(),
+                Cause.USER_CHANGED,
+                before -> change.unlink() ? context.signedOut(change.of(before)) : change.of(before));
+        List<SeatEvent> events = new ArrayList<>(changed.events());
+        changed.events().forEach(event -> events.addAll(offersOver(context, event)));
+        return new Decision(changed.outcome(), List.copyOf(events));
+    }
+
+    /** Ends the offers of a user who was blocked, and offers the seats to the next waiters. */
+    private static List<SeatEvent> offersOver(RuleContext context, SeatEvent event) {
+        User before = (User) event.changed().flatMap(SeatEvent.Changed::before).orElseThrow();
+        User after = (User) event.changed().orElseThrow().record();
+        if (before.standing().blocked() || !after.standing().blocked()) {
+            return List.of();
+        }
+        var done = new DoneSoFar();
+        done.changed(after);
+        return context.state().waitlistOf(after.id()).stream()
+                .filter(entry -> entry.offer().isPresent())
+                .flatMap(entry -> OfferRules.offerOver(context, entry, done).stream())
+                .toList();
+    }
+
+    static Decision signOut(RuleContext context, SeatCommand.SignOut command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return changed(context, command.user(), Cause.SIGNED_OUT, context::signedOut);
+    }
+
+    private static Decision chooseMessages(RuleContext context, SeatCommand.ChooseMessages command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return changed(context, command.user(), Cause.MESSAGES_CHOSEN, before -> {
+            SortedMap<ProfileField, String> texts = new TreeMap<>(command.texts());
+            String known = before.standing().profile().get(ProfileField.MESSAGES);
+            texts.computeIfPresent(ProfileField.MESSAGES, (field, text) -> MessageChoices.merged(known, text));
+            User after = UserChange.NONE.with(texts).of(before);
+            // The user has typed a code that was sent to this address, so it works.
+            return texts.containsKey(ProfileField.EMAIL)
+                    ? after.with(after.standing().withBounce(Optional.empty()))
+                    : after;
+        });
+    }
+
+    private static Decision markAddress(RuleContext context, SeatCommand.MarkAddress command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        Optional<Instant> moment = Optional.of(context.now()).filter(any -> command.bounces());
+        Cause cause = command.bounces() ? Cause.MAIL_BOUNCED : Cause.MESSAGES_CHOSEN;
+        return context.state()
+                .user(command.user())
+                .filter(user -> !changes(command, user.standing().profile()))
+                .map(same -> Decision.of(new Outcome.Changed(same.withoutHash())))
+                .orElseGet(() -> changed(
+                        context,
+                        command.user(),
+                        cause,
+                        before -> before.with(before.standing().withBounce(moment))));
+    }
+
+    private static boolean changes(SeatCommand.MarkAddress command, Profile profile) {
+        return !command.email().isEmpty()
+                && profile.get(ProfileField.EMAIL).equals(command.email())
+                && profile.bounced().isPresent() != command.bounces();
+    }
+
+    private static Decision subscribe(RuleContext context, SeatCommand.Subscribe command) {
+        if (!context.actor().mayActFor(command.user())) {
+            return Decision.of(Refusal.NOT_ALLOWED.rejected());
+        }
+        return changed(
+                context,
+                command.user(),
+                Cause.MESSAGES_CHOSEN,
+                before -> before.with(subscribed(context, before.standing(), command)));
+    }
+
+    private static AccountStanding subscribed(
+            RuleContext context, AccountStanding before, SeatCommand.Subscribe command) {
+        return command.keys()
+                .map(keys -> before.with(new PushSubscription(command.endpoint(), keys, context.now())))
+                .orElseGet(() -> before.withSubscriptions(before.subscriptions().stream()
+                        .filter(each -> !each.endpoint().equals(command.endpoint()))
+                        .toList()));
+    }
+
+    /** Changes an account for somebody who may. */
+    static Decision changed(RuleContext context, UserId id, Cause cause, UnaryOperator<User> change) {
+        return context.state()
+                .user(id)
+                .map(before -> {
+                    User after = change.apply(before);
+                    return Decision.of(
+                            new Outcome.Changed(after.withoutHash()), SeatEvent.Changed.updated(cause, before, after));
+                })
+                .orElseGet(() -> Decision.of(Refusal.ACCOUNT_UNKNOWN.rejected()));
+    }
+
+    /** Why the user can't reserve anything now. */
+    static Optional<Outcome.Rejected> refused(RuleContext context, UserId id) {
+        return context.actor().staff()
+                ? Optional.empty()
+                : context.state().user(id).flatMap(user -> refused(user.standing(), context.now()));
+    }
+
+    /** Whether they may reserve by themselves, as far as that depends on how they stand. */
+    static boolean mayReserve(User user, Instant now) {
+        return refused(user.standing(), now).isEmpty();
+    }
+
+    private static Optional<Outcome.Rejected> refused(AccountStanding standing, Instant now) {
+        return standing.blocked()
+                ? Optional.of(Refusal.BLOCKED.rejected())
+                : standing.pausedUntil()
+                        .filter(now::isBefore)
+                        .map(until -> Refusal.PAUSED.rejected().from(until));
+    }
+}

@@ -1,0 +1,99 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.StableHash;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The facts from a user's past that the rules need, besides no-shows.
+ *
+ * @param uses in the newest periods in which they were counted, ordered by the kind of period and then by time
+ * @param pauses those of the last year; they are remembered only where pauses grow
+ * @param pausedFor the no-shows that caused the latest pause, so that a late proof of presence can take it back
+ * @param passage the newest one through a gate that was of use
+ */
+public record AccountHistory(
+        List<PeriodUse> uses, List<Slot> pauses, List<Instant> pausedFor, Optional<Passage> passage, AccountLife life) {
+
+    public static final AccountHistory NONE =
+            new AccountHistory(List.of(), List.of(), List.of(), Optional.empty(), AccountLife.UNKNOWN);
+
+    /** Places may have terms that begin on different days, so several terms can be under way. */
+    private static final int TERMS_MAX = 4;
+
+    public AccountHistory {
+        uses = List.copyOf(uses);
+        pauses = List.copyOf(pauses);
+        pausedFor = List.copyOf(pausedFor);
+    }
+
+    /** The use in the period that begins on that day. */
+    public Optional<PeriodUse> use(LimitPeriod period, LocalDate first) {
+        for (PeriodUse each : uses) {
+            if (each.period() == period && each.first().equals(first)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
+    }
+
+    public Stream<PeriodUse> uses(LimitPeriod period) {
+        return uses.stream().filter(each -> each.period() == period);
+    }
+
+    /** Adds the use to its period. The counts of earlier periods are dropped. */
+    public AccountHistory with(PeriodUse added) {
+        var byFirst = new TreeMap<LocalDate, PeriodUse>();
+        Stream.concat(uses(added.period()), Stream.of(added))
+                .forEach(each -> byFirst.merge(each.first(), each, PeriodUse::plus));
+        if (byFirst.size() > (added.period() == LimitPeriod.TERM ? TERMS_MAX : 1)) {
+            byFirst.pollFirstEntry();
+        }
+        List<PeriodUse> all = LimitPeriod.ALL.stream()
+                .flatMap(period -> period == added.period() ? byFirst.values().stream() : uses(period))
+                .toList();
+        return new AccountHistory(all, pauses, pausedFor, passage, life);
+    }
+
+    public AccountHistory withPauses(List<Slot> remembered, List<Instant> causesOfLatest) {
+        return new AccountHistory(uses, remembered, causesOfLatest, passage, life);
+    }
+
+    public AccountHistory with(Passage newest) {
+        return new AccountHistory(uses, pauses, pausedFor, Optional.of(newest), life);
+    }
+
+    AccountHistory with(AccountLife next) {
+        return new AccountHistory(uses, pauses, pausedFor, passage, next);
+    }
+
+    /** Older releases know only the week, and must come to the same hash. */
+    public void hashInto(StableHash hash) {
+        for (PeriodUse use : uses) {
+            if (use.period() != LimitPeriod.WEEK) {
+                hash.add(use.period().name());
+            }
+            hash.add(use.first().toEpochDay());
+            hash.add(use.somewhere().minutes()).add(use.somewhere().reservations());
+            use.areas()
+                    .forEach((area, amount) -> hash.add(area.branch())
+                            .add(area.area())
+                            .add(amount.minutes())
+                            .add(amount.reservations()));
+        }
+        pauses.forEach(pause -> hash.add("pause").add(Micros.of(pause.start())).add(Micros.of(pause.end())));
+        pausedFor.forEach(start -> hash.add("paused for").add(Micros.of(start)));
+        passage.ifPresent(newest -> hash.add(newest.branch())
+                .add(Micros.of(newest.time()))
+                .add(newest.number())
+                .add(newest.entered()));
+        life.hashInto(hash);
+    }
+}

@@ -1,0 +1,111 @@
+package dlsms.core.seat;
+
+import dlsms.core.lot.PublicNumber;
+import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.TypedText;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The announcement of an allocation. Nobody can change it.
+ *
+ * @param places are the numbers of places of the branch, in ascending order
+ * @param substitute decides if staff have not entered {@code number} by the substitute's time
+ * @param answerHours is how long people have to accept an offer
+ * @param extensionDays is the most that the one extension of a loan may add
+ */
+public record AllocationTerms(
+        String title,
+        String note,
+        String branch,
+        List<Integer> places,
+        RuleTerms.Days days,
+        Instant applyUntil,
+        Applicants applicants,
+        PublicNumber number,
+        PublicNumber substitute,
+        int answerHours,
+        int extensionDays) {
+
+    public AllocationTerms {
+        places = places.stream().distinct().sorted().toList();
+    }
+
+    /**
+     * Says who may apply, and with which weight.
+     *
+     * @param groups is empty if everybody may apply
+     * @param unconfirmed is true if accounts that the university has not confirmed may apply too
+     * @param weights are by group; all other groups have the weight 1
+     */
+    public record Applicants(List<String> groups, boolean unconfirmed, SortedMap<String, Integer> weights) {
+
+        public Applicants {
+            groups = List.copyOf(groups);
+            weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
+        }
+
+        /** Returns why the user may not apply. */
+        public Optional<Outcome.Rejected> refuses(User user) {
+            if (user.isErased() || OwnIds.isProgram(user.studentId()) || OwnIds.isScreen(user.studentId())) {
+                return Optional.of(Refusal.NOT_ALLOWED.rejected());
+            }
+            if (user.standing().blocked()) {
+                return Optional.of(Refusal.BLOCKED.rejected());
+            }
+            if (!unconfirmed && user.standing().identities().isEmpty()) {
+                return Optional.of(Refusal.ACCOUNT_NOT_CONFIRMED.rejected());
+            }
+            return groups.isEmpty()
+                            || groups.stream()
+                                    .anyMatch(group ->
+                                            TypedText.same(user.standing().group(), group))
+                    ? Optional.empty()
+                    : Optional.of(Refusal.ALLOCATION_FOR_GROUPS.rejected("groups", String.join(", ", groups)));
+        }
+
+        public int weightOf(String group) {
+            for (Map.Entry<String, Integer> weight : weights.entrySet()) {
+                if (TypedText.same(group, weight.getKey())) {
+                    return weight.getValue();
+                }
+            }
+            return 1;
+        }
+    }
+
+    /** Returns the same terms with the branch in its own spelling. */
+    public AllocationTerms in(String spelled) {
+        return new AllocationTerms(
+                title,
+                note,
+                spelled,
+                places,
+                days,
+                applyUntil,
+                applicants,
+                number,
+                substitute,
+                answerHours,
+                extensionDays);
+    }
+
+    public boolean has(int place) {
+        return Collections.binarySearch(places, place) >= 0;
+    }
+
+    public Duration answerTime() {
+        return Duration.ofHours(answerHours);
+    }
+
+    /** Whether the time to enter the first number is over at this moment. */
+    public boolean isSubstituted(Instant moment) {
+        return !moment.isBefore(substitute.time());
+    }
+}

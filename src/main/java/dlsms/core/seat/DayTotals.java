@@ -1,0 +1,48 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.Figure;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The totals of one area on one local day. They name nobody, and they stay for ever. */
+public record DayTotals(Scope area, LocalDate day, SortedMap<Figure, SortedMap<Integer, Long>> figures) {
+
+    /** Receives amounts of one area. */
+    public interface Tally {
+        void add(LocalDate day, Figure figure, int key, long amount);
+    }
+
+    /** Passes all amounts to the tally. */
+    public void addTo(Tally tally) {
+        figures.forEach((figure, series) -> series.forEach((key, amount) -> tally.add(day, figure, key, amount)));
+    }
+
+    /** Adds up amounts of any areas and days. Confined to one thread. */
+    public static final class Sums {
+
+        private final SortedMap<Scope, SortedMap<LocalDate, DayTotals>> areas = new TreeMap<>();
+
+        public Tally of(Scope area) {
+            SortedMap<LocalDate, DayTotals> days = areas.computeIfAbsent(area, any -> new TreeMap<>());
+            // Changes that cancel each other leave no key.
+            return (day, figure, key, amount) -> days.computeIfAbsent(
+                            day, any -> new DayTotals(area, day, new TreeMap<>()))
+                    .figures
+                    .computeIfAbsent(figure, any -> new TreeMap<>())
+                    .merge(key, amount, (one, other) -> one + other == 0 ? null : one + other);
+        }
+
+        public void add(DayTotals totals) {
+            totals.addTo(of(totals.area));
+        }
+
+        /** Returns the totals by area, then by day. */
+        public List<DayTotals> all() {
+            return areas.values().stream()
+                    .flatMap(days -> days.values().stream())
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.NamedField;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What staff say of the whole library, besides its name: the pages show it to everybody. */
+public enum LibraryDetail implements NamedField {
+    COLOUR(7, LibraryDetail::isSeenOnWhite, "a colour such as #1d4f91, with a contrast of 3 to white or more"),
+    LOGO(100_000, LibraryDetail.PICTURE, "a PNG, JPEG, WebP or SVG picture, such as data:image/png;base64,iVBORw0K..."),
+    IMPRINT_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
+    PRIVACY_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
+    ACCESSIBILITY_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
+    /** This and the next one store {@code UnusedAccounts}. They have a command of their own, and are not shown. */
+    UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
+    USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970");
+
+    /** A data URL. The characters after the comma are the first bytes of PNG, JPEG and WebP files. */
+    private static final String PICTURE =
+            "data:image/(?:(?:png|jpeg|webp);base64,(?:iVBORw0KGgo|/9j/|UklGR)" + "|svg\\+xml;base64,)[A-Za-z0-9+/]+=*";
+
+    private static final String LINK = "https://[^\\s\"<>]+";
+    private static final String A_LINK = "an address such as https://library.example.org/privacy";
+
+    /** What WCAG 2.2 asks of graphics (1.4.11). */
+    private static final double CONTRAST_MIN = 3;
+
+    private final int charactersMax;
+    private final Predicate<String> isPossible;
+    private final String example;
+
+    LibraryDetail(int charactersMax, String form, String example) {
+        this(charactersMax, Pattern.compile(form).asMatchPredicate(), example);
+    }
+
+    LibraryDetail(int charactersMax, Predicate<String> isPossible, String example) {
+        this.charactersMax = charactersMax;
+        this.isPossible = isPossible;
+        this.example = example;
+    }
+
+    /** Returns the details that the pages show to everybody. */
+    public static LibraryDetail[] shown() {
+        return Stream.of(values())
+                .filter(each -> each != UNUSED_MONTHS && each != USE_NOTED_SINCE)
+                .toArray(LibraryDetail[]::new);
+    }
+
+    /** The detail with this name on the disk and in the log. */
+    public static Optional<LibraryDetail> of(String name) {
+        return Stream.of(values()).filter(each -> each.name().equals(name)).findFirst();
+    }
+
+    @Override
+    public String field() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns what is wrong with a value. An empty one removes the detail. */
+    public Optional<String> problem(String value) {
+        if (value.length() > charactersMax) {
+            return Optional.of(field() + " is longer than " + charactersMax + " characters");
+        }
+        return value.isEmpty() || isPossible.test(value)
+                ? Optional.empty()
+                : Optional.of(field() + " must be " + example);
+    }
+
+    private static boolean isSeenOnWhite(String colour) {
+        if (!colour.matches("#[0-9a-fA-F]{6}")) {
+            return false;
+        }
+        int rgb = Integer.parseInt(colour.substring(1), 16);
+        double luminance = 0.2126 * linear(rgb >> 16) + 0.7152 * linear(rgb >> 8 & 0xff) + 0.0722 * linear(rgb & 0xff);
+        return 1.05 / (luminance + 0.05) >= CONTRAST_MIN;
+    }
+
+    /** Converts a part of a colour in sRGB, from 0 to 255, to its share of the light, as WCAG defines it. */
+    private static double linear(int part) {
+        double share = part / 255.0;
+        return share <= 0.04045 ? share / 12.92 : Math.pow((share + 0.055) / 1.055, 2.4);
+    }
+}

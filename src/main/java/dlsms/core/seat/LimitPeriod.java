@@ -1,0 +1,57 @@
+package dlsms.core.seat;
+
+import java.time.LocalDate;
+import java.time.MonthDay;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/** A period for which a library can limit how much one person reserves. Accounts remember the use in each. */
+public enum LimitPeriod {
+    WEEK(BookingRule.WEEK_MINUTES_MAX, BookingRule.WEEK_RESERVATIONS_MAX),
+    MONTH(BookingRule.MONTH_MINUTES_MAX, BookingRule.MONTH_RESERVATIONS_MAX),
+    TERM(BookingRule.TERM_MINUTES_MAX, BookingRule.TERM_RESERVATIONS_MAX);
+
+    public static final List<LimitPeriod> ALL = List.of(values());
+
+    private final BookingRule minutesMax;
+    private final BookingRule reservationsMax;
+
+    LimitPeriod(BookingRule minutesMax, BookingRule reservationsMax) {
+        this.minutesMax = minutesMax;
+        this.reservationsMax = reservationsMax;
+    }
+
+    public BookingRule minutesMax() {
+        return minutesMax;
+    }
+
+    public BookingRule reservationsMax() {
+        return reservationsMax;
+    }
+
+    public boolean isLimitedBy(BookingRules rules) {
+        return rules.has(minutesMax) || rules.has(reservationsMax);
+    }
+
+    /** Returns the first and the last day of the period to which a day belongs. */
+    public RuleTerms.Days around(LocalDate day, BookingRules rules) {
+        return switch (this) {
+            case WEEK -> {
+                LocalDate monday = day.minusDays(day.getDayOfWeek().ordinal());
+                yield new RuleTerms.Days(monday, monday.plusWeeks(1).minusDays(1));
+            }
+            case MONTH -> new RuleTerms.Days(day.withDayOfMonth(1), day.withDayOfMonth(day.lengthOfMonth()));
+            case TERM -> termAround(day, rules);
+        };
+    }
+
+    private static RuleTerms.Days termAround(LocalDate day, BookingRules rules) {
+        var starts = new TreeSet<LocalDate>();
+        for (String item : RuleText.items(rules.text(BookingRule.TERM_STARTS).orElse("01-01"))) {
+            MonthDay start = RuleText.dayOfYear(item).orElseThrow();
+            IntStream.rangeClosed(-1, 1).forEach(years -> starts.add(start.atYear(day.getYear() + years)));
+        }
+        return new RuleTerms.Days(starts.floor(day), starts.higher(day).minusDays(1));
+    }
+}

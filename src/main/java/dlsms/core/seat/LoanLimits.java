@@ -1,0 +1,43 @@
+package dlsms.core.seat;
+
+import java.time.Duration;
+
+/** The limits and times of loans and allocations. All nodes must agree on them. */
+public final class LoanLimits {
+
+    public static final int LOAN_PLACES_MAX = 20_000;
+    public static final int LOANS_MAX = 50_000;
+    public static final int ALLOCATIONS_MAX = 2_000;
+
+    /** One log entry can change the owner of each place of an allocation, and can add as many places. */
+    public static final int ALLOCATION_PLACES_MAX = 2_000;
+
+    public static final int TICKETS_MAX = 20_000;
+    public static final int APPLICATIONS_MAX = 100_000;
+    public static final int WISHES_MAX = 20;
+    public static final int WEIGHT_MAX = 10;
+    public static final int GROUPS_MAX = 20;
+    public static final int PLACE_CHANGES_MAX = 1_000;
+
+    /** Beyond this many changes only broken and repaired places are noted. */
+    public static final int CHOSEN_CHANGES_MAX = 500;
+
+    public static final int LOAN_DAYS_MAX = 731;
+    public static final int EXTENSION_DAYS_MAX = 366;
+    public static final int ANSWER_HOURS_MAX = 720;
+    public static final int KEY_REMINDERS_MAX = 3;
+
+    /** The list is public for this long before the number exists, and staff have as long to enter the number. */
+    public static final Duration BEFORE_NUMBER = Duration.ofDays(1);
+
+    /** A holder can extend a loan this long before its end. */
+    public static final Duration EXTEND_WITHIN = Duration.ofDays(30);
+
+    /** A holder is told this long before the end of a loan. */
+    public static final Duration ENDS_SOON = Duration.ofDays(14);
+
+    /** Loans and tickets are deleted this long after their end. */
+    public static final Duration KEPT = Duration.ofDays(400);
+
+    private LoanLimits() {}
+}

@@ -1,0 +1,93 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.MessagePriority;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Says what one log entry has done to somebody's application or loan. At least one of the two is present, as it is
+ * after the entry. The ticket is for its owner alone: neither the API's notices nor webhooks show it.
+ *
+ * @param place is the number of the place that the user has got or lost; it is 0 if there is none
+ */
+public record LoanNews(Step step, Optional<Application> application, Optional<Loan> loan, int place) {
+
+    /** The names stand on disk, in the API and in the texts of messages. */
+    public enum Step {
+        APPLIED,
+        WISHES_CHANGED,
+        APPLICATION_WITHDRAWN,
+        APPLICATION_LISTED,
+        APPLICATION_WAITS,
+        PLACE_OFFERED,
+        PLACE_ACCEPTED,
+        PLACE_IMPROVED,
+        PLACE_LOST,
+        /** The user has lost a place, and another one is offered at once. */
+        PLACE_REPLACED,
+        /** The user has given up an offer or their rank in the line. */
+        LINE_LEFT,
+        OFFER_LAPSED,
+        TICKET_REMOVED,
+        ALLOCATION_CANCELLED,
+        LOAN_MADE,
+        LOAN_EXTENDED,
+        LOAN_GIVEN_BACK,
+        LOAN_ENDED,
+        LOAN_ENDS_SOON,
+        KEY_GIVEN,
+        CODE_GIVEN,
+        KEY_RETURNED,
+        KEY_LOST,
+        KEY_OVERDUE;
+
+        /** Whether it happens only before the draw. */
+        public boolean isBeforeDraw() {
+            return compareTo(APPLICATION_LISTED) <= 0;
+        }
+
+        /** Whether it confirms what the user did, or saw done at the desk. Only mails and webhooks say that. */
+        public boolean isReceipt() {
+            return switch (this) {
+                case APPLIED, WISHES_CHANGED, APPLICATION_WITHDRAWN, PLACE_ACCEPTED, LINE_LEFT -> true;
+                case LOAN_EXTENDED, LOAN_GIVEN_BACK, KEY_GIVEN, CODE_GIVEN, KEY_RETURNED -> true;
+                default -> false;
+            };
+        }
+
+        /** Whether the pages list it. Staff can read that list too. */
+        public boolean isOnPages() {
+            return !isBeforeDraw() && !isReceipt();
+        }
+
+        MessagePriority priority() {
+            return switch (this) {
+                case PLACE_OFFERED, PLACE_IMPROVED, PLACE_REPLACED -> MessagePriority.DEADLINE;
+                case APPLICATION_LISTED, APPLICATION_WAITS, ALLOCATION_CANCELLED, LOAN_ENDS_SOON ->
+                    MessagePriority.BULK;
+                default -> MessagePriority.USUAL;
+            };
+        }
+    }
+
+    public UserId user() {
+        return application
+                .map(Application::user)
+                .orElseGet(() -> loan.orElseThrow().user());
+    }
+
+    /** Returns the number of the allocation, or 0 if staff have lent the place directly. */
+    public int allocation() {
+        return application
+                .map(Application::allocation)
+                .orElseGet(() -> loan.orElseThrow().allocation());
+    }
+
+    /** Returns the deadline of an offer, or the end of a loan that ends soon. */
+    public Optional<Instant> until() {
+        return step == Step.LOAN_ENDS_SOON
+                ? loan.map(Loan::end)
+                : application.flatMap(each -> each.award().answerBy());
+    }
+}

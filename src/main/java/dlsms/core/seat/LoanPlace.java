@@ -1,0 +1,30 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.SeatId;
+import java.util.Optional;
+
+/**
+ * A place that can be lent for months. Its names never change, because the frozen lists of allocations contain them.
+ *
+ * @param seat is present if the place is a seat that people otherwise reserve
+ */
+public record LoanPlace(
+        int number, String branch, String area, String label, Kind kind, Optional<SeatId> seat, boolean outOfOrder)
+        implements LoanRecord {
+
+    /** The names stand on disk and in the API. */
+    public enum Kind {
+        LOCKER,
+        CARREL,
+        SEAT
+    }
+
+    public LoanPlace withOutOfOrder(boolean next) {
+        return new LoanPlace(number, branch, area, label, kind, seat, next);
+    }
+
+    /** Returns the name by which people find the place in its branch. */
+    public String shown() {
+        return area + " / " + label;
+    }
+}

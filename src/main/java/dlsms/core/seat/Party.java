@@ -1,0 +1,78 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.StableHash;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The people who use a reservation together, and what the reservation still waits for.
+ *
+ * @param people the host included
+ * @param confirmBy absent if enough guests have confirmed
+ * @param approveBy absent if staff have approved, or needn't
+ */
+public record Party(
+        int people,
+        List<Guest> guests,
+        int confirmationsNeeded,
+        Optional<Instant> confirmBy,
+        Optional<Instant> approveBy,
+        boolean approved) {
+
+    /** Nearly all reservations share this object. */
+    public static final Party NONE = new Party(1, List.of(), 0, Optional.empty(), Optional.empty(), false);
+
+    public Party {
+        guests = List.copyOf(guests);
+    }
+
+    /** The earlier of the two deadlines; absent if nothing is missing. */
+    public Optional<Instant> deadline() {
+        return confirmBy.isEmpty() || approveBy.isPresent() && approveBy.get().isBefore(confirmBy.get())
+                ? approveBy
+                : confirmBy;
+    }
+
+    public Optional<Guest> guest(UserId user) {
+        return guests.stream().filter(each -> each.user().equals(user)).findFirst();
+    }
+
+    public PartyWish wish() {
+        return new PartyWish(people, guests);
+    }
+
+    /** Returns a copy with other people. @param deadline counts if too few of them have confirmed from now on */
+    public Party with(int otherPeople, List<Guest> others, Instant deadline) {
+        boolean areEnough = others.stream().filter(Guest::hasConfirmed).count() >= confirmationsNeeded;
+        Optional<Instant> by = areEnough ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
+        return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved);
+    }
+
+    /** Returns a copy without a guest. What the reservation waits for stays the same. */
+    public Party without(UserId guest) {
+        List<Guest> others =
+                guests.stream().filter(each -> !each.user().equals(guest)).toList();
+        return new Party(people, others, confirmationsNeeded, confirmBy, approveBy, approved);
+    }
+
+    public Party withApproval() {
+        return new Party(people, guests, confirmationsNeeded, confirmBy, Optional.empty(), true);
+    }
+
+    void hashInto(StableHash hash) {
+        hash.add("party").add(people).add(confirmationsNeeded).add(approved);
+        hash.add(confirmBy.map(Micros::of).orElse(0L))
+                .add(approveBy.map(Micros::of).orElse(0L));
+        guests.forEach(each -> hash.add(each.user().value()).add(each.byMail()).add(hashedAnswer(each)));
+    }
+
+    /** Released versions hash these texts, so they never change. */
+    private static String hashedAnswer(Guest guest) {
+        return guest.accepted()
+                .map(yes -> yes ? "Optional[true]" : "Optional[false]")
+                .orElse("Optional.empty");
+    }
+}

@@ -1,0 +1,36 @@
+package dlsms.core.seat;
+
+import dlsms.core.seat.value.Proof;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The values of the rule {@link BookingRule#PRESENCE}. Each accepts its own kind of proof and the stronger ones. */
+public enum Presence {
+    NONE,
+    NETWORK,
+    CODE,
+    DESK;
+
+    /** The value that the rules have; {@link #NONE} if they have none. */
+    public static Presence of(BookingRules rules) {
+        return rules.text(BookingRule.PRESENCE).flatMap(Presence::of).orElse(NONE);
+    }
+
+    static Optional<Presence> of(String text) {
+        return Stream.of(values()).filter(each -> each.field().equals(text)).findFirst();
+    }
+
+    /** As the API and files call it. */
+    public String field() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    public boolean accepts(Proof proof) {
+        return switch (proof) {
+            case NETWORK -> this == NONE || this == NETWORK;
+            case CODE -> this != DESK;
+            case DESK, GATE -> true;
+        };
+    }
+}

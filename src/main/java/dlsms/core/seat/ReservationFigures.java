@@ -1,0 +1,124 @@
+package dlsms.core.seat;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.value.Figure;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Turns reservations of one area into amounts of {@link Figure}s. Reports and totals both use it, so a report is the
+ * same before and after its reservations are deleted. A reservation counts on the day on which it begins, and its
+ * minutes count on the day and in the hour in which they pass.
+ *
+ * @param now a seat can have been used only until then
+ */
+public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally tally) {
+
+    /** The times to check in that reports try, in minutes. */
+    public static final List<Integer> CHECK_IN_LIMITS = List.of(5, 10, 15, 20, 30, 45, 60);
+
+    private static final int MINUTE_SECONDS = 60;
+    private static final int HOUR_SECONDS = 3_600;
+
+    public void add(Reservation reservation) {
+        LocalDate day = calendar.day(reservation.slot().start());
+        tally.add(day, Figure.RESERVATIONS, 0, 1);
+        if (reservation.status() != Reservation.Status.CANCELLED) {
+            tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
+        }
+        // What began before it was reserved may have been another one's, for whom nobody came.
+        var slot = new Slot(
+                later(reservation.slot().start(), reservation.created()),
+                reservation.slot().end());
+        switch (reservation.status()) {
+            case CANCELLED -> tally.add(day, Figure.CANCELLED, 0, 1);
+            case NO_SHOW -> addNoShow(day, reservation, slot);
+            case CONFIRMED -> addTime(slot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
+            case CHECKED_IN, COMPLETED -> addUse(day, reservation, slot);
+        }
+    }
+
+    private void addNoShow(LocalDate day, Reservation reservation, Slot slot) {
+        Instant released = Policy.DEFAULT
+                .releasedAt(reservation.confirmed())
+                .filter(due -> due.isBefore(slot.end()))
+                .orElse(slot.end());
+        var kept = new Slot(slot.start(), released);
+        long seconds = kept.length().toSeconds();
+        tally.add(day, Figure.NO_SHOWS, 0, 1);
+        addIfPositive(day, Figure.NO_SHOW_SECONDS, 0, seconds);
+        addIfPositive(day, Figure.NO_SHOW_BOOKED_SECONDS, 0, slot.length().toSeconds());
+        for (int limit : CHECK_IN_LIMITS) {
+            addIfPositive(day, Figure.FREED_SECONDS, limit, seconds - (long) limit * MINUTE_SECONDS);
+        }
+        addTime(kept, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
+    }
+
+    private void addUse(LocalDate day, Reservation reservation, Slot slot) {
+        tally.add(day, Figure.USED, 0, 1);
+        reservation.details().proof().ifPresent(proof -> tally.add(day, Figure.PROVEN, proof.ordinal(), 1));
+        // Until their own time begins, the seat may still be somebody else's.
+        Instant came = later(slot.start(), reservation.checkedIn().orElse(slot.start()));
+        Duration delay = Duration.between(slot.start(), came);
+        for (int limit : CHECK_IN_LIMITS) {
+            if (delay.compareTo(Duration.ofMinutes(limit)) > 0) {
+                tally.add(day, Figure.LATE_CHECK_INS, limit, 1);
+            }
+        }
+        addTime(slot, Figure.RESERVED_MINUTES, Figure.RESERVED_CHANGES);
+        addTime(new Slot(came, earlier(slot.end(), now)), Figure.USED_MINUTES, Figure.USED_CHANGES);
+    }
+
+    /** Cuts the slot at midnight, so that the changes of each day add up to zero. */
+    private void addTime(Slot slot, Figure minutes, Figure changes) {
+        for (LocalDate day = calendar.day(slot.start());
+                calendar.begin(day).isBefore(slot.end());
+                day = day.plusDays(1)) {
+            Instant begin = calendar.begin(day);
+            Slot part = slot.within(new Slot(begin, calendar.begin(day.plusDays(1))));
+            int first = (int) Duration.between(begin, part.start()).toMinutes();
+            int last = (int) Duration.between(begin, part.end()).toMinutes();
+            if (first < last) {
+                tally.add(day, changes, first, 1);
+                tally.add(day, changes, last, -1);
+            }
+            eachHour(
+                    calendar,
+                    part,
+                    (local, length) -> addIfPositive(local.toLocalDate(), minutes, local.getHour(), length));
+        }
+    }
+
+    /** Cuts the slot at the full hours of the place, and passes the local start and the minutes of each part. */
+    public static void eachHour(Calendar calendar, Slot slot, ObjLongConsumer<LocalDateTime> take) {
+        Instant from = slot.start();
+        while (from.isBefore(slot.end())) {
+            LocalDateTime local = calendar.local(from);
+            Instant full = from.plusSeconds(
+                            HOUR_SECONDS - (long) MINUTE_SECONDS * local.getMinute() - local.getSecond())
+                    .minusNanos(local.getNano());
+            Instant next = earlier(full, slot.end());
+            take.accept(local, Duration.between(from, next).toMinutes());
+            from = next;
+        }
+    }
+
+    private void addIfPositive(LocalDate day, Figure figure, int key, long amount) {
+        if (amount > 0) {
+            tally.add(day, figure, key, amount);
+        }
+    }
+
+    private static Instant later(Instant one, Instant other) {
+        return one.isAfter(other) ? one : other;
+    }
+
+    private static Instant earlier(Instant one, Instant other) {
+        return one.isBefore(other) ? one : other;
+    }
+}

@@ -1,0 +1,80 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Level;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+
+/**
+ * How full a cluster is.
+ *
+ * @param usersExpected the new accounts to expect within {@link #AHEAD}
+ */
+public record Capacity(int users, int usersExpected, int usersMax, int seats, int seatsMax) {
+
+    private static final Duration AHEAD = Duration.ofDays(60);
+    private static final Duration YEAR = Duration.ofDays(365);
+
+    /** The accounts of a library's first weeks are those that it began with, and say nothing about its growth. */
+    private static final Duration BEGINNING = Duration.ofDays(30);
+
+    private static final int NEARLY_FULL_PERCENT = 90;
+
+    /** Looks at all accounts and seats. */
+    public static Capacity of(SeatState state, Policy policy, Instant now) {
+        return new Capacity(
+                users(state), expected(state.users(), now), policy.usersMax(), seats(state), policy.seatsMax());
+    }
+
+    /** Counts the accounts for {@link Policy#usersMax}. Below level 2 erased ones count, too. */
+    public static int users(SeatState state) {
+        return state.users().size() - (countsAll(state) ? 0 : state.accounts().erased());
+    }
+
+    /** Counts the seats for {@link Policy#seatsMax}. Below level 2 retired ones count, too. */
+    public static int seats(SeatState state) {
+        return (int) state.seats().stream().filter(seat -> counts(state, seat)).count();
+    }
+
+    public static boolean counts(SeatState state, Seat seat) {
+        return countsAll(state) || !seat.details().retired();
+    }
+
+    public static boolean hasRoomForSeat(SeatState state, Policy policy) {
+        return state.seats().size() < policy.seatsMax() || seats(state) < policy.seatsMax();
+    }
+
+    private static boolean countsAll(SeatState state) {
+        return state.level().compareTo(Level.TWO) < 0;
+    }
+
+    /** Most students come when a term begins, so the same days of last year count as well as the latest ones. */
+    private static int expected(Collection<User> users, Instant now) {
+        Instant begun =
+                users.isEmpty() ? now : users.iterator().next().created().plus(BEGINNING);
+        Instant recently = now.minus(AHEAD);
+        Instant yearAgo = now.minus(YEAR);
+        Instant yearAgoEnd = yearAgo.plus(AHEAD);
+        int latest = 0;
+        int lastYear = 0;
+        for (User user : users) {
+            Instant created = user.created();
+            if (created.isAfter(begun)) {
+                latest += created.isAfter(recently) ? 1 : 0;
+                lastYear += created.isAfter(yearAgo) && created.isBefore(yearAgoEnd) ? 1 : 0;
+            }
+        }
+        return Math.max(latest, lastYear);
+    }
+
+    public boolean areUsersNearlyFull() {
+        return 100L * (users + usersExpected) >= (long) NEARLY_FULL_PERCENT * usersMax;
+    }
+
+    public boolean areSeatsNearlyFull() {
+        return 100L * seats >= (long) NEARLY_FULL_PERCENT * seatsMax;
+    }
+}

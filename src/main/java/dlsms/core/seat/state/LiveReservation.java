@@ -1,0 +1,133 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.Party;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.StableHash;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A live {@link Reservation} in memory, less than half the size of the record; its times are microseconds. Immutable,
+ * for other threads read it in a {@link Timetable}.
+ */
+public final class LiveReservation {
+
+    /** Stands for a moment that is absent. */
+    private static final long NEVER = Long.MIN_VALUE;
+
+    final int id;
+    final UserId user;
+    final SeatId seat;
+    final long start;
+    final long end;
+    private final long created;
+    private final long checkedIn;
+    private final long checkInDeadline;
+    private final Reservation.Status status;
+    private final ReservationDetails details;
+
+    /** The ids of user and seat are given apart, so that reservations can share these objects. */
+    LiveReservation(Reservation reservation, UserId user, SeatId seat) {
+        this.id = reservation.id().value();
+        this.user = user;
+        this.seat = seat;
+        this.start = Micros.of(reservation.slot().start());
+        this.end = Micros.of(reservation.slot().end());
+        this.created = Micros.of(reservation.created());
+        this.status = reservation.status();
+        this.details = reservation.details().equals(ReservationDetails.USUAL)
+                ? ReservationDetails.USUAL
+                : reservation.details();
+        this.checkedIn = reservation.checkedIn().map(Micros::of).orElse(NEVER);
+        this.checkInDeadline = reservation.checkInDeadline().map(Micros::of).orElse(NEVER);
+    }
+
+    /** A reservation that the state doesn't have yet, in the same form. */
+    public static LiveReservation of(Reservation reservation) {
+        return new LiveReservation(reservation, reservation.user(), reservation.seat());
+    }
+
+    public boolean is(ReservationId other) {
+        return id == other.value();
+    }
+
+    public SeatId seat() {
+        return seat;
+    }
+
+    public long start() {
+        return start;
+    }
+
+    public long end() {
+        return end;
+    }
+
+    /** Whether the limits for a day, a week, a month and a term leave it out. */
+    public boolean isUncounted() {
+        return details.uncounted();
+    }
+
+    public Reservation.Status status() {
+        return status;
+    }
+
+    Party party() {
+        return details.party();
+    }
+
+    /** Whether it shares a moment with that time. */
+    public boolean overlaps(long otherStart, long otherEnd) {
+        return start < otherEnd && otherStart < end;
+    }
+
+    public Reservation reservation() {
+        var slot = new Slot(Micros.toInstant(start), Micros.toInstant(end));
+        return new Reservation(
+                new ReservationId(id),
+                user,
+                seat,
+                slot,
+                status,
+                Micros.toInstant(created),
+                optional(checkedIn),
+                optional(checkInDeadline),
+                details);
+    }
+
+    private static Optional<Instant> optional(long moment) {
+        return moment == NEVER ? Optional.empty() : Optional.of(Micros.toInstant(moment));
+    }
+
+    /** When time alone changes it. */
+    long due(long graceMicros) {
+        if (status == Reservation.Status.CHECKED_IN) {
+            return checkInDeadline == NEVER ? end : Math.min(checkInDeadline, end);
+        }
+        long released = checkInDeadline == NEVER ? start + graceMicros : checkInDeadline;
+        Optional<Instant> pendingUntil = party().deadline();
+        return pendingUntil.isEmpty() ? released : Math.min(released, Micros.of(pendingUntil.get()));
+    }
+
+    void hashInto(StableHash hash) {
+        hash.add(id)
+                .add(user.value())
+                .add(seat.value())
+                .add(start)
+                .add(end)
+                .add(created)
+                .add(checkedIn);
+        hash.add(status.name());
+        // The first release has none and must come to the same hash.
+        if (checkInDeadline != NEVER) {
+            hash.add(checkInDeadline);
+        }
+        details.hashInto(hash);
+    }
+}

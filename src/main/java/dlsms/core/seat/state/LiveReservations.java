@@ -1,0 +1,125 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The live reservations: CONFIRMED, CHECKED_IN, and COMPLETED ones that a new reservation could still overlap. All
+ * of them block.
+ */
+final class LiveReservations {
+
+    private final long graceMicros;
+    private final long keptMicros;
+    private final NumberMap<LiveReservation> byId = new NumberMap<>();
+    private final ReservationsBySeat bySeat = new ReservationsBySeat();
+    private final NumberMap<LiveReservation> byUser = new NumberMap<>();
+    private final NumberMap<LiveReservation> openByDue = new NumberMap<>();
+    private final NumberMap<LiveReservation> completedByEnd = new NumberMap<>();
+    private final Parties parties = new Parties();
+
+    LiveReservations(Policy policy) {
+        this.graceMicros = policy.noShowGrace().toNanos() / 1_000;
+        this.keptMicros = policy.reservationMax().toNanos() / 1_000;
+    }
+
+    void add(LiveReservation live) {
+        if (!live.status().blocks() || byId.get(live.id, live.id).isPresent()) {
+            throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " is over or known");
+        }
+        bySeat.add(live); // comes first, because it refuses a reservation that overlaps another
+        byId.add(live.id, live.id, live);
+        byUser.add(live.user.value(), live.id, live);
+        queueOf(live).add(queuedUntil(live), live.id, live);
+        parties.add(live);
+    }
+
+    /** Puts it in the place of the one with its id; forgets the reservation if it blocks no longer. */
+    void update(Reservation reservation) {
+        LiveReservation live = get(reservation.id())
+                .orElseThrow(() -> new IllegalStateException("reservation " + reservation.id() + " is not live"));
+
+        remove(live);
+        if (reservation.status().blocks()) {
+            add(new LiveReservation(reservation, live.user, reservation.seat()));
+        }
+    }
+
+    /** Lets go of one that is COMPLETED, where it is live. */
+    void drop(ReservationId id) {
+        get(id).ifPresent(this::remove);
+    }
+
+    Optional<LiveReservation> get(ReservationId id) {
+        return byId.get(id.value(), id.value());
+    }
+
+    /** By id. */
+    List<LiveReservation> all() {
+        return byId.values();
+    }
+
+    List<LiveReservation> of(UserId user) {
+        return byUser.values(user.value(), user.value(), Integer.MAX_VALUE);
+    }
+
+    int size() {
+        return byId.size();
+    }
+
+    /** The earliest one of the seat that shares a moment with the slot. */
+    Optional<LiveReservation> overlapping(SeatId seat, Slot slot) {
+        return bySeat.of(seat).overlapping(Micros.of(slot.start()), Micros.of(slot.end()));
+    }
+
+    Parties parties() {
+        return parties;
+    }
+
+    ReservationsBySeat bySeat() {
+        return bySeat;
+    }
+
+    /** Reservations whose no-show or completion is due at {@code now}, earliest first. */
+    List<LiveReservation> due(Instant now, int max) {
+        return openByDue.values(Long.MIN_VALUE, Micros.of(now), max);
+    }
+
+    Optional<Instant> nextDue() {
+        return openByDue.first().map(live -> Micros.toInstant(queuedUntil(live)));
+    }
+
+    /** Removes completed ones that no reservation made from {@code now} on can overlap. */
+    List<Reservation> forget(Instant now, int max) {
+        List<LiveReservation> old = completedByEnd.values(Long.MIN_VALUE, Micros.of(now) - keptMicros, max);
+        if (old.isEmpty()) {
+            return List.of(); // each command asks, and nearly always there is nothing
+        }
+        old.forEach(this::remove);
+        return old.stream().map(LiveReservation::reservation).toList();
+    }
+
+    private void remove(LiveReservation live) {
+        bySeat.remove(live);
+        parties.remove(live);
+        byId.remove(live.id, live.id);
+        byUser.remove(live.user.value(), live.id);
+        queueOf(live).remove(queuedUntil(live), live.id);
+    }
+
+    private NumberMap<LiveReservation> queueOf(LiveReservation live) {
+        return live.status() == Reservation.Status.COMPLETED ? completedByEnd : openByDue;
+    }
+
+    private long queuedUntil(LiveReservation live) {
+        return live.status() == Reservation.Status.COMPLETED ? live.end : live.due(graceMicros);
+    }
+}

@@ -1,0 +1,245 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.KeptNames;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedCollection;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** Holds places for loans, loans, allocations and applications. Callers outside this package only read. One thread. */
+public final class LoanBook {
+
+    /** These take about a millisecond in a JVM that has not compiled the code yet. */
+    private static final int HASHES_PER_TURN = 100;
+
+    private final NavigableMap<Integer, LoanPlace> places = new TreeMap<>();
+    private final NavigableMap<Integer, Loan> loans = new TreeMap<>();
+    private final NavigableMap<Integer, Allocation> allocations = new TreeMap<>();
+    private final NavigableMap<Integer, Application> applications = new TreeMap<>();
+    private final SortedMap<Integer, Applications> byAllocation = new TreeMap<>(); // until all are deleted
+    private final SortedMap<Integer, SortedSet<Integer>> loansByPlace = new TreeMap<>();
+    private final SortedMap<Integer, SortedSet<Integer>> loansByUser = new TreeMap<>();
+    private final SortedMap<Integer, Long> versions = new TreeMap<>();
+    private final NavigableMap<Integer, String> unordered = new TreeMap<>(); // has the likely number of allocations
+
+    private final NavigableSet<LoanChore> chores = new TreeSet<>();
+    private final SortedMap<Integer, LoanChore> allocationChores = new TreeMap<>();
+    private final SortedSet<Integer> changedAllocations = new TreeSet<>(); // their chores must be found again
+    private KeptNames names = KeptNames.FOR_EVER;
+
+    void apply(SeatEvent.Changed changed) {
+        if (changed.after().isPresent()) {
+            put((LoanRecord) changed.record());
+        } else {
+            remove((LoanRecord) changed.record());
+        }
+    }
+
+    void put(LoanRecord record) {
+        switch (record) {
+            case LoanPlace place -> places.put(place.number(), place);
+            case Loan loan -> {
+                loan(loan.number()).ifPresent(this::remove);
+                loans.put(loan.number(), loan);
+                loansByPlace
+                        .computeIfAbsent(loan.place(), any -> new TreeSet<>())
+                        .add(loan.number());
+                loansByUser
+                        .computeIfAbsent(loan.user().value(), any -> new TreeSet<>())
+                        .add(loan.number());
+                LoanChore.of(loan, names).ifPresent(chores::add);
+            }
+            case Allocation allocation -> {
+                allocations.put(allocation.number(), allocation);
+                byAllocation.computeIfAbsent(allocation.number(), any -> new Applications());
+                changed(allocation.number());
+                allocation.draw().likelyNumber().ifPresent(number -> unordered.put(allocation.number(), number));
+            }
+            case Application application -> {
+                if (!allocations.containsKey(application.allocation())) {
+                    throw new IllegalStateException("allocation " + application.allocation() + " is missing");
+                }
+                applications.put(application.number(), application);
+                byAllocation
+                        .computeIfAbsent(application.allocation(), any -> new Applications())
+                        .put(application);
+                changed(application.allocation());
+            }
+        }
+    }
+
+    private void remove(LoanRecord record) {
+        switch (record) {
+            case LoanPlace place -> places.remove(place.number());
+            case Loan named -> {
+                Loan loan = loans.remove(named.number());
+                unindex(loansByPlace, loan.place(), loan);
+                unindex(loansByUser, loan.user().value(), loan);
+                LoanChore.of(loan, names).ifPresent(chores::remove);
+            }
+            case Allocation allocation -> throw new IllegalStateException("an allocation is never removed");
+            case Application application -> {
+                byAllocation.get(application.allocation()).remove(applications.remove(application.number()));
+                changed(application.allocation());
+            }
+        }
+    }
+
+    private static void unindex(SortedMap<Integer, SortedSet<Integer>> index, int key, Loan loan) {
+        index.get(key).remove(loan.number());
+        index.remove(key, Collections.emptySortedSet());
+    }
+
+    private void changed(int allocation) {
+        if (allocations.get(allocation).archived()
+                && byAllocation.get(allocation).size() == 0) {
+            byAllocation.remove(allocation);
+        }
+        changedAllocations.add(allocation);
+        versions.merge(allocation, 1L, Long::sum);
+    }
+
+    /**
+     * Computes a small part of the order of tickets, as soon as one member of staff has entered the number. A busy node
+     * has it ready for the draw, so reservations don't wait for it. No answer depends on whether this was called.
+     */
+    public void prepareOrders() {
+        Map.Entry<Integer, String> next = unordered.firstEntry();
+        if (next != null && applications(next.getKey()).prepareOrder(next.getValue(), HASHES_PER_TURN)) {
+            unordered.pollFirstEntry();
+        }
+    }
+
+    /** Returns a number that grows with each change of the allocation or its applications in this book. */
+    public long version(int allocation) {
+        return versions.getOrDefault(allocation, 0L);
+    }
+
+    /** Returns the steps that time will ask for, the earliest first: one for each loan and allocation at most. */
+    SortedSet<LoanChore> chores(KeptNames kept) {
+        if (kept.days() != names.days()) {
+            names = kept;
+            chores.clear();
+            loans.values().forEach(loan -> LoanChore.of(loan, names).ifPresent(chores::add));
+            changedAllocations.addAll(byAllocation.keySet());
+        }
+        while (!changedAllocations.isEmpty()) {
+            int number = changedAllocations.removeFirst();
+            Optional.ofNullable(allocationChores.remove(number)).ifPresent(chores::remove);
+            if (byAllocation.containsKey(number)) {
+                LoanChore next = LoanChore.of(allocations.get(number), byAllocation.get(number), names);
+                allocationChores.put(number, next);
+                chores.add(next);
+            }
+        }
+        return chores;
+    }
+
+    public Optional<LoanPlace> place(int number) {
+        return Optional.ofNullable(places.get(number));
+    }
+
+    /** Returns the places by number. */
+    public SequencedCollection<LoanPlace> places() {
+        return places.sequencedValues();
+    }
+
+    /** Returns the places of an allocation by number. Those of an archived one may be gone, so it has none. */
+    public List<LoanPlace> placesOf(Allocation allocation) {
+        return allocation.archived()
+                ? List.of()
+                : allocation.terms().places().stream().map(places::get).toList();
+    }
+
+    public Optional<Loan> loan(int number) {
+        return Optional.ofNullable(loans.get(number));
+    }
+
+    /** Returns the loans by number. */
+    public SequencedCollection<Loan> loans() {
+        return loans.sequencedValues();
+    }
+
+    /** Returns the next loans after that number. A stream of the tail would first walk all of it to count it. */
+    public List<Loan> loansAfter(int number, int max) {
+        return Stream.iterate(loans.higherEntry(number), Objects::nonNull, last -> loans.higherEntry(last.getKey()))
+                .limit(max)
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    public Stream<Loan> loansAt(int place) {
+        return loansByPlace.getOrDefault(place, Collections.emptySortedSet()).stream()
+                .map(loans::get);
+    }
+
+    public Stream<Loan> loansOf(UserId user) {
+        return user.equals(LoanRecord.NOBODY)
+                ? Stream.empty()
+                : loansByUser.getOrDefault(user.value(), Collections.emptySortedSet()).stream()
+                        .map(loans::get);
+    }
+
+    public Optional<Allocation> allocation(int number) {
+        return Optional.ofNullable(allocations.get(number));
+    }
+
+    /** Returns the allocations by number. */
+    public SequencedCollection<Allocation> allocations() {
+        return allocations.sequencedValues();
+    }
+
+    /** Returns the allocations that aren't archived, by number. */
+    public Stream<Allocation> recentAllocations() {
+        return byAllocation.keySet().stream().map(allocations::get).filter(each -> !each.archived());
+    }
+
+    /** Returns the applications of all allocations by number. */
+    public SequencedCollection<Application> applications() {
+        return applications.sequencedValues();
+    }
+
+    public Applications applications(int allocation) {
+        return Optional.ofNullable(byAllocation.get(allocation)).orElseGet(Applications::new);
+    }
+
+    public Stream<Application> applicationsOf(UserId user) {
+        return byAllocation.values().stream().flatMap(each -> each.of(user).stream());
+    }
+
+    /** Whether the user has a loan, a key, or a ticket that can still win. */
+    public boolean isBusy(UserId user, Instant now) {
+        return loansOf(user).anyMatch(loan -> loan.isOpen(now))
+                || applicationsOf(user)
+                        .anyMatch(each -> !each.hasLeft()
+                                && allocations.get(each.allocation()).isRunning(now));
+    }
+
+    /** Returns all records. Each refers only to records before it. */
+    public Stream<LoanRecord> all() {
+        return Stream.of(places(), allocations(), loans(), applications()).flatMap(Collection::stream);
+    }
+
+    /** Returns the number for the next record of a kind. @param records are in the order of their numbers */
+    public static int nextNumber(SequencedCollection<? extends LoanRecord> records) {
+        return records.isEmpty() ? 1 : records.getLast().number() + 1;
+    }
+}

@@ -1,0 +1,110 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Application.Status;
+import dlsms.core.seat.DrawProgress;
+import dlsms.core.seat.KeptNames;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanKey;
+import dlsms.core.seat.LoanLimits;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Time makes the cluster take this step for a loan or an allocation. A {@code SeatCommand.Tick} takes it. */
+public record LoanChore(Instant due, Kind kind, int number) implements Comparable<LoanChore> {
+
+    private static final Comparator<LoanChore> ORDER =
+            Comparator.comparing(LoanChore::due).thenComparing(LoanChore::kind).thenComparingInt(LoanChore::number);
+
+    private static final Duration FIRST_REMINDER = Duration.ofDays(1);
+    private static final Duration NEXT_REMINDER = Duration.ofDays(7);
+
+    /** The first four are about a loan, the others about an allocation. */
+    public enum Kind {
+        TELL_END,
+        REMIND,
+        FORGET_HOLDER,
+        DELETE_LOAN,
+        FREEZE,
+        TELL_LIST,
+        TELL_WAITING,
+        TELL_CANCELLED,
+        END_OFFERS,
+        FORGET_APPLICANTS,
+        ARCHIVE;
+
+        public boolean isOfLoan() {
+            return compareTo(DELETE_LOAN) <= 0;
+        }
+    }
+
+    /** Returns the next step for a loan. It is absent while only staff can do something about its key. */
+    static Optional<LoanChore> of(Loan loan, KeptNames names) {
+        if (!loan.toldOfEnd() && loan.term().ended().isEmpty()) {
+            return Optional.of(new LoanChore(loan.end().minus(LoanLimits.ENDS_SOON), Kind.TELL_END, loan.number()));
+        }
+        LoanKey key = loan.key();
+        if (key.isOut()) {
+            Instant due = key.reminded().isEmpty()
+                    ? loan.end().plus(FIRST_REMINDER)
+                    : key.reminded().getLast().plus(NEXT_REMINDER);
+            return Optional.of(new LoanChore(due, Kind.REMIND, loan.number()))
+                    .filter(any -> key.isToBring() && key.reminded().size() < LoanLimits.KEY_REMINDERS_MAX);
+        }
+        Instant settled = Collections.max(List.of(loan.end(), key.since()));
+        return Optional.of(forgotten(settled, names)
+                .filter(any -> loan.owner().isPresent())
+                .map(due -> new LoanChore(due, Kind.FORGET_HOLDER, loan.number()))
+                .orElseGet(() -> new LoanChore(settled.plus(LoanLimits.KEPT), Kind.DELETE_LOAN, loan.number())));
+    }
+
+    /** Returns the next step for an allocation. */
+    static LoanChore of(Allocation allocation, Applications applications, KeptNames names) {
+        int number = allocation.number();
+        return beforeEnd(allocation, applications)
+                .or(() -> forgotten(allocation.end(), names)
+                        .filter(any -> applications.named().findAny().isPresent())
+                        .map(due -> new LoanChore(due, Kind.FORGET_APPLICANTS, number)))
+                .orElseGet(() -> new LoanChore(allocation.end().plus(LoanLimits.KEPT), Kind.ARCHIVE, number));
+    }
+
+    private static Optional<LoanChore> beforeEnd(Allocation allocation, Applications applications) {
+        int number = allocation.number();
+        DrawProgress draw = allocation.draw();
+        if (allocation.cancelled().isPresent()) {
+            return Optional.of(new LoanChore(allocation.cancelled().get().time(), Kind.TELL_CANCELLED, number))
+                    .filter(any -> applications.count(Status.ACCEPTED, Status.LEFT) < applications.size());
+        }
+        if (draw.freeze().isEmpty()) {
+            return Optional.of(new LoanChore(allocation.terms().applyUntil(), Kind.FREEZE, number));
+        }
+        if (draw.drawn().isEmpty()) {
+            return Optional.of(new LoanChore(draw.freeze().get().time(), Kind.TELL_LIST, number))
+                    .filter(any -> applications.count(Status.APPLIED) > 0);
+        }
+        if (applications.count(Status.APPLIED, Status.LISTED) > 0) {
+            return Optional.of(new LoanChore(draw.drawn().get().time(), Kind.TELL_WAITING, number));
+        }
+        return applications
+                .in(Status.OFFERED)
+                .map(offered -> offered.award().answerBy().orElseThrow())
+                .min(Instant::compareTo)
+                .map(due -> new LoanChore(due, Kind.END_OFFERS, number));
+    }
+
+    /** Returns when the name goes. It is absent if the whole record is deleted by then. */
+    private static Optional<Instant> forgotten(Instant end, KeptNames names) {
+        return names.days() == 0 || names.days() >= LoanLimits.KEPT.toDays()
+                ? Optional.empty()
+                : Optional.of(end.plus(Duration.ofDays(names.days())));
+    }
+
+    @Override
+    public int compareTo(LoanChore other) {
+        return ORDER.compare(this, other);
+    }
+}

@@ -1,0 +1,40 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.UserId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds the open reservations that have guests or wait for approval. One thread. */
+public final class Parties {
+
+    private final NumberMap<LiveReservation> byGuest = new NumberMap<>();
+    private final NumberMap<LiveReservation> byApprovalDeadline = new NumberMap<>();
+
+    void add(LiveReservation live) {
+        if (live.status().isOpen()) {
+            live.party().guests().forEach(guest -> byGuest.add(guest.user().value(), live.id, live));
+        }
+        if (live.status() == Reservation.Status.CONFIRMED) {
+            live.party().approveBy().ifPresent(by -> byApprovalDeadline.add(Micros.of(by), live.id, live));
+        }
+    }
+
+    void remove(LiveReservation live) {
+        live.party().guests().forEach(guest -> byGuest.remove(guest.user().value(), live.id));
+        live.party().approveBy().ifPresent(by -> byApprovalDeadline.remove(Micros.of(by), live.id));
+    }
+
+    /** The reservations to which the user is invited, whatever they have answered, by id. */
+    public List<Reservation> invitationsOf(UserId guest) {
+        return byGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
+                .map(LiveReservation::reservation)
+                .toList();
+    }
+
+    /** The reservations that wait for approval, by their deadline. */
+    public Stream<Reservation> awaitingApproval() {
+        return byApprovalDeadline.values().stream().map(LiveReservation::reservation);
+    }
+}

@@ -1,0 +1,70 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.value.SeatId;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** The live reservations of each seat, and which seats have changed since the last {@link Timetable}. One thread. */
+final class ReservationsBySeat {
+
+    private final NumberMap<OfSeat> seats = new NumberMap<>();
+    private final TreeSet<SeatId> changed = new TreeSet<>();
+    private Timetable timetable = Timetable.EMPTY;
+
+    private static final class OfSeat {
+        private SeatReservations reservations = SeatReservations.NONE;
+        private boolean isChanged; // saves the search in the set of changed seats
+    }
+
+    SeatReservations of(SeatId seat) {
+        Optional<OfSeat> found = find(seat);
+        return found.isPresent() ? found.get().reservations : SeatReservations.NONE;
+    }
+
+    /** @throws IllegalStateException if it overlaps another reservation */
+    void add(LiveReservation live) {
+        OfSeat seat = changing(live.seat);
+        seat.reservations = seat.reservations.with(live);
+    }
+
+    void remove(LiveReservation live) {
+        OfSeat seat = changing(live.seat);
+        seat.reservations = seat.reservations.without(live);
+    }
+
+    /** Records that the seat itself is new or has changed. */
+    void changed(SeatId seat) {
+        changing(seat);
+    }
+
+    private OfSeat changing(SeatId id) {
+        OfSeat seat = find(id).orElseGet(() -> {
+            var added = new OfSeat();
+            seats.add(id.value(), id.value(), added);
+            return added;
+        });
+        if (!seat.isChanged) {
+            seat.isChanged = true;
+            changed.add(id);
+        }
+        return seat;
+    }
+
+    private Optional<OfSeat> find(SeatId id) {
+        return seats.get(id.value(), id.value());
+    }
+
+    /** As it is now. Costs as much as has changed since the last time. @param known absent: there is no such seat */
+    Timetable timetable(Function<SeatId, Optional<SeatSchedule>> known) {
+        if (!changed.isEmpty()) {
+            List<SeatSchedule> news =
+                    changed.stream().flatMap(id -> known.apply(id).stream()).toList();
+            timetable = timetable.with(news);
+            changed.forEach(id -> find(id).orElseThrow().isChanged = false);
+            changed.clear();
+        }
+        return timetable;
+    }
+}

@@ -1,0 +1,260 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.seat.AccountFlag;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.KeptNames;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.MessageProgress;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlanShape;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.StableHash;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Optional;
+
+/**
+ * The hash of a whole state, field by field: what the JVM gives as hash code of an enum or an object differs between
+ * processes. The hash of a released level never changes, and no name of a class or a field may reach it.
+ */
+final class StateHash {
+
+    private final StableHash hash = new StableHash();
+    private final boolean hashesTexts;
+
+    private StateHash(Level level) {
+        hashesTexts = level.compareTo(Level.THREE) < 0;
+    }
+
+    static long of(SeatState state, Collection<LiveReservation> reservations, Collection<WaitlistEntry> waitlist) {
+        var whole = new StateHash(state.level());
+        state.cluster().ifPresent(whole::add);
+        whole.add(state.lastIds());
+        whole.add(state.retention());
+        whole.add(state.level());
+        whole.count(state.users()).forEach(whole::add);
+        whole.count(state.seats()).forEach(whole::add);
+        whole.count(reservations).forEach(live -> live.hashInto(whole.hash));
+        whole.count(waitlist).forEach(whole::add);
+        // The first release has none and must come to the same hash.
+        if (!state.rules().all().isEmpty()) {
+            whole.count(state.rules().all()).forEach(whole::add);
+        }
+        if (!state.calendars().all().isEmpty()) {
+            whole.count(state.calendars().all()).forEach(whole::add);
+        }
+        if (!state.places().details().all().isEmpty()) {
+            whole.count(state.places().details().all()).forEach(whole::add);
+        }
+        state.messages().progress().ifPresent(whole::add);
+        state.messages().all().forEach(whole::add);
+        state.messages().webhooks().forEach(whole::add);
+        state.messages().announcements().forEach(whole::add);
+        state.loans().all().forEach(whole::add);
+        return whole.hash.value();
+    }
+
+    private void add(LoanRecord record) {
+        if (hashesTexts) {
+            hash.add(LevelTwoTexts.of(record));
+        } else {
+            new LoanHash(hash).add(record);
+        }
+    }
+
+    // Only clusters from level 2 on have messages.
+    private void add(MessageProgress progress) {
+        if (hashesTexts) {
+            hash.add(LevelTwoTexts.of(progress.readTo()));
+        } else {
+            hash.add(progress.readTo().index()).add(progress.readTo().number());
+        }
+        hash.add(Micros.of(progress.remindedTo())).add(progress.sent()).add(progress.dropped());
+    }
+
+    private void add(Webhook webhook) {
+        hash.add(webhook.name()).add(webhook.url()).add(webhook.secret()).add(webhook.problem());
+    }
+
+    private void add(Announcement announcement) {
+        hash.add(announcement.number()).add(announcement.firstIndex()).add(announcement.lastIndex());
+        hash.add(Micros.of(announcement.time()))
+                .add(announcement.reason())
+                .add(announcement.people().size());
+        announcement.people().numbers().forEach(hash::add);
+        announcement.told().numbers().forEach(hash::add);
+    }
+
+    private void add(QueuedMessage message) {
+        hash.add(message.id()).add(message.attempts()).add(message.problem());
+        hash.add(Micros.of(message.nextAttempt())).add(Micros.of(message.usefulUntil()));
+    }
+
+    private <T> Collection<T> count(Collection<T> records) {
+        hash.add(records.size());
+        return records;
+    }
+
+    private void add(Cluster cluster) {
+        hash.add(cluster.id()).add(cluster.tokenSecret());
+    }
+
+    private void add(LastIds last) {
+        hash.add(last.user()).add(last.seat()).add(last.reservation()).add(last.waitlist());
+    }
+
+    private void add(Retention retention) {
+        hash.add(retention.days()).add(retention.next());
+        // Older releases have no such setting and must come to the same hash.
+        if (!retention.names().equals(KeptNames.FOR_EVER)) {
+            hash.add(retention.names().days()).add(Micros.of(retention.names().droppedBefore()));
+        }
+    }
+
+    // The first release has none and must come to the same hash.
+    private void add(Level level) {
+        if (level != Level.ZERO) {
+            hash.add(level.number());
+        }
+    }
+
+    private void add(User user) {
+        hash.add(user.id().value()).add(user.studentId()).add(user.name()).add(user.passwordHash());
+        hash.add(user.staff()).add(Micros.of(user.created()));
+        // The first release has none of these and must come to the same hash.
+        if (user.role() == Role.OPERATOR) {
+            hash.add("operator");
+        }
+        if (!user.standing().equals(AccountStanding.NEW)) {
+            add(user.standing());
+        }
+    }
+
+    private void add(AccountStanding standing) {
+        hash.add(standing.group()).add(standing.card()).add(standing.blocked());
+        ProfileField.ADDED.stream()
+                .filter(field -> !standing.profile().get(field).isEmpty())
+                .forEach(field -> hash.add(field.name()).add(standing.profile().get(field)));
+        AccountFlag.ADDED.stream().filter(standing::has).forEach(flag -> hash.add(flag.name()));
+        standing.code().ifPresent(code -> hash.add(code.hash()).add(Micros.of(code.until())));
+        count(standing.noShows()).forEach(moment -> hash.add(Micros.of(moment)));
+        add(standing.pausedUntil());
+        add(standing.signedOut());
+        standing.branches().forEach(hash::add);
+        standing.history().hashInto(hash);
+        standing.identities()
+                .forEach(identity -> hash.add("identity").add(identity.issuer()).add(identity.subject()));
+        standing.subscriptions().forEach(this::add);
+        standing.profile().bounced().ifPresent(moment -> hash.add("bounced").add(Micros.of(moment)));
+    }
+
+    private void add(PushSubscription subscription) {
+        hash.add("subscription").add(subscription.endpoint()).add(Micros.of(subscription.created()));
+        hash.add(subscription.keys().publicKey()).add(subscription.keys().authSecret());
+    }
+
+    private void add(Seat seat) {
+        hash.add(seat.id().value()).add(seat.branch()).add(seat.area());
+        hash.add(seat.power()).add(seat.monitor()).add(seat.maintenance());
+        // The first release has none and must come to the same hash.
+        if (!seat.label().isEmpty()) {
+            hash.add(seat.label());
+        }
+        seat.details().hashInto(hash);
+    }
+
+    private void add(WaitlistEntry entry) {
+        hash.add(entry.id().value()).add(entry.user().value()).add(entry.branch());
+        hash.add(entry.seat().map(SeatId::value).orElse(0)).add(Micros.of(entry.created()));
+        add(entry.desired());
+        add(entry.notified());
+        // Older releases have none of these and must come to the same hash.
+        entry.end().ifPresent(end -> hash.add("until").add(Micros.of(end)));
+        if (!entry.area().isEmpty()) {
+            hash.add("area").add(entry.area());
+        }
+        entry.offer().ifPresent(offer -> {
+            hash.add(offer.seat().value()).add(Micros.of(offer.until())).add(offer.held());
+            hash.add(Micros.of(offer.slot().start())).add(Micros.of(offer.slot().end()));
+        });
+    }
+
+    private void add(BookingRules rules) {
+        add(rules.number(), rules.scope());
+        rules.values().forEach((rule, value) -> hash.add(rule.name()).add(value));
+        rules.terms().texts().forEach((rule, text) -> hash.add(rule.name()).add(text));
+        rules.terms()
+                .days()
+                .ifPresent(days ->
+                        hash.add(days.first().toEpochDay()).add(days.last().toEpochDay()));
+        if (!rules.terms().explanation().isEmpty()) {
+            hash.add(rules.terms().explanation());
+        }
+        rules.since().values().forEach(moment -> hash.add(Micros.of(moment)));
+    }
+
+    private void add(OpeningHours set) {
+        add(set.number(), set.scope());
+        set.zone().ifPresent(zone -> {
+            hash.add(zone.zone()).add(zone.data()).add(Micros.of(zone.until()));
+            zone.changes().forEach(change -> hash.add(Micros.of(change.at())).add(change.seconds()));
+        });
+        set.hours().week().forEach((day, open) -> {
+            hash.add(day.getValue());
+            count(open).forEach(this::add);
+        });
+        set.hours().special().forEach((day, special) -> {
+            hash.add(day.toEpochDay()).add(special.reason());
+            count(special.open()).forEach(this::add);
+        });
+    }
+
+    private void add(PlaceDetails set) {
+        add(set.number(), set.scope());
+        hash.add(set.name()).add(set.floor()).add(set.contact());
+        set.plan().forEach(this::add);
+        set.library().forEach((detail, value) -> hash.add(detail.name()).add(value));
+        set.localNames().forEach((language, name) -> hash.add(language.field()).add(name));
+        set.screensOff().ifPresent(off -> {
+            hash.add(Micros.of(off.since()));
+            add(off.until());
+        });
+    }
+
+    private void add(PlanShape shape) {
+        if (hashesTexts) {
+            hash.add(LevelTwoTexts.of(shape));
+        } else {
+            hash.add(shape.kind().name()).add(shape.text());
+            hash.add(shape.x()).add(shape.y()).add(shape.width()).add(shape.height());
+        }
+    }
+
+    private void add(int number, Scope scope) {
+        hash.add(number).add(scope.branch()).add(scope.area()).add(scope.group());
+    }
+
+    private void add(OpenSpan open) {
+        hash.add(open.from()).add(open.until());
+    }
+
+    private void add(Optional<Instant> moment) {
+        hash.add(moment.isPresent()).add(moment.map(Micros::of).orElse(0L));
+    }
+}

@@ -1,0 +1,44 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.LibraryDetail;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.Micros;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The setting that ends unused accounts. It is stored with the details of the library.
+ *
+ * @param months without use, after which the end of an account is announced
+ * @param since when uses are noted. Nobody knows of earlier ones, so every account counts as used then
+ */
+public record UnusedAccounts(int months, Instant since) {
+
+    /** Fewer months would end the accounts of students during their vacation. */
+    public static final int MONTHS_MIN = 3;
+
+    public static final int MONTHS_MAX = 120;
+
+    /** Returns the setting, or nothing if unused accounts stay. */
+    public static Optional<UnusedAccounts> of(SeatState state) {
+        return state.places()
+                .details()
+                .get(Scope.ALL)
+                .map(PlaceDetails::library)
+                .filter(details -> details.containsKey(LibraryDetail.UNUSED_MONTHS))
+                .map(details -> new UnusedAccounts(
+                        Integer.parseInt(details.get(LibraryDetail.UNUSED_MONTHS)),
+                        Micros.toInstant(Long.parseLong(details.get(LibraryDetail.USE_NOTED_SINCE)))));
+    }
+
+    /** Returns the change that stores this setting, or that removes it if it has no months. */
+    public PlaceDetails.Change change() {
+        var details = new TreeMap<LibraryDetail, String>();
+        details.put(LibraryDetail.UNUSED_MONTHS, months == 0 ? "" : Integer.toString(months));
+        details.put(LibraryDetail.USE_NOTED_SINCE, months == 0 ? "" : Long.toString(Micros.of(since)));
+        return new PlaceDetails.Change(
+                Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), details, new TreeMap<>());
+    }
+}

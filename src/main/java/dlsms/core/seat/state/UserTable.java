@@ -1,0 +1,149 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.TypedText;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** All accounts, found by number, by student ID and by the person at the university. One thread. */
+public final class UserTable {
+
+    private final IdTable<User> users = new IdTable<>();
+    private final TreeMap<String, List<User>> byStudentId = new TreeMap<>(); // by its key
+    private final Map<ExternalIdentity, UserId> byIdentity = new LinkedHashMap<>();
+
+    // By the hash of the text's key. That takes a fifth of the memory of a map of texts.
+    private final NumberMap<UserId> byCard = new NumberMap<>();
+    private final NumberMap<UserId> byEmail = new NumberMap<>();
+
+    private int erased;
+    private int ending;
+
+    UserTable() {}
+
+    /** Adds a user, or replaces the one with the same number. */
+    void put(User user) {
+        get(user.id()).ifPresent(this::forget);
+        users.put(user.number(), user);
+        byStudentId.merge(
+                TypedText.key(user.studentId()),
+                List.of(user),
+                (alike, added) -> Stream.concat(alike.stream(), added.stream()).toList());
+        user.standing().identities().forEach(identity -> byIdentity.put(identity, user.id()));
+        hashOf(user, ProfileField.CARD).ifPresent(hash -> byCard.add(hash, user.number(), user.id()));
+        hashOf(user, ProfileField.EMAIL).ifPresent(hash -> byEmail.add(hash, user.number(), user.id()));
+        count(user, 1);
+    }
+
+    void remove(UserId id) {
+        get(id).ifPresent(this::forget);
+        users.remove(id.value());
+    }
+
+    private void count(User user, int change) {
+        erased += user.isNobody() ? change : 0;
+        ending += user.life().ends().isPresent() ? change : 0;
+    }
+
+    /** Returns the number of erased accounts that have not left the table yet. */
+    public int erased() {
+        return erased;
+    }
+
+    /** Returns the number of accounts whose end is announced. */
+    public int ending() {
+        return ending;
+    }
+
+    /** Returns at most {@code max} accounts with higher numbers, by number. */
+    public List<User> after(UserId id, int max) {
+        return users.after(id.value(), max);
+    }
+
+    /** Returns the user of a record. If the account has left the table, it returns one that is erased. */
+    public User orErased(UserId id) {
+        return get(id).orElseGet(() -> User.nobody(id, Instant.EPOCH, Instant.EPOCH));
+    }
+
+    boolean isLastAdministrator(User user) {
+        return all().stream()
+                .noneMatch(other ->
+                        other.staff() && !other.id().equals(user.id()) && !OwnIds.isProgram(other.studentId()));
+    }
+
+    boolean isTaken(String studentId, UserId own, Level level) {
+        return alike(studentId).stream()
+                .filter(user -> !user.id().equals(own))
+                .anyMatch(user -> level != Level.ZERO || user.studentId().equals(studentId));
+    }
+
+    private void forget(User before) {
+        count(before, -1);
+        byStudentId.computeIfPresent(TypedText.key(before.studentId()), (key, alike) -> without(alike, before));
+        before.standing().identities().forEach(identity -> byIdentity.remove(identity, before.id()));
+        hashOf(before, ProfileField.CARD).ifPresent(hash -> byCard.remove(hash, before.number()));
+        hashOf(before, ProfileField.EMAIL).ifPresent(hash -> byEmail.remove(hash, before.number()));
+    }
+
+    private static Optional<Integer> hashOf(User user, ProfileField field) {
+        String text = user.standing().profile().get(field);
+        return text.isEmpty()
+                ? Optional.empty()
+                : Optional.of(TypedText.key(text).hashCode());
+    }
+
+    /** The only user with that card or mail address. */
+    Optional<User> with(ProfileField field, String text) {
+        int hash = TypedText.key(text).hashCode();
+        List<User> found = (field == ProfileField.CARD ? byCard : byEmail)
+                .values(hash, hash, Integer.MAX_VALUE).stream()
+                        .flatMap(id -> get(id).stream())
+                        .filter(user -> TypedText.same(user.standing().profile().get(field), text))
+                        .toList();
+        return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
+    }
+
+    private static List<User> without(List<User> alike, User gone) {
+        List<User> left = alike.stream().filter(user -> user != gone).toList();
+        return left.isEmpty() ? null : left;
+    }
+
+    Optional<User> get(UserId id) {
+        return users.get(id.value());
+    }
+
+    Optional<User> byIdentity(ExternalIdentity identity) {
+        return Optional.ofNullable(byIdentity.get(identity)).flatMap(this::get);
+    }
+
+    /** Users whose student IDs look the same to people. */
+    List<User> alike(String studentId) {
+        return byStudentId.getOrDefault(TypedText.key(studentId), List.of());
+    }
+
+    /** The one with exactly this student ID, else the only one whose ID looks the same. */
+    Optional<User> byStudentId(String studentId) {
+        List<User> alike = alike(studentId);
+        return alike.stream()
+                .filter(user -> user.studentId().equals(studentId))
+                .min(Comparator.comparing(User::id)) // a restarted node has them in this order
+                .or(() -> alike.size() == 1 ? Optional.of(alike.getFirst()) : Optional.empty());
+    }
+
+    /** By number. */
+    Collection<User> all() {
+        return users.all();
+    }
+}

@@ -1,0 +1,85 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Those who wait for one seat, or for any of one branch, and have not been notified. The lowest number is the oldest.
+ */
+final class WaitQueue {
+
+    /** Nobody can reserve a seat for longer, not even on the day that has 25 hours. */
+    private static final Duration SPAN_MAX = Duration.ofDays(2);
+
+    private final TreeSet<WaitlistId> all = new TreeSet<>();
+    private final TreeSet<WaitlistId> atAnyTime = new TreeSet<>();
+    private final TreeMap<Instant, TreeSet<WaitlistId>> atTime = new TreeMap<>();
+    private final TreeMap<Slot, TreeSet<WaitlistId>> forSpan = new TreeMap<>(Slot.ORDER);
+
+    void add(WaitlistEntry entry) {
+        all.add(entry.id());
+        entry.span()
+                .map(span -> forSpan.computeIfAbsent(span, key -> new TreeSet<>()))
+                .or(() -> entry.desired().map(desired -> atTime.computeIfAbsent(desired, time -> new TreeSet<>())))
+                .orElse(atAnyTime)
+                .add(entry.id());
+    }
+
+    void remove(WaitlistEntry entry) {
+        all.remove(entry.id());
+        atAnyTime.remove(entry.id());
+        entry.desired().ifPresent(desired -> remove(atTime, desired, entry.id()));
+        entry.span().ifPresent(span -> remove(forSpan, span, entry.id()));
+    }
+
+    private static <K> void remove(TreeMap<K, TreeSet<WaitlistId>> waiting, K key, WaitlistId id) {
+        waiting.computeIfPresent(key, (same, ids) -> {
+            ids.remove(id);
+            return ids.isEmpty() ? null : ids;
+        });
+    }
+
+    boolean isEmpty() {
+        return all.isEmpty();
+    }
+
+    Optional<WaitlistId> oldest() {
+        return all.stream().findFirst();
+    }
+
+    /** How many come before, and one more. @param max more are not counted */
+    int place(WaitlistId id, int max) {
+        return (int) all.headSet(id).stream().limit(max - 1L).count() + 1;
+    }
+
+    /**
+     * The entries for spans that overlap {@code freed}, in one set for each span.
+     *
+     * @param isFree whether the seat can be had for all of such a span; asked once for each
+     */
+    List<TreeSet<WaitlistId>> forSpans(Slot freed, Predicate<Slot> isFree) {
+        var earliest = new Slot(freed.start().minus(SPAN_MAX), Instant.MIN);
+        return forSpan.subMap(earliest, new Slot(freed.end(), Instant.MIN)).entrySet().stream()
+                .filter(each -> each.getKey().overlaps(freed) && isFree.test(each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    /** The oldest whose desired time, if any, lies in {@code freed}. @param who others are passed over */
+    Optional<WaitlistId> oldestFitting(Slot freed, Predicate<WaitlistId> who) {
+        Stream<TreeSet<WaitlistId>> timely = atTime.subMap(freed.start(), true, freed.end(), false).values().stream();
+        return Stream.concat(Stream.of(atAnyTime), timely)
+                .flatMap(ids -> ids.stream().filter(who).limit(1))
+                .min(WaitlistId::compareTo);
+    }
+}

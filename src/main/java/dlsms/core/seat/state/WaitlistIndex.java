@@ -1,0 +1,223 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The waitlist's entries, and who of them waits for what. A seat's own waiters come before those of its area, and these
+ * before those of its branch.
+ */
+public final class WaitlistIndex {
+
+    private static final Comparator<WaitlistEntry> BY_END_OF_OFFER = Comparator.comparing(
+                    (WaitlistEntry entry) -> entry.offer().orElseThrow().until())
+            .thenComparing(WaitlistEntry::id);
+
+    private final TreeMap<WaitlistId, WaitlistEntry> entries = new TreeMap<>();
+    private final TreeMap<UserId, TreeMap<WaitlistId, WaitlistEntry>> byUser = new TreeMap<>();
+    private final TreeMap<SeatId, WaitQueue> forSeat = new TreeMap<>();
+    private final TreeMap<Scope, WaitQueue> forPlace = new TreeMap<>(); // an area or a whole branch
+    private final TreeSet<WaitlistEntry> offers = new TreeSet<>(BY_END_OF_OFFER);
+    private final TreeMap<SeatId, List<WaitlistEntry>> offersOfSeat = new TreeMap<>();
+    private int forSpans;
+
+    /** Adds the entry, or replaces the one with its number. */
+    void put(WaitlistEntry entry) {
+        remove(entry.id());
+        entries.put(entry.id(), entry);
+        byUser.computeIfAbsent(entry.user(), user -> new TreeMap<>()).put(entry.id(), entry);
+        entry.offer().ifPresent(offer -> {
+            offers.add(entry);
+            offersOfSeat.merge(
+                    offer.seat(),
+                    List.of(entry),
+                    (before, added) -> Stream.concat(before.stream(), added.stream())
+                            .sorted(Comparator.comparing(WaitlistEntry::id))
+                            .toList());
+        });
+        if (entry.notified().isEmpty()) {
+            forSpans += entry.span().isPresent() ? 1 : 0;
+            entry.seat()
+                    .map(seat -> forSeat.computeIfAbsent(seat, key -> new WaitQueue()))
+                    .orElseGet(() -> forPlace.computeIfAbsent(placeOf(entry), key -> new WaitQueue()))
+                    .add(entry);
+        }
+    }
+
+    void remove(WaitlistId id) {
+        get(id).ifPresent(entry -> {
+            entries.remove(id);
+            forSpans -= entry.notified().isEmpty() && entry.span().isPresent() ? 1 : 0;
+            entry.offer().ifPresent(offer -> {
+                offers.remove(entry);
+                offersOfSeat.computeIfPresent(offer.seat(), (seat, before) -> without(before, entry));
+            });
+            byUser.get(entry.user()).remove(id);
+            byUser.computeIfPresent(entry.user(), (user, left) -> left.isEmpty() ? null : left);
+            entry.seat()
+                    .ifPresentOrElse(seat -> leave(forSeat, seat, entry), () -> leave(forPlace, placeOf(entry), entry));
+        });
+    }
+
+    Optional<WaitlistEntry> get(WaitlistId id) {
+        return Optional.ofNullable(entries.get(id));
+    }
+
+    public Collection<WaitlistEntry> all() {
+        return Collections.unmodifiableCollection(entries.values());
+    }
+
+    List<WaitlistEntry> of(UserId user) {
+        return List.copyOf(byUser.getOrDefault(user, new TreeMap<>()).values());
+    }
+
+    /** Those who wait there or have an offer, by id. @param after only entries with higher ids */
+    List<WaitlistEntry> in(String branch, WaitlistId after, int max) {
+        return entries.tailMap(after, false).values().stream()
+                .filter(entry -> entry.branch().equals(branch)
+                        && (entry.notified().isEmpty() || entry.offer().isPresent()))
+                .limit(max)
+                .toList();
+    }
+
+    /** Entries whose offer has ended at {@code now}, earliest first. */
+    public List<WaitlistEntry> offersOver(Instant now, int max) {
+        return offers.stream()
+                .takeWhile(entry -> !entry.offer().orElseThrow().until().isAfter(now))
+                .limit(max)
+                .toList();
+    }
+
+    /** The waiters whose offer of the seat still holds, by id. */
+    List<WaitlistEntry> offersOf(SeatId seat) {
+        return offersOfSeat.getOrDefault(seat, List.of());
+    }
+
+    private static List<WaitlistEntry> without(List<WaitlistEntry> entries, WaitlistEntry gone) {
+        List<WaitlistEntry> left =
+                entries.stream().filter(each -> !each.id().equals(gone.id())).toList();
+        return left.isEmpty() ? null : left;
+    }
+
+    /** When the next turn is over. */
+    Optional<Instant> nextOfferOver() {
+        return offers.isEmpty() ? Optional.empty() : offers.first().offer().map(Offer::until);
+    }
+
+    int size() {
+        return entries.size();
+    }
+
+    /** The oldest entry for the seat that was not notified, else one for its area, else one for its branch. */
+    public Optional<WaitlistEntry> oldest(Seat seat) {
+        return waitingFor(seat)
+                .flatMap(queue -> queue.oldest().stream())
+                .findFirst()
+                .flatMap(this::get);
+    }
+
+    /** @see WaitQueue#oldestFitting */
+    public Optional<WaitlistEntry> oldestFitting(Seat seat, Slot freed, Predicate<WaitlistEntry> who) {
+        Predicate<WaitlistId> ids = id -> who.test(entries.get(id));
+        return waitingFor(seat)
+                .flatMap(queue -> queue.oldestFitting(freed, ids).stream())
+                .findFirst()
+                .flatMap(this::get);
+    }
+
+    /** Whether anybody still waits for a certain time, from then until then. */
+    public boolean isForSpans() {
+        return forSpans > 0;
+    }
+
+    /** Whether anybody waits for exactly this seat. */
+    public boolean isForSeat(SeatId seat) {
+        return forSeat.containsKey(seat);
+    }
+
+    /**
+     * Whether anybody waits for any seat of an area or its branch, for a span that shares a moment with {@code freed}.
+     *
+     * @param which other spans don't count
+     */
+    public boolean isForArea(Scope area, Slot freed, Predicate<Slot> which) {
+        return Stream.of(area, new Scope(area.branch(), ""))
+                .flatMap(place -> Optional.ofNullable(forPlace.get(place)).stream())
+                .anyMatch(queue -> !queue.forSpans(freed, which).isEmpty());
+    }
+
+    /**
+     * The oldest of those who want a span that shares a moment with {@code freed}.
+     *
+     * @param isFree whether the seat can be had for all of such a span
+     * @param who others are passed over; where none is like the first, one who is like the second, and so on
+     */
+    public Optional<WaitlistEntry> oldestForSpan(
+            Seat seat, Slot freed, Predicate<Slot> isFree, List<Predicate<WaitlistEntry>> who) {
+        List<List<TreeSet<WaitlistId>>> queues =
+                waitingFor(seat).map(queue -> queue.forSpans(freed, isFree)).toList();
+        return who.stream()
+                .flatMap(each -> queues.stream().flatMap(ids -> oldest(ids, each).stream()))
+                .findFirst();
+    }
+
+    /** Looks at the oldest first, and at no more than it must. */
+    private Optional<WaitlistEntry> oldest(List<TreeSet<WaitlistId>> all, Predicate<WaitlistEntry> who) {
+        var next = new TreeMap<WaitlistId, TreeSet<WaitlistId>>();
+        all.forEach(ids -> next.put(ids.first(), ids));
+        while (!next.isEmpty()) {
+            var first = next.pollFirstEntry();
+            WaitlistEntry entry = entries.get(first.getKey());
+            if (who.test(entry)) {
+                return Optional.of(entry);
+            }
+            Optional.ofNullable(first.getValue().higher(first.getKey()))
+                    .ifPresent(id -> next.put(id, first.getValue()));
+        }
+        return Optional.empty();
+    }
+
+    /** How many have waited longer for the same, and one more. @param entry that still waits */
+    int place(WaitlistEntry entry, int max) {
+        return entry.seat()
+                .map(forSeat::get)
+                .orElseGet(() -> forPlace.get(placeOf(entry)))
+                .place(entry.id(), max);
+    }
+
+    private static Scope placeOf(WaitlistEntry entry) {
+        return new Scope(entry.branch(), entry.area());
+    }
+
+    /** Those for the seat, for its area and for its branch. */
+    private Stream<WaitQueue> waitingFor(Seat seat) {
+        return Stream.of(
+                        Optional.ofNullable(forSeat.get(seat.id())),
+                        Optional.ofNullable(forPlace.get(new Scope(seat.branch(), seat.area()))),
+                        Optional.ofNullable(forPlace.get(new Scope(seat.branch(), ""))))
+                .flatMap(Optional::stream);
+    }
+
+    private static <K> void leave(TreeMap<K, WaitQueue> waitings, K key, WaitlistEntry entry) {
+        waitings.computeIfPresent(key, (sameKey, waiting) -> {
+            waiting.remove(entry);
+            return waiting.isEmpty() ? null : waiting;
+        });
+    }
+}

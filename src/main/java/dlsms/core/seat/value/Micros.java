@@ -1,0 +1,34 @@
+package dlsms.core.seat.value;
+
+import java.time.Instant;
+
+/** Microseconds since 1970: how times stand on the disk and in memory. */
+public final class Micros {
+
+    private static final long PER_SECOND = 1_000_000;
+    private static final long PER_MINUTE = 60 * PER_SECOND;
+    private static final long NANOS = 1_000;
+
+    private Micros() {}
+
+    /** Cuts off nanoseconds. A moment that a long can't hold becomes the nearest one that it can. */
+    public static long of(Instant moment) {
+        long seconds = moment.getEpochSecond();
+        if (seconds >= Long.MAX_VALUE / PER_SECOND) {
+            return Long.MAX_VALUE;
+        }
+        if (seconds <= Long.MIN_VALUE / PER_SECOND) {
+            return Long.MIN_VALUE;
+        }
+        return seconds * PER_SECOND + moment.getNano() / NANOS;
+    }
+
+    /** The moment that lies so many microseconds after 1970 began. */
+    public static Instant toInstant(long micros) {
+        return Instant.ofEpochSecond(Math.floorDiv(micros, PER_SECOND), Math.floorMod(micros, PER_SECOND) * NANOS);
+    }
+
+    public static long ofMinutes(int minutes) {
+        return minutes * PER_MINUTE;
+    }
+}

@@ -1,0 +1,73 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.state.UnusedAccounts;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.UserId;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Tells other threads which accounts have left the table and whether any can end, and collects the accounts that were
+ * used at this node. Any thread may call its public methods.
+ */
+public final class AccountWatch {
+
+    private final BitSet present = new BitSet(); // Guarded by this.
+    private final Set<UserId> used = ConcurrentHashMap.newKeySet();
+    private int lastNumber; // Guarded by this.
+    private volatile boolean countsUse;
+    private volatile boolean needsReview;
+
+    synchronized void load(SeatState state) {
+        present.clear();
+        state.users().forEach(user -> present.set(user.number()));
+        lastNumber = state.lastIds().user();
+    }
+
+    void happens(SeatEvent.Changed change) {
+        if (change.record() instanceof User user) {
+            synchronized (this) {
+                present.set(user.number(), change.after().isPresent());
+                lastNumber = Math.max(lastNumber, user.number());
+            }
+        }
+    }
+
+    void publish(SeatState state) {
+        countsUse = state.accounts().ending() > 0 || UnusedAccounts.of(state).isPresent();
+        needsReview =
+                countsUse || state.accounts().erased() > 0 && state.level().compareTo(Level.TWO) >= 0;
+    }
+
+    /** Whether the number was given once, and has no account now. */
+    public synchronized boolean isRemoved(UserId user) {
+        return user.value() >= 1 && user.value() <= lastNumber && !present.get(user.value());
+    }
+
+    /** Whether time can make something due for an account. */
+    public boolean needsReview() {
+        return needsReview;
+    }
+
+    /** Remembers a use until it is taken. Each account is there at most once. */
+    public void use(UserId user) {
+        if (countsUse) {
+            used.add(user);
+        }
+    }
+
+    /** Returns at most {@code max} of the used accounts, and forgets them. */
+    public List<UserId> takeUsed(int max) {
+        var taken = new ArrayList<UserId>();
+        for (var each = used.iterator(); each.hasNext() && taken.size() < max; each.remove()) {
+            taken.add(each.next());
+        }
+        return taken;
+    }
+}

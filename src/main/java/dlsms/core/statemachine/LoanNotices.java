@@ -1,0 +1,177 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.LoanNews.Step;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.NoticeId;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Finds what people are told of their loans and applications. One log entry can change an application and its loan
+ * several times, and their owner gets one notice of the result.
+ */
+final class LoanNotices {
+
+    /** Only these steps have the entry's reason. People who move up must not learn why somebody else has left. */
+    private static final Set<Step> WITH_REASON = EnumSet.of(
+            Step.PLACE_LOST,
+            Step.PLACE_REPLACED,
+            Step.TICKET_REMOVED,
+            Step.LOAN_MADE,
+            Step.LOAN_EXTENDED,
+            Step.LOAN_ENDED,
+            Step.KEY_LOST);
+
+    private final OutboxEntry entry;
+    private final SortedMap<Integer, Changes<Application>> applications = new TreeMap<>();
+    private final SortedMap<Integer, Changes<Loan>> loans = new TreeMap<>();
+    private final SortedMap<Integer, PersonalNotice> notices = new TreeMap<>();
+
+    private LoanNotices(OutboxEntry entry) {
+        this.entry = entry;
+    }
+
+    /**
+     * Sums up what the entry did to one record.
+     *
+     * @param first is the record before the entry, or as it was added
+     * @param event is the position of the last change among the entry's events
+     */
+    private record Changes<R>(R first, R last, List<Cause> causes, int event) {
+
+        static <R> Changes<R> of(Class<R> type, SeatEvent.Changed changed, int event) {
+            return new Changes<>(
+                    type.cast(changed.before().orElse(changed.record())),
+                    type.cast(changed.record()),
+                    List.of(changed.cause()),
+                    event);
+        }
+
+        Changes<R> then(Changes<R> next) {
+            return new Changes<>(
+                    first,
+                    next.last,
+                    Stream.concat(causes.stream(), next.causes.stream()).toList(),
+                    next.event);
+        }
+
+        boolean has(Cause cause) {
+            return causes.contains(cause);
+        }
+    }
+
+    /** Returns the notices by the positions of their events, which count from 0. */
+    static SortedMap<Integer, PersonalNotice> of(OutboxEntry entry) {
+        var found = new LoanNotices(entry);
+        for (int event = 0; event < entry.events().size(); event++) {
+            if (entry.events().get(event) instanceof SeatEvent.Changed changed) {
+                found.collect(changed, event);
+            }
+        }
+        found.applications.values().forEach(found::tellApplicant);
+        found.loans.values().forEach(found::tellHolder);
+        return found.notices;
+    }
+
+    private void collect(SeatEvent.Changed changed, int event) {
+        if (changed.record() instanceof Application application) {
+            applications.merge(application.number(), Changes.of(Application.class, changed, event), Changes::then);
+        } else if (changed.record() instanceof Loan loan) {
+            loans.merge(loan.number(), Changes.of(Loan.class, changed, event), Changes::then);
+        }
+    }
+
+    /** The notice also covers the application's loan, so that loan gets none of its own. */
+    private void tellApplicant(Changes<Application> changes) {
+        Application.Award before = changes.first().award();
+        Application after = changes.last();
+        step(changes).ifPresent(step -> {
+            Optional<Loan> loan = Optional.ofNullable(
+                            loans.remove(Math.max(before.loan(), after.award().loan())))
+                    .map(Changes::last);
+            int place = after.hasPlace() ? after.award().place() : before.place();
+            tell(changes.event(), new LoanNews(step, Optional.of(after), loan, place));
+        });
+    }
+
+    private static Optional<Step> step(Changes<Application> changes) {
+        return switch (changes.causes().getLast()) {
+            case APPLIED,
+                    WISHES_CHANGED,
+                    APPLICATION_WITHDRAWN,
+                    APPLICATION_LISTED,
+                    APPLICATION_WAITS,
+                    PLACE_ACCEPTED,
+                    PLACE_IMPROVED,
+                    PLACE_LOST ->
+                Optional.of(Step.valueOf(changes.causes().getLast().name()));
+            case PLACE_OFFERED -> Optional.of(changes.has(Cause.PLACE_LOST) ? Step.PLACE_REPLACED : Step.PLACE_OFFERED);
+            case PLACE_KEPT -> Optional.of(Step.PLACE_ACCEPTED).filter(any -> changes.has(Cause.PLACE_ACCEPTED));
+            case APPLICATION_LEFT ->
+                leaving(changes.first(), changes.last().leaving().orElseThrow());
+            default -> Optional.empty();
+        };
+    }
+
+    private static Optional<Step> leaving(Application before, Application.Leaving leaving) {
+        return switch (leaving.why()) {
+            case DECLINED -> Optional.of(leaving.afterRound() == 0 ? Step.APPLICATION_WITHDRAWN : Step.LINE_LEFT);
+            case LAPSED -> Optional.of(Step.OFFER_LAPSED);
+            case GAVE_BACK, GAVE_BACK_AT_DESK -> Optional.of(Step.LOAN_GIVEN_BACK);
+            case REMOVED -> Optional.of(before.award().loan() == 0 ? Step.TICKET_REMOVED : Step.LOAN_ENDED);
+            case CANCELLED -> Optional.of(Step.ALLOCATION_CANCELLED);
+            case ERASED -> Optional.empty();
+        };
+    }
+
+    private void tellHolder(Changes<Loan> changes) {
+        Loan loan = changes.last();
+        loanStep(changes)
+                .ifPresent(step ->
+                        tell(changes.event(), new LoanNews(step, Optional.empty(), Optional.of(loan), loan.place())));
+    }
+
+    private Optional<Step> loanStep(Changes<Loan> changes) {
+        Loan loan = changes.last();
+        Cause cause = changes.causes().getLast();
+        return switch (cause) {
+            case LOAN_MADE, LOAN_EXTENDED -> Optional.of(Step.valueOf(cause.name()));
+            case LOAN_ENDED -> Optional.of(isGivenBack(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
+            case LOAN_ENDS_SOON -> Optional.of(Step.LOAN_ENDS_SOON).filter(any -> !loan.isOver(entry.stamp()));
+            case KEY_GIVEN -> Optional.of(loan.key().isCode() ? Step.CODE_GIVEN : Step.KEY_GIVEN);
+            // Staff change a code without its holder.
+            case KEY_RETURNED, KEY_LOST ->
+                Optional.of(Step.valueOf(cause.name()))
+                        .filter(any -> !loan.key().isCode());
+            case KEY_REMINDED -> Optional.of(Step.KEY_OVERDUE);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Staff who end a loan against the holder's will must give a reason. */
+    private boolean isGivenBack(Changes<Loan> ended) {
+        return entry.actor().user().equals(ended.last().user())
+                || entry.actor().reason().isBlank()
+                || ended.has(Cause.KEY_RETURNED);
+    }
+
+    private void tell(int event, LoanNews news) {
+        if (!news.user().equals(LoanRecord.NOBODY)) {
+            var id = new NoticeId(entry.position().index(), event + 1);
+            String reason = WITH_REASON.contains(news.step()) ? entry.actor().reason() : "";
+            notices.put(event, PersonalNotice.of(id, entry.stamp(), news, reason));
+        }
+    }
+}

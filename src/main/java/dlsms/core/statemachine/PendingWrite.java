@@ -1,0 +1,115 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.codec.EventCodec;
+import dlsms.core.rules.Decision;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.RememberedRequest;
+import dlsms.core.storage.SeatRecords;
+import dlsms.core.storage.StateChange;
+import dlsms.engine.raft.LogPosition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.zip.CRC32C;
+
+/** The changes of the current call's entries that aren't on the disk yet. Confined to the main loop's thread. */
+final class PendingWrite {
+
+    private final List<StateChange.EntryEvents> events = new ArrayList<>();
+    private final List<Reservation> forgotten = new ArrayList<>();
+    private final List<SeatEvent.MessagesChanged> messages = new ArrayList<>();
+    private final SortedMap<ReservationId, Reservation> past = new TreeMap<>();
+    private final SortedSet<ReservationId> deleted = new TreeSet<>();
+    private final List<DayTotals> totals = new ArrayList<>();
+    private long eventsHash;
+
+    /** @param eventsHash of all events before */
+    PendingWrite(long eventsHash) {
+        this.eventsHash = eventsHash;
+    }
+
+    void happened(LogPosition position, long stampMicros, Actor actor, Decision decision) {
+        List<SeatEvent> told = new ArrayList<>(decision.events().size());
+        for (SeatEvent event : decision.events()) {
+            if (event.isInOutbox()) {
+                told.add(event);
+            } else if (event instanceof SeatEvent.MessagesChanged changed) {
+                messages.add(changed);
+            } else if (event instanceof NamesEvent.TotalsAdded added) {
+                totals.addAll(added.totals());
+            }
+        }
+        if (told.isEmpty()) {
+            return;
+        }
+        var entry = StateChange.EntryEvents.of(told, EventCodec.encode(position, stampMicros, actor, told));
+        events.add(entry);
+        eventsHash = rolled(eventsHash, entry.encoded());
+        for (SeatEvent event : told) {
+            ended(event).ifPresent(reservation -> past.put(reservation.id(), reservation));
+            if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
+                drop(dropped);
+            } else if (event instanceof NamesEvent.NamesDropped dropped) {
+                drop(dropped.records());
+            }
+        }
+    }
+
+    // Reservations that this batch deletes must not be written to the history.
+    private void drop(List<Reservation> dropped) {
+        dropped.forEach(reservation -> deleted.add(reservation.id()));
+        forgotten.removeIf(reservation -> deleted.contains(reservation.id()));
+    }
+
+    /** Records reservations that move from the state to the history. */
+    void forgot(List<Reservation> reservations) {
+        forgotten.addAll(reservations);
+        reservations.forEach(reservation -> past.put(reservation.id(), reservation));
+    }
+
+    /** Finds a past reservation as if these entries were on the disk already. */
+    Optional<Reservation> past(ReservationId id, SeatRecords records) {
+        return deleted.contains(id)
+                ? Optional.empty()
+                : Optional.ofNullable(past.get(id)).or(() -> records.past(id));
+    }
+
+    /** Returns what has to be written. */
+    StateChange change(AppliedState applied, List<RememberedRequest> requests, long requestsKeptFrom) {
+        return new StateChange(applied, events, forgotten, messages, totals, requests, requestsKeptFrom);
+    }
+
+    List<StateChange.EntryEvents> events() {
+        return events;
+    }
+
+    long eventsHash() {
+        return eventsHash;
+    }
+
+    // A completed reservation stays in the state for a day, and moves to the history then.
+    private static Optional<Reservation> ended(SeatEvent event) {
+        return event.changed()
+                .map(SeatEvent.Changed::record)
+                .filter(record -> record instanceof Reservation reservation
+                        && !reservation.status().blocks())
+                .map(Reservation.class::cast);
+    }
+
+    private static long rolled(long hash, byte[] encoded) {
+        var crc = new CRC32C();
+        crc.update(encoded, 0, encoded.length);
+        long mixed = (hash ^ crc.getValue() ^ ((long) encoded.length << 32)) * 0x9E3779B97F4A7C15L;
+        return mixed ^ (mixed >>> 29);
+    }
+}

@@ -1,0 +1,302 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.Outbox;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * What happened to people and was not done by themselves, as this node's outbox has it. Reads the disk: any thread but
+ * the loop's.
+ */
+public final class PersonalNotices {
+
+    private static final int ENTRIES_MAX = 5_000;
+    private static final long BYTES_MAX = 4L << 20;
+
+    private final Outbox outbox;
+
+    public PersonalNotices(Outbox outbox) {
+        this.outbox = outbox;
+    }
+
+    /**
+     * The notices of some entries.
+     *
+     * @param through the index of the last entry
+     * @param missed the number of requested entries that the outbox no longer has
+     */
+    public record Batch(List<PersonalNotice> notices, long through, long missed) {}
+
+    /** The notices of the next entries after {@code index}. Entries that the outbox has dropped are skipped. */
+    public Batch after(long index) {
+        return after(index, Optional.empty());
+    }
+
+    /** Also those that only messages tell. @param hearOfOwn users who want to hear what they have done themselves */
+    public Batch forMessages(long index, Predicate<UserId> hearOfOwn) {
+        return after(index, Optional.of(hearOfOwn));
+    }
+
+    /** @param forMessages absent if only the pages tell the notices */
+    private Batch after(long index, Optional<Predicate<UserId>> forMessages) {
+        Outbox.Batch batch = outbox.after(index, ENTRIES_MAX, BYTES_MAX);
+        List<PersonalNotice> notices = new ArrayList<>();
+        for (OutboxEntry entry : batch.entries()) {
+            Map<Integer, PersonalNotice> ofLoans = LoanNotices.of(entry);
+            for (int i = 0; i < entry.events().size(); i++) {
+                var id = new NoticeId(entry.position().index(), i + 1);
+                SeatEvent event = entry.events().get(i);
+                notice(entry, event, id)
+                        .or(() -> forMessages.flatMap(hearOfOwn -> event.changed()
+                                .flatMap(changed ->
+                                        offerOver(entry, changed, id).or(() -> own(entry, changed, id, hearOfOwn)))))
+                        .ifPresent(notices::add);
+                Optional.ofNullable(ofLoans.get(i))
+                        .filter(notice -> forMessages.isPresent()
+                                || notice.loan().orElseThrow().step().isOnPages())
+                        .ifPresent(notices::add);
+            }
+            notices.addAll(GuestNotices.of(entry));
+        }
+        return new Batch(notices, batch.through(), batch.after() - index);
+    }
+
+    private static Optional<PersonalNotice> notice(OutboxEntry entry, SeatEvent event, NoticeId id) {
+        return switch (event) {
+            case SeatEvent.WaiterNotified told -> Optional.of(seatFree(entry, told, id));
+            case SeatEvent.Changed changed
+            when changed.record() instanceof Reservation reservation ->
+                kind(changed, !entry.actor().user().equals(reservation.user()))
+                        .map(kind -> ofReservation(entry, reservation, kind, id));
+            case SeatEvent.Changed changed when changed.cause() == Cause.NO_SHOW_COUNTED -> paused(entry, changed, id);
+            case SeatEvent.Changed changed when changed.cause() == Cause.OFFER_OVER -> waitsOn(entry, changed, id);
+            case SeatEvent.Changed changed
+            when changed.cause() == Cause.WAIT_HOPELESS ->
+                Optional.of(ofWait(
+                        entry,
+                        changed,
+                        id,
+                        changed.after().isPresent()
+                                ? PersonalNotice.Kind.CLOSED_THEN
+                                : PersonalNotice.Kind.WAIT_ENDED));
+            case SeatEvent.Changed changed
+            when changed.cause() == Cause.WAITLIST_LEFT && isTakenOff(entry, (WaitlistEntry) changed.record()) ->
+                Optional.of(ofWait(entry, changed, id, PersonalNotice.Kind.TAKEN_OFF_WAITLIST));
+            case SeatEvent.Changed changed
+            when changed.record() instanceof User user -> account(entry, changed, user, id);
+            default -> Optional.empty();
+        };
+    }
+
+    private static PersonalNotice seatFree(OutboxEntry entry, SeatEvent.WaiterNotified told, NoticeId id) {
+        return new PersonalNotice(
+                id,
+                told.entry().user(),
+                PersonalNotice.Kind.SEAT_FREE,
+                entry.stamp(),
+                Optional.empty(),
+                Optional.of(told.seat()),
+                Optional.empty(),
+                Optional.of(told.entry().created()),
+                told.message(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static PersonalNotice ofReservation(
+            OutboxEntry entry, Reservation reservation, PersonalNotice.Kind kind, NoticeId id) {
+        boolean endedByTime = switch (kind) {
+            case NO_SHOW, STAYED_AWAY, NOT_CONFIRMED, NOT_APPROVED -> true;
+            default -> false;
+        };
+        return new PersonalNotice(
+                id,
+                reservation.user(),
+                kind,
+                entry.stamp(),
+                Optional.of(reservation),
+                Optional.of(reservation.seat()),
+                Optional.empty(),
+                Optional.empty(),
+                endedByTime ? "" : entry.actor().reason(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    private static Optional<PersonalNotice> account(
+            OutboxEntry entry, SeatEvent.Changed changed, User after, NoticeId id) {
+        boolean wasBlocked = changed.before()
+                .filter(before -> before instanceof User user && user.standing().blocked())
+                .isPresent();
+        Optional<PersonalNotice.Kind> kind = switch (changed.cause()) {
+            case PASSWORD_SET ->
+                Optional.of(PersonalNotice.Kind.PASSWORD_SET)
+                        .filter(any -> !entry.actor().user().equals(after.id()));
+            case ACCOUNT_ENDS -> Optional.of(PersonalNotice.Kind.ACCOUNT_ENDS);
+            case USER_CHANGED ->
+                Optional.of(wasBlocked ? PersonalNotice.Kind.UNBLOCKED : PersonalNotice.Kind.BLOCKED)
+                        .filter(any -> wasBlocked != after.standing().blocked());
+            default -> Optional.empty();
+        };
+        return kind.map(found -> new PersonalNotice(
+                id,
+                after.id(),
+                found,
+                entry.stamp(),
+                Optional.empty(),
+                Optional.empty(),
+                after.life().ends().filter(any -> found == PersonalNotice.Kind.ACCOUNT_ENDS),
+                Optional.empty(),
+                entry.actor().reason(),
+                Optional.empty(),
+                Optional.empty()));
+    }
+
+    private static Optional<PersonalNotice.Kind> kind(SeatEvent.Changed changed, boolean byOthers) {
+        return switch (changed.cause()) {
+            case NO_SHOW -> Optional.of(PersonalNotice.Kind.NO_SHOW);
+            case STAYED_AWAY -> Optional.of(PersonalNotice.Kind.STAYED_AWAY);
+            case NOT_CONFIRMED, NOT_APPROVED, APPROVED, APPROVAL_REFUSED, GUEST_DECLINED, REPORTED_EMPTY ->
+                Optional.of(PersonalNotice.Kind.valueOf(changed.cause().name()));
+            case GUEST_CONFIRMED ->
+                Optional.of(PersonalNotice.Kind.GUESTS_CONFIRMED).filter(any -> GuestNotices.completes(changed));
+            case RESERVED -> Optional.of(PersonalNotice.Kind.RESERVED).filter(any -> byOthers);
+            case CANCELLED -> Optional.of(PersonalNotice.Kind.CANCELLED).filter(any -> byOthers);
+            case EXTENDED, SHORTENED, ENDED ->
+                Optional.of(PersonalNotice.Kind.CHANGED).filter(any -> byOthers);
+            // Of the two reservations the new one says where to go.
+            case MOVED ->
+                Optional.of(PersonalNotice.Kind.MOVED)
+                        .filter(any -> byOthers && changed.before().isEmpty());
+            default -> Optional.empty();
+        };
+    }
+
+    /** Tells of an offer whose time has run out. Other notices tell of one that staff have ended early. */
+    private static Optional<PersonalNotice> offerOver(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
+        return changed.before()
+                .filter(any -> changed.cause() == Cause.OFFER_OVER)
+                .flatMap(before -> ((WaitlistEntry) before).offer())
+                .filter(offer -> !offer.until().isAfter(entry.stamp()))
+                .map(offer -> new PersonalNotice(
+                        id,
+                        ((WaitlistEntry) changed.record()).user(),
+                        PersonalNotice.Kind.OFFER_OVER,
+                        entry.stamp(),
+                        Optional.empty(),
+                        Optional.of(offer.seat()),
+                        Optional.of(offer.until()),
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    /** Tells users what they have done with their reservations, for their calendars. */
+    private static Optional<PersonalNotice> own(
+            OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, Predicate<UserId> hearOfOwn) {
+        return changed.record() instanceof Reservation reservation
+                        && entry.actor().user().equals(reservation.user())
+                        && hearOfOwn.test(reservation.user())
+                ? ownKind(changed).map(kind -> ofReservation(entry, reservation, kind, id))
+                : Optional.empty();
+    }
+
+    private static Optional<PersonalNotice.Kind> ownKind(SeatEvent.Changed changed) {
+        return switch (changed.cause()) {
+            case RESERVED -> Optional.of(PersonalNotice.Kind.OWN_RESERVED);
+            case EXTENDED, SHORTENED -> Optional.of(PersonalNotice.Kind.OWN_CHANGED);
+            case CANCELLED -> Optional.of(PersonalNotice.Kind.OWN_CANCELLED);
+            // The new reservation takes over the old one's entry in the calendar.
+            case MOVED ->
+                Optional.of(PersonalNotice.Kind.OWN_RESERVED)
+                        .filter(any -> changed.before().isEmpty());
+            default -> Optional.empty();
+        };
+    }
+
+    /** Where time has ended the offer, the user knew until when it was. */
+    private static Optional<PersonalNotice> waitsOn(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
+        var before = (WaitlistEntry) changed.before().orElseThrow();
+        var after = (WaitlistEntry) changed.record();
+        return before.offer()
+                .filter(offer -> after.notified().isEmpty() && !endsWait(entry, after))
+                .map(offer -> new PersonalNotice(
+                        id,
+                        after.user(),
+                        PersonalNotice.Kind.WAITS_ON,
+                        entry.stamp(),
+                        Optional.empty(),
+                        Optional.of(offer.seat()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        entry.actor().reason(),
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    /** Then one notice is enough. */
+    private static boolean endsWait(OutboxEntry entry, WaitlistEntry waiting) {
+        return entry.events().stream()
+                .flatMap(event -> event.changed().stream())
+                .anyMatch(changed -> changed.cause() == Cause.WAIT_HOPELESS
+                        && changed.record().number() == waiting.number());
+    }
+
+    private static boolean isTakenOff(OutboxEntry entry, WaitlistEntry waited) {
+        return waited.notified().isEmpty() && !entry.actor().user().equals(waited.user());
+    }
+
+    private static PersonalNotice ofWait(
+            OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, PersonalNotice.Kind kind) {
+        var waited = (WaitlistEntry) changed.record();
+        return new PersonalNotice(
+                id,
+                waited.user(),
+                kind,
+                entry.stamp(),
+                Optional.empty(),
+                waited.seat(),
+                Optional.empty(),
+                Optional.empty(),
+                entry.actor().reason(),
+                waited.desired().map(from -> new Slot(from, waited.end().orElse(from))),
+                Optional.empty());
+    }
+
+    private static Optional<PersonalNotice> paused(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
+        User user = (User) changed.record();
+        Optional<Instant> until = user.standing().pausedUntil().filter(moment -> moment.isAfter(entry.stamp()));
+        boolean isNew = changed.before()
+                .filter(before -> before instanceof User known
+                        && known.standing().pausedUntil().equals(until))
+                .isEmpty();
+        return until.filter(any -> isNew)
+                .map(moment -> new PersonalNotice(
+                        id,
+                        user.id(),
+                        PersonalNotice.Kind.PAUSED,
+                        entry.stamp(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(moment),
+                        Optional.empty(),
+                        "",
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+}

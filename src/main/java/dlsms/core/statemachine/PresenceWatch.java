@@ -1,0 +1,61 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the facts about presence that are read outside the loop. The times at which screens were seen are no part of
+ * the state: each node takes them from the log, and forgets them when it stops. It is changed on the loop's thread, and
+ * any thread may read it.
+ */
+public final class PresenceWatch {
+
+    private final Map<Scope, Instant> screensSeen = new ConcurrentHashMap<>();
+    private volatile boolean isNeeded;
+    private volatile long suspendedAreas;
+
+    PresenceWatch() {}
+
+    void applied(SeatCommand command, Instant stamp, SeatState state) {
+        if (command instanceof PresenceCommand.SeeScreen(Scope place)) {
+            screensSeen.put(place, stamp);
+            load(state);
+        } else if (command instanceof PresenceCommand.SuspendPresence
+                || command instanceof SeatCommand.SetBookingRules) {
+            load(state);
+        }
+    }
+
+    void load(SeatState state) {
+        isNeeded = state.rules().isSet(BookingRule.PRESENCE);
+        suspendedAreas = state.places().suspended().size();
+    }
+
+    /** Whether the rule of presence is set for any place. */
+    public boolean isNeeded() {
+        return isNeeded;
+    }
+
+    /** The number of areas that need no code, because their screens are off. */
+    public long suspendedAreas() {
+        return suspendedAreas;
+    }
+
+    /** When a screen of the place, or of its whole branch, last fetched a code. */
+    public Optional<Instant> screenSeen(Scope place) {
+        return Stream.of(place, new Scope(place.branch(), ""))
+                .map(screensSeen::get)
+                .filter(Objects::nonNull)
+                .max(Comparator.naturalOrder());
+    }
+}

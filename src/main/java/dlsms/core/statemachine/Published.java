@@ -1,0 +1,17 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Webhook;
+import dlsms.core.storage.AppliedState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The part of the state that other threads may read, as of the last entry that was applied. */
+record Published(
+        AppliedState applied,
+        Optional<Instant> nextDue,
+        Optional<Instant> nextDrop,
+        Optional<Cluster> cluster,
+        int messages,
+        List<Webhook> webhooks) {}

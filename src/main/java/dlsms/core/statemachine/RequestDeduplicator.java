@@ -1,0 +1,158 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.LatestTimeReset;
+import dlsms.core.storage.RememberedRequest;
+import dlsms.core.storage.SeatRecords;
+import dlsms.engine.raft.LogPosition;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Applies each request only once: if it is repeated within a day, the first answer is returned. The day is measured by
+ * the time stamps in the log, so all nodes give the same answers, even after a restart. Only for the main loop's
+ * thread.
+ */
+final class RequestDeduplicator {
+
+    static final long SECONDS_KEPT = 86_400;
+
+    /** The most requests that are remembered, in about 20 bytes of memory each. Further ones are refused. */
+    static final int REQUEST_IDS_MAX = 4_000_000;
+
+    private static final int COMMAND_HASH_BYTES = 16;
+
+    private final SeatRecords records;
+    private final int max;
+    private final RequestTable table = new RequestTable();
+    private final MessageDigest sha256 = sha256();
+
+    // Applied, but not yet on disk.
+    private final SortedMap<Long, RememberedRequest> unwritten = new TreeMap<>();
+
+    RequestDeduplicator(SeatRecords records, int max) {
+        this.records = records;
+        this.max = max;
+    }
+
+    /** Requests before the state's time was set back count as stamped at the new time, if their stamp is later. */
+    void timeSetBack(LatestTimeReset setBack) {
+        table.timeSetBack(setBack);
+    }
+
+    /** Loads the requests that the disk remembers, as of {@code nowMicros}. */
+    void load(long nowMicros) {
+        records.loadRequests(table::add);
+        table.forget(nowMicros, SECONDS_KEPT);
+    }
+
+    /**
+     * Applies the request by {@code apply}, unless it is a repetition. Refuses a request id that was used for another
+     * command. Stamps never decrease, except after {@link #timeSetBack}.
+     *
+     * @param encoded the request as it stands in the log
+     */
+    SeatAnswer once(
+            Request request, byte[] encoded, LogPosition position, long stampMicros, Supplier<SeatAnswer> apply) {
+        table.forget(stampMicros, SECONDS_KEPT);
+        int actor = request.actor().user().value();
+        int hash = hash(actor, request.requestId());
+        byte[] commandHash = commandHash(encoded, request.command());
+        Optional<RememberedRequest> first = find(hash, actor, request.requestId());
+        if (first.isPresent()) {
+            RememberedRequest before = first.get();
+            return Arrays.equals(before.commandHash(), commandHash)
+                    ? SeatAnswer.decode(before.answer())
+                    : new SeatAnswer(Refusal.REQUEST_ID_REUSED.rejected(), position);
+        }
+        if (table.size() >= max) {
+            return new SeatAnswer(Refusal.limitReached("requestIdsMax", max), position);
+        }
+        SeatAnswer answer = apply.get();
+        var user = request.actor().user();
+        unwritten.put(
+                position.index(),
+                new RememberedRequest(
+                        user, request.requestId(), hash, commandHash, answer.encoded(), position, stampMicros));
+        table.add(hash, position.index(), stampMicros);
+        return answer;
+    }
+
+    /** Old answers say who sat where, so they go with the names, also if no other request comes. */
+    void applied(SeatCommand command, long stampMicros) {
+        if (command instanceof NamesCommand.DropNames) {
+            table.forget(stampMicros, SECONDS_KEPT);
+        }
+    }
+
+    /** Returns the answer that this user's request with this id got, if it is still remembered. */
+    Optional<SeatAnswer> answerTo(UserId user, String requestId) {
+        return find(hash(user.value(), requestId), user.value(), requestId)
+                .map(request -> SeatAnswer.decode(request.answer()));
+    }
+
+    private Optional<RememberedRequest> find(int hash, int actor, String requestId) {
+        OptionalLong found = table.find(hash, index -> isOf(at(index), actor, requestId));
+        return found.isPresent() ? Optional.of(at(found.getAsLong())) : Optional.empty();
+    }
+
+    private static boolean isOf(RememberedRequest request, int actor, String requestId) {
+        return request.actor().value() == actor && request.requestId().equals(requestId);
+    }
+
+    private RememberedRequest at(long index) {
+        RememberedRequest request = unwritten.get(index);
+        return request != null
+                ? request
+                : records.request(index)
+                        .orElseThrow(() -> new IllegalStateException("request of entry " + index + " is not on disk"));
+    }
+
+    /** The requests that aren't on the disk yet. */
+    List<RememberedRequest> unwritten() {
+        return List.copyOf(unwritten.values());
+    }
+
+    /** Records that the requests returned by {@link #unwritten} are on the disk now. */
+    void written() {
+        unwritten.clear();
+    }
+
+    /** Returns the index of the oldest remembered request, or {@code none} if there is none. */
+    long keptFrom(long none) {
+        return table.oldestIndex().orElse(none);
+    }
+
+    // With a simpler hash, callers could choose ids that collide, and each search would compare all of them.
+    private int hash(int actor, String requestId) {
+        sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(actor).array());
+        return ByteBuffer.wrap(sha256.digest(requestId.getBytes(StandardCharsets.UTF_8)))
+                .getInt();
+    }
+
+    private byte[] commandHash(byte[] encoded, SeatCommand command) {
+        return Arrays.copyOf(sha256.digest(CommandCodec.identity(encoded, command)), COMMAND_HASH_BYTES);
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

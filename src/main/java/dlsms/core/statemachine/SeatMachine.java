@@ -1,0 +1,404 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.Request;
+import dlsms.core.rules.Decision;
+import dlsms.core.rules.SeatRules;
+import dlsms.core.rules.SpanOffers;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.UpgradeHold;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.AppliedState;
+import dlsms.core.storage.LatestTimeReset;
+import dlsms.core.storage.SeatRecords;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.node.DiskException;
+import dlsms.engine.node.StateMachine;
+import dlsms.engine.node.StateReport;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogPosition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Applies committed entries to the seats, exactly once. Confined to the main loop's thread unless a method says
+ * otherwise.
+ */
+public final class SeatMachine implements StateMachine {
+
+    private final SeatRecords records;
+    private final Policy policy;
+    private final int requestIdsMax;
+    private final SeatRules rules;
+    private SeatState state;
+    private RequestDeduplicator requestIds;
+    private DropDue dropDue;
+    private AppliedState applied;
+    private LatestTimeReset setBack;
+    private PendingWrite changes;
+    private BranchVersions versions;
+    private final HashMarks marks = new HashMarks();
+    private final UserRoles roles = new UserRoles();
+    private final AccountWatch accounts = new AccountWatch();
+    private final PresenceWatch presence = new PresenceWatch();
+    private final History history;
+    private volatile Published published;
+    private final AtomicReference<UpgradeHold> upgradeHoldHeard = new AtomicReference<>(UpgradeHold.NONE);
+    private final List<Runnable> whenChanged = new CopyOnWriteArrayList<>();
+
+    /** Loads the state from the records. @throws CorruptDataException if they can't be read */
+    public SeatMachine(SeatRecords records, Policy policy) {
+        this(records, policy, RequestDeduplicator.REQUEST_IDS_MAX);
+    }
+
+    SeatMachine(SeatRecords records, Policy policy, int requestIdsMax) {
+        this.records = records;
+        this.policy = policy;
+        this.requestIdsMax = requestIdsMax;
+        this.history =
+                new History(records, () -> published.applied().retention().names());
+        this.rules = new SeatRules(policy, this::pastSoFar);
+        reload();
+    }
+
+    /**
+     * Replaces the state in memory with the one in the records.
+     *
+     * @throws CorruptDataException if they can't be read
+     */
+    @Override
+    public void reload() {
+        // The larger part is let go of first, so that it is not there twice. Readers keep the old state until the new
+        // one is whole.
+        requestIds = new RequestDeduplicator(records, requestIdsMax);
+        var loaded = new SeatState(policy);
+        AppliedState loadedTo = records.load(loaded);
+        setBack = loadedTo.setBack();
+        requestIds.timeSetBack(setBack);
+        requestIds.load(loadedTo.stampMicros());
+        state = loaded;
+        applied = loadedTo;
+        changes = new PendingWrite(applied.eventsHash());
+        dropDue = new DropDue();
+        versions = new BranchVersions(applied.position().index());
+        marks.forget();
+        history.changes();
+        accounts.load(state);
+        roles.load(state.users());
+        presence.load(state);
+        publish();
+        whenChanged.forEach(Runnable::run);
+    }
+
+    /**
+     * Writes the changes of all entries in one batch, together with the last entry's index.
+     *
+     * @throws CorruptDataException if an entry holds no valid command
+     * @throws DiskException if the batch can't be written; the changes stay in memory until {@link #reload}
+     */
+    @Override
+    public List<AppliedProposal> apply(List<LogEntry> committed) {
+        if (committed.isEmpty()) {
+            return List.of();
+        }
+        var answers = new ArrayList<AppliedProposal>(committed.size());
+        for (LogEntry entry : committed) {
+            answers.add(new AppliedProposal(entry.position(), apply(entry)));
+        }
+        boolean happened = !changes.events().isEmpty();
+        try {
+            write();
+        } catch (DiskException e) {
+            // The changes are in memory although the write failed, so readers must see the matching index.
+            published = published(published.nextDrop());
+            throw e;
+        }
+        publish();
+        if (happened) {
+            whenChanged.forEach(Runnable::run);
+        }
+        return answers;
+    }
+
+    private SeatAnswer apply(LogEntry entry) {
+        LogPosition position = entry.position();
+        if (position.index() != applied.position().index() + 1) {
+            throw new IllegalStateException("entry " + entry + " can't be applied after " + applied.position());
+        }
+        // A new leader's time may be a little behind the old one's. Only an operator can set the state's time back.
+        long stampMicros = Math.max(applied.stampMicros(), entry.stampMicros());
+        SeatAnswer answer = switch (entry.kind()) {
+            case NOOP, MEMBERS -> new SeatAnswer(new Outcome.Done(), position);
+            case COMMAND -> apply(entry, decode(entry), stampMicros);
+        };
+        takeUpgradeHold(position.index());
+        applied = new AppliedState(
+                position,
+                setBack.index() == position.index() ? setBack.stampMicros() : stampMicros,
+                changes.eventsHash(),
+                state.lastIds(),
+                state.retention(),
+                state.level(),
+                state.upgradeHold(),
+                setBack);
+        marks.applied(applied);
+        return answer;
+    }
+
+    // A hold from a later entry waits until then, so that all nodes decide the entries before it alike.
+    private void takeUpgradeHold(long index) {
+        UpgradeHold heard = upgradeHoldHeard.get();
+        if (heard.index() <= index) {
+            state.restore(heard);
+        }
+    }
+
+    private static Request decode(LogEntry entry) {
+        try {
+            return CommandCodec.decode(entry.command());
+        } catch (CorruptDataException e) {
+            throw new CorruptDataException("log entry " + entry.index() + ": " + e.getMessage(), e);
+        }
+    }
+
+    private SeatAnswer apply(LogEntry entry, Request request, long stampMicros) {
+        LogPosition position = entry.position();
+        List<Reservation> forgotten = state.forget(Micros.toInstant(stampMicros));
+        changes.forgot(forgotten);
+        versions.left(position.index(), forgotten, state);
+        return request.requestId().isEmpty()
+                ? decide(request, position, stampMicros)
+                : requestIds.once(
+                        request, entry.command(), position, stampMicros, () -> decide(request, position, stampMicros));
+    }
+
+    private SeatAnswer decide(Request request, LogPosition position, long stampMicros) {
+        Instant stamp = Micros.toInstant(stampMicros);
+        Actor actor = rules.withRights(state, request.actor(), request.command());
+        Decision decision = SpanOffers.apply(
+                state,
+                stamp,
+                rules.decide(state, actor, stamp, request.command()),
+                event -> happens(position.index(), event));
+        requestIds.applied(request.command(), stampMicros);
+        changes.happened(position, stampMicros, actor, decision);
+        presence.applied(request.command(), stamp, state);
+        return new SeatAnswer(decision.outcome(), position);
+    }
+
+    private void happens(long index, SeatEvent event) {
+        versions.happens(index, event, state);
+        state.apply(event);
+        event.changed().ifPresent(accounts::happens);
+        event.changed().ifPresent(roles::happens);
+        UpgradeHold.of(index, event).ifPresent(state::restore);
+        if (event instanceof SeatEvent.TimeSetBack(Instant before, Instant now)) {
+            setBack = new LatestTimeReset(index, Micros.of(now));
+            requestIds.timeSetBack(setBack);
+        } else if (event instanceof NamesEvent) {
+            history.changes();
+        }
+    }
+
+    private void write() {
+        long keptFrom = requestIds.keptFrom(applied.position().index() + 1);
+        records.write(changes.change(applied, requestIds.unwritten(), keptFrom));
+        requestIds.written();
+        changes = new PendingWrite(applied.eventsHash());
+    }
+
+    private void publish() {
+        accounts.publish(state);
+        state.loans().prepareOrders();
+        published = published(dropDue.of(state, this::pastSoFar));
+    }
+
+    private Published published(Optional<Instant> nextDrop) {
+        return new Published(
+                applied,
+                state.nextDue(),
+                nextDrop,
+                state.cluster(),
+                state.messages().size(),
+                state.messages().webhooks());
+    }
+
+    /** The numbers in the rules. Any thread. */
+    public Policy policy() {
+        return policy;
+    }
+
+    @Override
+    public long appliedIndex() {
+        return published.applied().position().index();
+    }
+
+    @Override
+    public boolean knows(byte[] command) {
+        return CommandCodec.knows(command);
+    }
+
+    @Override
+    public StateReport report() {
+        AppliedState now = published.applied();
+        return new StateReport(
+                Level.NEWEST.number(),
+                now.level().number(),
+                now.position().index(),
+                upgradeHold().encoded(),
+                marks.with(now));
+    }
+
+    @Override
+    public void heard(StateReport report) {
+        upgradeHoldHeard.accumulateAndGet(UpgradeHold.decode(report.upgradeHold()), UpgradeHold::newer);
+    }
+
+    /** The cluster's level, as of {@link #appliedIndex}. Any thread. */
+    public Level level() {
+        return published.applied().level();
+    }
+
+    /** The newest hold that this node has applied or heard of from other nodes. Any thread. */
+    public UpgradeHold upgradeHold() {
+        return published.applied().upgradeHold().newer(upgradeHoldHeard.get());
+    }
+
+    /** Any thread. */
+    public PresenceWatch presence() {
+        return presence;
+    }
+
+    /** For queries on the loop's thread. */
+    public SeatState state() {
+        return state;
+    }
+
+    /** Returns the outcome of an earlier request, if its id is still remembered. For queries on the loop's thread. */
+    public Optional<Outcome> outcomeOf(UserId user, String requestId) {
+        return requestIds.answerTo(user, requestId).map(SeatAnswer::outcome);
+    }
+
+    /**
+     * Returns the index of an entry since which no seat or reservation of the branch has changed. Nodes of one cluster
+     * with the same version show the same seats as taken, except for seats that fall free as time passes. The version
+     * may decrease after a {@link #reload}. For queries on the loop's thread.
+     */
+    public long version(String branch) {
+        return versions.of(branch);
+    }
+
+    /** The version of all branches together. For queries on the loop's thread. */
+    public long version() {
+        return versions.newest();
+    }
+
+    /** The version of the seats themselves, without their reservations. For queries on the loop's thread. */
+    public long catalogueVersion() {
+        return versions.catalogue();
+    }
+
+    /**
+     * Runs {@code listener} on the loop's thread whenever there are new events on disk, and after a {@link #reload}.
+     * It must return at once and never throw. Any thread.
+     */
+    public void whenChanged(Runnable listener) {
+        whenChanged.add(listener);
+    }
+
+    /** The newest stamp applied: time as the state knows it. Any thread. */
+    public Instant now() {
+        return Micros.toInstant(published.applied().stampMicros());
+    }
+
+    /** When the next {@code Tick} has something to do. Any thread. */
+    public Optional<Instant> nextDue() {
+        return published.nextDue();
+    }
+
+    /** When the next {@code DropHistory} has something to do; absent where all is kept. Any thread. */
+    public Optional<Instant> nextDrop() {
+        return published.nextDrop();
+    }
+
+    /** Absent until the cluster's first command is applied. Any thread. */
+    public Optional<Cluster> cluster() {
+        return published.cluster();
+    }
+
+    /** How many messages to people wait to be sent. Any thread. */
+    public int messagesWaiting() {
+        return published.messages();
+    }
+
+    /** How many webhooks are switched off. Any thread. */
+    public long webhooksOff() {
+        return published.webhooks().stream().filter(each -> !each.isOn()).count();
+    }
+
+    /** The user's current role; absent if this node doesn't know the user yet. Any thread. */
+    public Optional<Role> roleOf(UserId user) {
+        return user.value() <= published.applied().lastIds().user() ? Optional.of(roles.of(user)) : Optional.empty();
+    }
+
+    /** Any thread. */
+    public UserRoles roles() {
+        return roles;
+    }
+
+    /** Any thread. */
+    public AccountWatch accounts() {
+        return accounts;
+    }
+
+    /** A reservation that is over, from the disk. Any thread; not from the loop's. */
+    public Optional<Reservation> past(ReservationId id) {
+        return records.past(id);
+    }
+
+    /** A user's reservations that are over, newest number first, at most {@code max}. Any thread; not the loop's. */
+    public List<Reservation> pastOf(UserId user, int max) {
+        return records.pastOf(user, max);
+    }
+
+    /** All users' reservations that are over, from the number {@code last} down. Any thread; not from the loop's. */
+    public List<Reservation> pastUpTo(ReservationId last, int max) {
+        return records.pastUpTo(last, max);
+    }
+
+    /** Any thread. */
+    public History history() {
+        return history;
+    }
+
+    @Override
+    public long oldBeforeMicros() {
+        return Micros.of(history.names().droppedBefore());
+    }
+
+    /** Rolling hash of all events applied so far, as of {@link #appliedIndex}. Any thread. */
+    public long eventsHash() {
+        return published.applied().eventsHash();
+    }
+
+    /** Finds a past reservation for the rules, also if the entry that ended it is not on disk yet. */
+    private Optional<Reservation> pastSoFar(ReservationId id) {
+        return id.value() < state.retention().next() ? Optional.empty() : changes.past(id, records);
+    }
+}

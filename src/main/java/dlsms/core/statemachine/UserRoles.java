@@ -1,0 +1,117 @@
+package dlsms.core.statemachine;
+
+import dlsms.core.seat.MessageChoices;
+import dlsms.core.seat.SeatEvent.Changed;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The role of each user, and when they have signed out everywhere, for any thread to read: each call needs both, and
+ * the main loop has other things to do. Also who wants messages about their own reservations, because the thread that
+ * makes messages looks at each reservation. Changed on the loop's thread only.
+ */
+public final class UserRoles {
+
+    /** Of all but students, by their numbers. Never changed: replaced as a whole, which is seldom. */
+    private volatile Map<Integer, Role> roles = Map.of();
+
+    private volatile Map<Integer, Instant> signedOut = new ConcurrentHashMap<>();
+
+    /** Those of them that have a password. */
+    private volatile Set<Integer> withPassword = Set.of();
+
+    private volatile Set<Integer> hearOfOwn = Set.of();
+
+    UserRoles() {}
+
+    void load(Collection<User> users) {
+        var known = new HashMap<Integer, Role>();
+        var out = new ConcurrentHashMap<Integer, Instant>();
+        for (User user : users) {
+            if (of(user) != Role.STUDENT) {
+                known.put(user.number(), of(user));
+            }
+            user.standing().signedOut().ifPresent(moment -> out.put(user.number(), moment));
+        }
+        roles = known;
+        signedOut = out;
+        withPassword = numbers(users, User::isStaffWithPassword);
+        hearOfOwn = numbers(users, UserRoles::hearsOfOwn);
+    }
+
+    private static Set<Integer> numbers(Collection<User> users, Predicate<User> which) {
+        return users.stream().filter(which).map(User::number).collect(Collectors.toSet());
+    }
+
+    private static boolean hearsOfOwn(User user) {
+        return !MessageChoices.of(user, MessageChoices.Group.RESERVATIONS).isEmpty();
+    }
+
+    void happens(Changed change) {
+        if (change.record() instanceof User user) {
+            Role role = change.after().isPresent() ? of(user) : Role.STUDENT;
+            if (role != of(user.id())) {
+                var changed = new HashMap<>(roles);
+                changed.put(user.number(), role);
+                changed.remove(user.number(), Role.STUDENT);
+                roles = changed;
+            }
+            boolean isThere = change.after().isPresent();
+            withPassword = changed(withPassword, user, isThere && user.isStaffWithPassword());
+            hearOfOwn = changed(hearOfOwn, user, isThere && hearsOfOwn(user));
+            if (isThere) {
+                user.standing().signedOut().ifPresent(moment -> signedOut.put(user.number(), moment));
+            } else {
+                signedOut.remove(user.number());
+            }
+        }
+    }
+
+    private static Set<Integer> changed(Set<Integer> before, User user, boolean isIn) {
+        if (before.contains(user.number()) == isIn) {
+            return before;
+        }
+        var changed = new HashSet<>(before);
+        changed.remove(user.number());
+        if (isIn) {
+            changed.add(user.number());
+        }
+        return changed;
+    }
+
+    private static Role of(User user) {
+        boolean isBranchStaff =
+                user.role() == Role.STUDENT && !user.standing().branches().isEmpty();
+        return isBranchStaff ? Role.BRANCH_STAFF : user.role();
+    }
+
+    Role of(UserId user) {
+        return roles.getOrDefault(user.value(), Role.STUDENT);
+    }
+
+    /** Whether the user has rights of staff and a password. */
+    public boolean hasPassword(UserId user) {
+        return withPassword.contains(user.value());
+    }
+
+    /** Whether the user wants messages about what they have reserved themselves. */
+    public boolean hearsOfOwn(UserId user) {
+        return hearOfOwn.contains(user.value());
+    }
+
+    /** When the user has signed out everywhere; absent: never, or this node doesn't know of it yet. */
+    public Optional<Instant> signedOut(UserId user) {
+        return Optional.ofNullable(signedOut.get(user.value()));
+    }
+}

@@ -1,0 +1,85 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.Levels;
+import dlsms.core.seat.KeptNames;
+import dlsms.core.seat.UpgradeHold;
+import dlsms.core.seat.state.LastIds;
+import dlsms.core.seat.state.Retention;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Micros;
+import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.AppliedRecord;
+import java.util.Optional;
+
+/** Encodes an {@link AppliedState} for the disk. */
+final class AppliedRecords {
+
+    private AppliedRecords() {}
+
+    /** Reads the newest applied state. */
+    static AppliedState read(RocksFolder database) {
+        return decode(database.get(ColumnFamily.META, MetaKey.APPLIED));
+    }
+
+    /** Returns {@link AppliedState#NONE} if there is no record. */
+    static AppliedState decode(Optional<byte[]> found) {
+        return found.map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))
+                .map(AppliedRecords::decode)
+                .orElse(AppliedState.NONE);
+    }
+
+    private static AppliedState decode(AppliedRecord record) {
+        return new AppliedState(
+                new LogPosition(record.getTerm(), record.getIndex()),
+                record.getStamp(),
+                record.getEventsHash(),
+                new LastIds(
+                        record.getLastUserId(),
+                        record.getLastSeatId(),
+                        record.getLastReservationId(),
+                        record.getLastWaitlistId()),
+                // Records written before retention existed have 0, which means that nothing has been dropped.
+                new Retention(
+                        record.getRetentionDays(),
+                        Math.max(1, record.getNextKeptReservationId()),
+                        new KeptNames(record.getKeepNamesDays(), Micros.toInstant(record.getNamesDroppedBefore()))),
+                Levels.decode(record.getLevel()),
+                UpgradeHold.decode(record.getUpgradeHold()),
+                new LatestTimeReset(record.getSetBackIndex(), record.getSetBackStamp()));
+    }
+
+    /**
+     * Above level 0 the first release must not read this record. It would ignore the level, and its state would then
+     * differ from the other nodes'.
+     */
+    static byte[] framed(AppliedRecord record) {
+        return record.getLevel() == Level.ZERO.number()
+                ? Frame.wrap(MetaKey.APPLIED, record.toByteArray())
+                : Frame.wrapBeyondFirstRelease(MetaKey.APPLIED, record.toByteArray());
+    }
+
+    static byte[] framed(AppliedState applied) {
+        return framed(encode(applied));
+    }
+
+    static AppliedRecord encode(AppliedState applied) {
+        return AppliedRecord.newBuilder()
+                .setIndex(applied.position().index())
+                .setTerm(applied.position().term())
+                .setStamp(applied.stampMicros())
+                .setEventsHash(applied.eventsHash())
+                .setLastUserId(applied.lastIds().user())
+                .setLastSeatId(applied.lastIds().seat())
+                .setLastReservationId(applied.lastIds().reservation())
+                .setLastWaitlistId(applied.lastIds().waitlist())
+                .setRetentionDays(applied.retention().days())
+                .setNextKeptReservationId(applied.retention().next())
+                .setKeepNamesDays(applied.retention().names().days())
+                .setNamesDroppedBefore(Micros.of(applied.retention().names().droppedBefore()))
+                .setLevel(applied.level().number())
+                .setUpgradeHold(applied.upgradeHold().encoded())
+                .setSetBackIndex(applied.setBack().index())
+                .setSetBackStamp(applied.setBack().stampMicros())
+                .build();
+    }
+}

@@ -1,0 +1,50 @@
+package dlsms.core.storage;
+
+import dlsms.core.seat.UpgradeHold;
+import dlsms.core.seat.state.LastIds;
+import dlsms.core.seat.state.Retention;
+import dlsms.core.seat.value.Level;
+import dlsms.engine.raft.LogPosition;
+
+/**
+ * How far the state has applied the log. Always written in the same batch as the changes that it covers.
+ *
+ * @param position last applied entry
+ * @param stampMicros newest time stamp seen, in microseconds since 1970; it only goes back through {@code setBack}
+ * @param eventsHash rolling hash of all events so far
+ * @param retention how long history is kept, and how much was already dropped
+ * @param level the cluster's level
+ * @param upgradeHold newest hold that this node knows; may differ between nodes
+ * @param setBack the last time that the state's time was set back
+ */
+public record AppliedState(
+        LogPosition position,
+        long stampMicros,
+        long eventsHash,
+        LastIds lastIds,
+        Retention retention,
+        Level level,
+        UpgradeHold upgradeHold,
+        LatestTimeReset setBack) {
+
+    /** The state before the first entry. */
+    public static final AppliedState NONE = new AppliedState(LogPosition.NONE, 0, 0, new LastIds(0, 0, 0, 0));
+
+    /** Creates a state as the first release wrote it. */
+    public AppliedState(LogPosition position, long stampMicros, long eventsHash, LastIds lastIds, Retention retention) {
+        this(
+                position,
+                stampMicros,
+                eventsHash,
+                lastIds,
+                retention,
+                Level.ZERO,
+                UpgradeHold.NONE,
+                LatestTimeReset.NEVER);
+    }
+
+    /** Creates a state whose history is kept forever. */
+    public AppliedState(LogPosition position, long stampMicros, long eventsHash, LastIds lastIds) {
+        this(position, stampMicros, eventsHash, lastIds, Retention.FOR_EVER);
+    }
+}

@@ -1,0 +1,26 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import java.nio.ByteBuffer;
+
+/** Encodes numbers as big-endian keys, so that keys sort like their numbers, none of which is negative. */
+final class BigEndianKeys {
+
+    private BigEndianKeys() {}
+
+    static byte[] ofIndex(long index) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
+    }
+
+    static byte[] ofNumber(int number) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+    }
+
+    /** @throws CorruptDataException if the key has another length */
+    static long index(ColumnFamily family, byte[] key) {
+        if (key.length != Long.BYTES) {
+            throw new CorruptDataException(family.label() + " has a key of " + key.length + " bytes, expected 8");
+        }
+        return ByteBuffer.wrap(key).getLong();
+    }
+}

@@ -1,0 +1,110 @@
+package dlsms.core.storage;
+
+import dlsms.engine.node.DiskException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Durable operations on files and folders. Failures are reported as {@link DiskException}. Thread-safe. */
+final class FolderFiles {
+
+    /** The prefix for folders that are being deleted. */
+    static final String DISCARDED = "discarded-";
+
+    private FolderFiles() {}
+
+    /** Tests whether the disk accepts writes, with a small durable file that is deleted again. */
+    static void tryWrite(Path folder) {
+        delete(prepare(folder.resolve("probe"), "probe\n"));
+    }
+
+    /** Writes a new version of {@code file} beside it, durably. {@link #move} then replaces the file. */
+    static Path prepare(Path file, String text) {
+        Path prepared = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.writeString(prepared, text, StandardCharsets.US_ASCII);
+            sync(prepared, StandardOpenOption.WRITE);
+            return prepared;
+        } catch (IOException e) {
+            throw new DiskException(prepared + " can't be written: " + e, e);
+        }
+    }
+
+    /** Replaces {@code file} by {@code prepared}. This is durable only after {@link #syncFolder}. */
+    static void move(Path prepared, Path file) {
+        try {
+            Files.move(prepared, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            throw new DiskException(file + " can't be replaced: " + e, e);
+        }
+    }
+
+    /** Makes the folder's list of files durable. */
+    static void syncFolder(Path folder) {
+        try {
+            sync(folder, StandardOpenOption.READ);
+        } catch (IOException e) {
+            throw new DiskException(folder + " can't be synced: " + e, e);
+        }
+    }
+
+    private static void sync(Path path, StandardOpenOption option) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, option)) {
+            channel.force(true);
+        }
+    }
+
+    /**
+     * Durably renames the folder before deleting it, so that a crash can't leave a part of it under its name. Does
+     * nothing if the folder doesn't exist.
+     */
+    static void discard(Path folder) {
+        if (Files.notExists(folder)) {
+            return;
+        }
+        Path nameless = folder.resolveSibling(DISCARDED + folder.getFileName());
+        delete(nameless);
+        move(folder, nameless);
+        syncFolder(folder.toAbsolutePath().getParent());
+        delete(nameless);
+    }
+
+    /** Deletes a folder with its contents. Does nothing if it doesn't exist. */
+    static void delete(Path folder) {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.deleteIfExists(file);
+            }
+        } catch (NoSuchFileException e) {
+            return;
+        } catch (IOException e) {
+            throw new DiskException(folder + " can't be deleted: " + e, e);
+        }
+    }
+
+    /** Lists the files by name. */
+    static List<Path> list(Path folder) {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.sorted().toList();
+        } catch (IOException e) {
+            throw new DiskException(folder + " can't be listed: " + e, e);
+        }
+    }
+
+    /** The number of bytes that can still be written there. */
+    static long usableBytes(Path folder) {
+        try {
+            return Files.getFileStore(folder).getUsableSpace();
+        } catch (IOException e) {
+            throw new DiskException("the free space of " + folder + " can't be asked for: " + e, e);
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package dlsms.core.storage;
+
+import dlsms.engine.raft.NodeId;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The owner and the disk number that a data folder's database records.
+ *
+ * @param owner name of the node; empty in a new folder
+ * @param disk the folder's own number, above 0; empty in a new folder and in one that was made before folders had
+ *     numbers
+ */
+record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
+
+    static FolderIdentity read(RocksFolder folder) {
+        return new FolderIdentity(
+                folder.get(ColumnFamily.META, MetaKey.IDENTITY)
+                        .map(record -> MetaRecords.text(MetaKey.IDENTITY, record)),
+                folder.get(ColumnFamily.META, MetaKey.DISK).map(record -> MetaRecords.number(MetaKey.DISK, record)));
+    }
+
+    /** Whether both are present. */
+    boolean isWhole() {
+        return owner.isPresent() && disk.isPresent();
+    }
+
+    /** @throws WrongDataFolderException if the folder belongs to another node */
+    void requireOwner(NodeId self, Path dataDir) {
+        owner.filter(found -> !found.equals(self.value())).ifPresent(found -> {
+            throw new WrongDataFolderException(
+                    "data folder " + dataDir + " belongs to node " + found + ", not to node " + self);
+        });
+    }
+
+    /**
+     * Checks that this is the disk {@code known}, because everything that this process has promised is on that disk.
+     *
+     * @throws WrongDataFolderException if it is another disk
+     */
+    void requireDisk(long known, Path dataDir) {
+        if (!isWhole() || disk.get() != known) {
+            throw new WrongDataFolderException("data folder " + dataDir + " is not the one that this node began with: "
+                    + "its disk number is " + disk.map(Object::toString).orElse("missing") + ", expected " + known);
+        }
+    }
+
+    void put(Batch batch) {
+        owner.ifPresent(
+                name -> batch.put(ColumnFamily.META, MetaKey.IDENTITY, MetaRecords.ofText(MetaKey.IDENTITY, name)));
+        disk.ifPresent(
+                number -> batch.put(ColumnFamily.META, MetaKey.DISK, MetaRecords.ofNumber(MetaKey.DISK, number)));
+    }
+}

@@ -1,0 +1,144 @@
+package dlsms.core.storage;
+
+import dlsms.engine.node.DiskException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Gives files in a data folder to the folder's owner. Operators run the tools as root, but the node runs as its own
+ * user, which must be able to write these files. Thread-safe.
+ */
+public final class FolderOwner {
+
+    private static final String ROOT = "root";
+    private static final String USER = System.getProperty("user.name");
+
+    private FolderOwner() {}
+
+    /** Creates the folder and its missing parents. New folders get the owner of the nearest existing one. */
+    public static void makeAlike(Path folder, Making making) throws IOException {
+        Path there = existing(folder);
+        making.make();
+        for (Path made = folder.toAbsolutePath(); !made.equals(there); made = made.getParent()) {
+            give(made, there);
+        }
+    }
+
+    public interface Making {
+
+        void make() throws IOException;
+    }
+
+    /** Gives files of root in the folder to the folder's owner, if this process runs as root and is allowed to. */
+    static void keep(Path dataDir) {
+        if (!ROOT.equals(USER)) {
+            return;
+        }
+        try (Stream<Path> files = Files.walk(dataDir)) {
+            for (Path file : files.toList()) {
+                give(file, dataDir);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            // The work itself is done. If the node can't use a file, it names the file and its owner.
+            return;
+        }
+    }
+
+    // The folder's owner could have put a symbolic link there, so links are not followed.
+    private static void give(Path file, Path like) throws IOException {
+        if (!ROOT.equals(USER)) {
+            return;
+        }
+        PosixFileAttributes wanted = view(like).readAttributes();
+        PosixFileAttributes now = view(file).readAttributes();
+        // If root owns the folder, as with some mounted disks, the node's files keep their owner.
+        if (ROOT.equals(now.owner().getName()) && !wanted.owner().equals(now.owner())) {
+            view(file).setGroup(wanted.group());
+            view(file).setOwner(wanted.owner());
+        }
+    }
+
+    private static PosixFileAttributeView view(Path file) throws IOException {
+        var view = Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+        if (view == null) {
+            throw new IOException(file + " is on a file system without owners");
+        }
+        return view;
+    }
+
+    /** Returns the failure, or a clearer one if a file in the folder belongs to another user and can't be used. */
+    public static RuntimeException explain(Path dataDir, RuntimeException failure) {
+        return failure instanceof DiskException
+                ? complaint(dataDir)
+                        .<RuntimeException>map(why -> new DiskException(why, failure))
+                        .orElse(failure)
+                : failure;
+    }
+
+    /** Describes the first unusable file of another user: its owner and how to change that. */
+    private static Optional<String> complaint(Path dataDir) {
+        Path there = existing(dataDir);
+        var search = new Search();
+        try {
+            int depth = there.equals(dataDir.toAbsolutePath()) ? Integer.MAX_VALUE : 0;
+            Files.walkFileTree(there, Set.of(), depth, search);
+        } catch (IOException e) {
+            return Optional.empty(); // the disk itself fails
+        }
+        return search.found.map(found -> "data folder " + dataDir + " can't be used: " + found
+                + ", and this process runs as " + USER + " (as root: chown -R " + USER + ": " + dataDir + ")");
+    }
+
+    /** Stops at the first file of another user that this process can't read and write. */
+    private static final class Search extends SimpleFileVisitor<Path> {
+
+        private Optional<String> found = Optional.empty();
+
+        @Override
+        public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+            return look(folder);
+        }
+
+        @Override
+        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+            return look(file);
+        }
+
+        @Override
+        public FileVisitResult visitFileFailed(Path file, IOException why) throws IOException {
+            return look(file);
+        }
+
+        private FileVisitResult look(Path file) throws IOException {
+            if (Files.isSymbolicLink(file) || Files.isReadable(file) && Files.isWritable(file)) {
+                return FileVisitResult.CONTINUE;
+            }
+            String owner = view(file).readAttributes().owner().getName();
+            if (owner.equals(USER)) {
+                return FileVisitResult.CONTINUE;
+            }
+            found = Optional.of(file + " belongs to " + owner);
+            return FileVisitResult.TERMINATE;
+        }
+    }
+
+    /** Returns the folder, or its nearest existing parent. */
+    private static Path existing(Path folder) {
+        Path there = folder.toAbsolutePath();
+        while (Files.notExists(there) && there.getParent() != null) {
+            there = there.getParent();
+        }
+        return there;
+    }
+}

@@ -1,0 +1,29 @@
+package dlsms.core.storage;
+
+import dlsms.engine.node.DiskException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Deletes the databases in a stopped node's data folder. At its next start the node gets a new disk number, and the
+ * cluster sends it the state. Other files stay.
+ */
+public final class FolderRebuild {
+
+    private FolderRebuild() {}
+
+    /**
+     * Empties the folder. The databases are renamed first, so no partial state can remain.
+     *
+     * @return the names of the deleted databases
+     * @throws DataFolderLockedException if a node is running there
+     * @throws WrongDataFolderException if there is no data
+     * @throws DiskException if they can't be deleted
+     */
+    public static List<String> of(Path dataDir) {
+        if (!LiveFolder.holdsData(dataDir)) {
+            throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
+        }
+        return FolderLock.whileHeld(dataDir, () -> new LiveFolder(dataDir).empty());
+    }
+}

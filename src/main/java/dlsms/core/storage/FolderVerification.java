@@ -1,0 +1,124 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.engine.node.DiskException;
+import dlsms.engine.node.NodeTooOldException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+
+/** Verifies everything that a stopped node has on disk, and changes nothing. Not thread-safe; for one use. */
+public final class FolderVerification {
+
+    /** The most problems that a report lists; further ones are only counted. */
+    public static final int PROBLEMS_MAX = 100;
+
+    private FolderVerification() {}
+
+    /**
+     * A problem.
+     *
+     * @param where the column family, or the part of the folder
+     * @param key key of the record in hexadecimal digits; a name if it is not a record
+     * @param what description in one line
+     */
+    public record Problem(String where, String key, String what) {
+
+        @Override
+        public String toString() {
+            return where + " " + key + ": " + what;
+        }
+    }
+
+    /**
+     * The results.
+     *
+     * @param counts what was checked, by name
+     * @param problems the first {@value #PROBLEMS_MAX}
+     * @param problemsFound number of all problems
+     * @param leftovers harmless remains, such as an incomplete snapshot
+     */
+    public record Report(
+            SortedMap<String, Long> counts, List<Problem> problems, long problemsFound, List<String> leftovers) {
+
+        /** Whether there are no problems. */
+        public boolean sound() {
+            return problemsFound == 0;
+        }
+
+        /** Formats the report for people: counts, leftovers, problems, each on its own line. */
+        public List<String> lines() {
+            var lines = new ArrayList<String>();
+            counts.forEach((name, count) -> lines.add(name + " " + count));
+            leftovers.forEach(each -> lines.add("leftover " + each));
+            problems.forEach(each -> lines.add("PROBLEM " + each));
+            if (problemsFound > problems.size()) {
+                lines.add("PROBLEM and " + (problemsFound - problems.size()) + " more");
+            }
+            return lines;
+        }
+    }
+
+    /** Verifies a folder without decoding the commands in the log. */
+    static Report of(Path dataDir) {
+        return of(dataDir, command -> {});
+    }
+
+    /**
+     * Verifies the folder, which takes as long as reading all of it. Damage is listed in the report.
+     *
+     * @param readable throws if it can't decode a command from the log
+     * @throws WrongDataFolderException if there is no data
+     * @throws DataFolderLockedException if a node is running there
+     * @throws DiskException if the disk can't be read
+     * @throws NodeTooOldException if a later release wrote the data
+     */
+    public static Report of(Path dataDir, Consumer<byte[]> readable) {
+        if (!LiveFolder.holdsData(dataDir)) {
+            throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
+        }
+        var findings = new Findings();
+        List<String> leftovers = FolderLock.whileHeld(dataDir, () -> look(dataDir, findings, readable));
+        return findings.report(leftovers);
+    }
+
+    private static List<String> look(Path dataDir, Findings findings, Consumer<byte[]> readable) {
+        try {
+            LiveFolder folders = LiveFolder.asItIs(dataDir);
+            lookThrough(folders.live(), findings, readable);
+            return folders.leftovers();
+        } catch (CorruptDataException e) {
+            findings.problem("folder", dataDir.toString(), e.getMessage());
+            return List.of();
+        }
+    }
+
+    private static void lookThrough(Path live, Findings findings, Consumer<byte[]> readable) {
+        Path messages = temporary();
+        try (RocksFolder folder = RocksFolder.readOnly(live, messages)) {
+            try {
+                folder.verifyChecksums();
+            } catch (CorruptDataException e) {
+                findings.problem("tables", live.toString(), e.getMessage());
+            }
+            new MetaVerification(folder, findings).look();
+            new LogVerification(folder, findings, readable).look();
+            new StateVerification(folder, findings).look();
+        } finally {
+            FolderFiles.delete(messages);
+        }
+    }
+
+    // RocksDB writes log messages even when it only reads. They must not go to the folder that is verified.
+    static Path temporary() {
+        try {
+            return Files.createTempDirectory("dlsms-verify");
+        } catch (IOException e) {
+            throw new DiskException("no temporary folder can be made: " + e, e);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dlsms.core.storage;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import dlsms.core.codec.CorruptDataException;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.zip.CRC32C;
+
+/**
+ * The header of each record on disk: the format version (1 byte) and a CRC32C (4) over the key and the payload. So a
+ * record under a wrong key is detected just like a flipped bit.
+ */
+final class Frame {
+
+    static final int HEADER_BYTES = 5;
+
+    private static final byte VERSION = 1;
+
+    /** The version of records in {@link ColumnFamily#META} that the first release must not read. It rejects them. */
+    private static final byte BEYOND_FIRST_RELEASE = 2;
+
+    private Frame() {}
+
+    /** Frames a payload that is already encoded. */
+    static byte[] wrap(byte[] key, byte[] payload) {
+        byte[] record = new byte[HEADER_BYTES + payload.length];
+        System.arraycopy(payload, 0, record, HEADER_BYTES, payload.length);
+        seal(key, record, 0, record.length);
+        return record;
+    }
+
+    /** Frames a payload that the first release must not read. */
+    static byte[] wrapBeyondFirstRelease(byte[] key, byte[] payload) {
+        byte[] record = wrap(key, payload);
+        record[0] = BEYOND_FIRST_RELEASE;
+        return record;
+    }
+
+    /**
+     * Fills in the header of a record at {@code at} in {@code bytes}, whose payload is already there after
+     * {@link #HEADER_BYTES}.
+     */
+    static void seal(byte[] key, byte[] bytes, int at, int recordBytes) {
+        bytes[at] = VERSION;
+        ByteBuffer.wrap(bytes).putInt(at + 1, checksum(key, bytes, at, recordBytes));
+    }
+
+    /** @throws CorruptDataException if the record isn't what was written under this key */
+    static <M> M unwrap(ColumnFamily family, byte[] key, byte[] record, Parser<M> parser) {
+        ByteBuffer payload = open(family, key, record);
+        try {
+            return parser.parseFrom(record, payload.position(), payload.remaining());
+        } catch (InvalidProtocolBufferException e) {
+            throw new CorruptDataException(name(family, key) + " can't be decoded: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns the payload.
+     *
+     * @throws CorruptDataException if the record isn't what was written under this key
+     */
+    static ByteBuffer open(ColumnFamily family, byte[] key, byte[] record) {
+        if (record.length < HEADER_BYTES) {
+            throw new CorruptDataException(
+                    name(family, key) + " has " + record.length + " bytes, at least " + HEADER_BYTES + " expected");
+        }
+        if (record[0] != VERSION && (record[0] != BEYOND_FIRST_RELEASE || family != ColumnFamily.META)) {
+            throw new CorruptDataException(
+                    name(family, key) + " has format " + record[0] + ", which this release doesn't write there");
+        }
+        if (ByteBuffer.wrap(record).getInt(1) != checksum(key, record, 0, record.length)) {
+            throw new CorruptDataException(name(family, key) + ": the checksum does not match");
+        }
+        return ByteBuffer.wrap(record, HEADER_BYTES, record.length - HEADER_BYTES);
+    }
+
+    private static int checksum(byte[] key, byte[] bytes, int at, int recordBytes) {
+        var crc = new CRC32C();
+        crc.update(key, 0, key.length);
+        crc.update(bytes, at + HEADER_BYTES, recordBytes - HEADER_BYTES);
+        return (int) crc.getValue();
+    }
+
+    private static String name(ColumnFamily family, byte[] key) {
+        return family.label() + " record " + HexFormat.of().formatHex(key);
+    }
+}

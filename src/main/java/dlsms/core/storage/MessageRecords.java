@@ -1,0 +1,76 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.MessageCodec;
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.state.MessageQueue;
+import dlsms.wire.command.AnnouncementRecord;
+import dlsms.wire.command.MessageProgressRecord;
+import dlsms.wire.command.MessageRecord;
+import dlsms.wire.command.WebhookRecords;
+import java.nio.charset.StandardCharsets;
+
+/** Stores messages to people, each under its id. */
+final class MessageRecords {
+
+    private MessageRecords() {}
+
+    static void put(Batch batch, SeatEvent.MessagesChanged event) {
+        event.progress()
+                .ifPresent(progress ->
+                        batch.put(ColumnFamily.META, MetaKey.MESSAGE_PROGRESS, MessageCodec.encode(progress)));
+        event.webhooks()
+                .ifPresent(webhooks -> batch.put(ColumnFamily.META, MetaKey.WEBHOOKS, MessageCodec.encode(webhooks)));
+        event.removed().forEach(id -> batch.delete(ColumnFamily.META, key(id)));
+        event.put().forEach(message -> batch.put(ColumnFamily.META, key(message.id()), MessageCodec.encode(message)));
+        event.announcements().forEach(each -> batch.put(ColumnFamily.META, key(each), MessageCodec.encode(each)));
+    }
+
+    private static byte[] key(Announcement announcement) {
+        return (new String(MetaKey.ANNOUNCEMENTS, StandardCharsets.US_ASCII) + announcement.key())
+                .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static byte[] key(String id) {
+        return (new String(MetaKey.MESSAGES, StandardCharsets.US_ASCII) + id).getBytes(StandardCharsets.UTF_8);
+    }
+
+    static void load(RocksDatabase database, MessageQueue queue) {
+        try (Cursor cursor = database.cursor(ColumnFamily.META).at(MetaKey.MESSAGES)) {
+            while (cursor.validWithin(MetaKey.MESSAGES)) {
+                queue.restore(MessageCodec.decode(message(cursor.key(), cursor.value())));
+                cursor.next();
+            }
+        }
+        try (Cursor cursor = database.cursor(ColumnFamily.META).at(MetaKey.ANNOUNCEMENTS)) {
+            while (cursor.validWithin(MetaKey.ANNOUNCEMENTS)) {
+                queue.restore(MessageCodec.decode(announcement(cursor.key(), cursor.value())));
+                cursor.next();
+            }
+        }
+        database.get(ColumnFamily.META, MetaKey.WEBHOOKS)
+                .map(MessageRecords::webhooks)
+                .map(MessageCodec::decode)
+                .ifPresent(queue::restore);
+        database.get(ColumnFamily.META, MetaKey.MESSAGE_PROGRESS)
+                .map(MessageRecords::progress)
+                .map(MessageCodec::decode)
+                .ifPresent(queue::restore);
+    }
+
+    static MessageRecord message(byte[] key, byte[] record) {
+        return Frame.unwrap(ColumnFamily.META, key, record, MessageRecord.parser());
+    }
+
+    static AnnouncementRecord announcement(byte[] key, byte[] record) {
+        return Frame.unwrap(ColumnFamily.META, key, record, AnnouncementRecord.parser());
+    }
+
+    static WebhookRecords webhooks(byte[] record) {
+        return Frame.unwrap(ColumnFamily.META, MetaKey.WEBHOOKS, record, WebhookRecords.parser());
+    }
+
+    static MessageProgressRecord progress(byte[] record) {
+        return Frame.unwrap(ColumnFamily.META, MetaKey.MESSAGE_PROGRESS, record, MessageProgressRecord.parser());
+    }
+}

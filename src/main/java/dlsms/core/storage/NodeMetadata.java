@@ -1,0 +1,53 @@
+package dlsms.core.storage;
+
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.SnapshotMeta;
+import java.util.Optional;
+
+/**
+ * The records that belong to one node and not to the shared state: its identity, its term and vote, and the beginning
+ * of its log. They are added to a staged state before it becomes the live one.
+ *
+ * @param owner name of the node; empty if the first node that opens the folder becomes its owner
+ */
+record NodeMetadata(Optional<String> owner, long disk, HardState hardState, LogBase base, MembershipAt membership) {
+
+    static NodeMetadata from(RocksFolder live, SnapshotMeta meta) {
+        HardState held = live.get(ColumnFamily.META, MetaKey.HARD_STATE)
+                .map(MetaRecords::hardState)
+                .orElse(HardState.INITIAL);
+        return new NodeMetadata(
+                live.get(ColumnFamily.META, MetaKey.IDENTITY).map(record -> MetaRecords.text(MetaKey.IDENTITY, record)),
+                live.get(ColumnFamily.META, MetaKey.DISK)
+                        .map(record -> MetaRecords.number(MetaKey.DISK, record))
+                        .orElseGet(RocksDatabase::newDisk),
+                atLeast(held, meta.base().position().term()),
+                meta.base(),
+                meta.membership());
+    }
+
+    // The node would refuse to start if its log had a later term than it has seen. A later term without a vote promises
+    // nothing.
+    private static HardState atLeast(HardState held, long term) {
+        return held.term() >= term ? held : new HardState(term, Optional.empty());
+    }
+
+    /** Writes the records. When this method returns, they and everything written before are durable. */
+    void writeTo(RocksFolder staged) {
+        Batch batch = staged.batch();
+        owner.ifPresent(
+                name -> batch.put(ColumnFamily.META, MetaKey.IDENTITY, MetaRecords.ofText(MetaKey.IDENTITY, name)));
+        batch.put(ColumnFamily.META, MetaKey.DISK, MetaRecords.ofNumber(MetaKey.DISK, disk));
+        batch.put(ColumnFamily.META, MetaKey.HARD_STATE, MetaRecords.encode(hardState));
+        batch.put(ColumnFamily.META, MetaKey.BASE, MetaRecords.encode(base));
+        Membership members = membership.membership();
+        if (!members.equals(Membership.NONE)) {
+            byte[] key = MetaKey.members(membership.index());
+            batch.put(ColumnFamily.META, key, Frame.wrap(key, members.encode()));
+        }
+        staged.writeSynced(batch);
+    }
+}

@@ -1,0 +1,76 @@
+package dlsms.core.storage;
+
+import dlsms.wire.command.OutboxRecord;
+
+/**
+ * The contents of the outbox.
+ *
+ * @param completeAfter the outbox has the events of all applied entries above this index
+ * @param entries number of entries with events
+ * @param bytes uncompressed size of their records
+ */
+record OutboxExtent(long completeAfter, long entries, long bytes) {
+
+    /** Reads the contents after the newest write. */
+    static OutboxExtent read(RocksFolder folder) {
+        return folder.get(ColumnFamily.META, MetaKey.OUTBOX)
+                .map(OutboxExtent::decode)
+                .orElseGet(() -> counted(folder));
+    }
+
+    // For folders written before this record existed. Events before the oldest one are unknown and count as missing.
+    private static OutboxExtent counted(RocksFolder folder) {
+        var counted = new OutboxExtent(AppliedRecords.read(folder).position().index(), 0, 0);
+        try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).first()) {
+            for (; cursor.valid(); cursor.next()) {
+                long before = BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()) - 1;
+                counted = new OutboxExtent(
+                        Math.min(counted.completeAfter, before),
+                        counted.entries + 1,
+                        counted.bytes + cursor.value().length);
+            }
+        }
+        return counted;
+    }
+
+    // Written by hand for the same reason as in NodeId.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof OutboxExtent extent
+                && completeAfter == extent.completeAfter
+                && entries == extent.entries
+                && bytes == extent.bytes;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(31 * (31 * completeAfter + entries) + bytes);
+    }
+
+    static OutboxExtent decode(byte[] record) {
+        OutboxRecord decoded = Frame.unwrap(ColumnFamily.META, MetaKey.OUTBOX, record, OutboxRecord.parser());
+        return new OutboxExtent(decoded.getCompleteAfter(), decoded.getEntries(), decoded.getBytes());
+    }
+
+    OutboxRecord encode() {
+        return OutboxRecord.newBuilder()
+                .setCompleteAfter(completeAfter)
+                .setEntries(entries)
+                .setBytes(bytes)
+                .build();
+    }
+
+    /** Returns the contents after an addition. */
+    OutboxExtent and(int moreEntries, long moreBytes) {
+        return new OutboxExtent(completeAfter, entries + moreEntries, bytes + moreBytes);
+    }
+
+    /** Returns the contents without the oldest entry. */
+    OutboxExtent without(byte[] record) {
+        return new OutboxExtent(completeAfter, entries - 1, bytes - record.length);
+    }
+
+    OutboxExtent completeAfter(long index) {
+        return new OutboxExtent(index, entries, bytes);
+    }
+}

@@ -1,0 +1,112 @@
+package dlsms.core.storage;
+
+import dlsms.wire.command.EventsRecord;
+import java.util.List;
+
+/**
+ * Adds events to the outbox and deletes the oldest ones, in the same batch as the resulting state. Only for the loop's
+ * thread.
+ */
+final class OutboxWriter {
+
+    /** One write deletes at most this many entries for their age. The following writes delete the rest. */
+    private static final int OLD_ENTRIES_PER_WRITE_MAX = 10_000;
+
+    private final RocksDatabase database;
+    private final OutboxLimits limits;
+    private OutboxExtent extent = new OutboxExtent(0, 0, 0);
+
+    // Whether the disk has the record of the contents. A new folder lacks it, as does one written before this record
+    // existed.
+    private boolean said;
+    private long noneBeforeMicros; // no entry has an earlier stamp
+
+    OutboxWriter(RocksDatabase database, OutboxLimits limits) {
+        this.database = database;
+        this.limits = limits;
+        database.whenOpened(this::reread);
+    }
+
+    private void reread() {
+        noneBeforeMicros = 0;
+        extent = database.reading(OutboxExtent::read);
+        said = database.get(ColumnFamily.META, MetaKey.OUTBOX).isPresent();
+    }
+
+    /** Deletes the oldest entries if their stamps are earlier than that. The caller must call {@link #write} next. */
+    void dropBefore(Batch batch, long stampMicros) {
+        if (stampMicros <= noneBeforeMicros) {
+            return;
+        }
+        long last = extent.completeAfter();
+        int found = 0;
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).at(BigEndianKeys.ofIndex(last + 1))) {
+            for (; found < OLD_ENTRIES_PER_WRITE_MAX && cursor.valid(); cursor.next()) {
+                EventsRecord entry =
+                        Frame.unwrap(ColumnFamily.EVENTS, cursor.key(), cursor.value(), EventsRecord.parser());
+                if (entry.getStamp() >= stampMicros) {
+                    break;
+                }
+                last = entry.getIndex();
+                found += 1;
+            }
+        }
+        if (found > 0) {
+            deleteOldest(batch, last, Long.MAX_VALUE);
+            said = false;
+        } else {
+            noneBeforeMicros = stampMicros;
+        }
+    }
+
+    /** @param appliedIndex last entry that the state has applied after these events */
+    void write(Batch batch, List<StateChange.EntryEvents> events, long appliedIndex) {
+        OutboxExtent before = extent;
+        long more = 0;
+        for (StateChange.EntryEvents entry : events) {
+            more += entry.encoded().length + Frame.HEADER_BYTES;
+        }
+        trim(batch, appliedIndex, more);
+        for (StateChange.EntryEvents entry : events) {
+            byte[] encoded = entry.encoded();
+            batch.put(
+                    ColumnFamily.EVENTS,
+                    BigEndianKeys.ofIndex(entry.index()),
+                    encoded.length,
+                    payload -> payload.put(encoded));
+        }
+        extent = extent.and(events.size(), more);
+        if (!said || !extent.equals(before)) {
+            batch.put(ColumnFamily.META, MetaKey.OUTBOX, extent.encode());
+            said = true;
+        }
+    }
+
+    /** Makes room for {@code more} bytes. */
+    private void trim(Batch batch, long appliedIndex, long more) {
+        long lastTooOld = appliedIndex - limits.entriesMax();
+        if (extent.bytes() + more > limits.bytesMax()) {
+            deleteOldest(batch, lastTooOld, limits.bytesMax() - limits.bytesStep() - more);
+        } else if (lastTooOld - extent.completeAfter() >= limits.entriesStep()) {
+            deleteOldest(batch, lastTooOld, Long.MAX_VALUE);
+        }
+    }
+
+    /** Deletes events up to {@code lastTooOld}, and further ones until at most {@code bytesLeft} remain. */
+    private void deleteOldest(Batch batch, long lastTooOld, long bytesLeft) {
+        long from = extent.completeAfter() + 1;
+        long last = Math.max(extent.completeAfter(), lastTooOld);
+        try (Cursor cursor = database.cursor(ColumnFamily.EVENTS).at(BigEndianKeys.ofIndex(from))) {
+            for (; cursor.valid(); cursor.next()) {
+                long index = BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key());
+                if (index > lastTooOld && extent.bytes() <= bytesLeft) {
+                    break;
+                }
+                extent = extent.without(cursor.value());
+                last = Math.max(last, index);
+            }
+        }
+        batch.deleteRange(ColumnFamily.EVENTS, BigEndianKeys.ofIndex(from), BigEndianKeys.ofIndex(last + 1));
+        extent = extent.completeAfter(last);
+    }
+}

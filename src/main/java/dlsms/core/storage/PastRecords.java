@@ -1,0 +1,147 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.ReservationCodec;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.ReservationRecord;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reservations that are over. They are stored by user, so that a user's history can be read sequentially. A second
+ * entry maps the reservation's number to the user. Records never change, and both are deleted together, so readers need
+ * no lock against the writer. Any thread may read.
+ */
+final class PastRecords {
+
+    static final byte BY_USER = 'u';
+    static final byte BY_NUMBER = 'n';
+
+    private final RocksDatabase database;
+
+    PastRecords(RocksDatabase database) {
+        this.database = database;
+    }
+
+    /** Moves a reservation from the live ones to history. */
+    void move(Batch batch, ReservationRecord reservation) {
+        batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.getId()));
+        var id = new ReservationId(reservation.getId());
+        var user = new UserId(reservation.getUserId());
+        byte[] byUser = byUser(user, id);
+        batch.put(ColumnFamily.PAST, byUser, reservation);
+        batch.put(ColumnFamily.PAST, byNumber(id), Integer.BYTES, payload -> payload.putInt(user.value()));
+    }
+
+    /** Deletes a reservation from history or from the live ones. */
+    void drop(Batch batch, Reservation reservation) {
+        batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.id().value()));
+        batch.delete(ColumnFamily.PAST, byUser(reservation.user(), reservation.id()));
+        batch.delete(ColumnFamily.PAST, byNumber(reservation.id()));
+    }
+
+    Optional<Reservation> find(ReservationId id) {
+        byte[] byNumber = byNumber(id);
+        return database.get(ColumnFamily.PAST, byNumber).flatMap(record -> find(byNumber, record));
+    }
+
+    /** Finds the reservation to which a number's entry points. */
+    private Optional<Reservation> find(byte[] byNumber, byte[] record) {
+        ReservationId id = numberOf(byNumber);
+        UserId user = userOf(byNumber, record);
+        byte[] byUser = byUser(user, id);
+        Optional<byte[]> found = database.get(ColumnFamily.PAST, byUser);
+        // The reservation may have been deleted between the two reads.
+        if (found.isEmpty() && database.get(ColumnFamily.PAST, byNumber).isPresent()) {
+            throw new CorruptDataException(
+                    "past reservation " + id + " of user " + user + " is missing, though its number is there");
+        }
+        return found.map(bytes -> decode(byUser, bytes));
+    }
+
+    List<Reservation> of(UserId user, int max) {
+        var found = new ArrayList<Reservation>();
+        byte[] prefix = ByteBuffer.allocate(1 + Integer.BYTES)
+                .put(BY_USER)
+                .putInt(user.value())
+                .array();
+        byte[] newest = byUser(user, new ReservationId(Integer.MAX_VALUE));
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).atOrBefore(newest)) {
+            while (found.size() < max && cursor.validWithin(prefix)) {
+                found.add(decode(cursor.key(), cursor.value()));
+                cursor.previous();
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Returns reservations of all users, newest number first.
+     *
+     * @param last the highest number
+     */
+    List<Reservation> upTo(ReservationId last, int max) {
+        var found = new ArrayList<Reservation>();
+        byte[] prefix = {BY_NUMBER};
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).atOrBefore(byNumber(last))) {
+            while (found.size() < max && cursor.validWithin(prefix)) {
+                find(cursor.key(), cursor.value()).ifPresent(found::add);
+                cursor.previous();
+            }
+        }
+        return found;
+    }
+
+    /** Returns reservations of all users by number, both bounds included. */
+    List<Reservation> between(ReservationId first, ReservationId last) {
+        var found = new ArrayList<Reservation>();
+        byte[] lastKey = byNumber(last);
+        byte[] end = Arrays.copyOf(lastKey, lastKey.length + 1);
+        try (Cursor cursor = database.cursorBefore(ColumnFamily.PAST, end)) {
+            for (cursor.at(byNumber(first)); cursor.valid(); cursor.next()) {
+                find(cursor.key(), cursor.value()).ifPresent(found::add);
+            }
+        }
+        return found;
+    }
+
+    static Reservation decode(byte[] key, byte[] record) {
+        return ReservationCodec.decode(Frame.unwrap(ColumnFamily.PAST, key, record, ReservationRecord.parser()));
+    }
+
+    /** Returns the user of the reservation with this number. */
+    static UserId userOf(byte[] byNumber, byte[] record) {
+        ByteBuffer payload = Frame.open(ColumnFamily.PAST, byNumber, record);
+        if (payload.remaining() != Integer.BYTES) {
+            throw new CorruptDataException("a past number leads to " + payload.remaining() + " bytes, expected 4");
+        }
+        return new UserId(payload.getInt());
+    }
+
+    static ReservationId numberOf(byte[] byNumber) {
+        if (byNumber.length != 1 + Integer.BYTES) {
+            throw new CorruptDataException("a past number has a key of " + byNumber.length + " bytes, expected 5");
+        }
+        return new ReservationId(ByteBuffer.wrap(byNumber, 1, Integer.BYTES).getInt());
+    }
+
+    static byte[] byUser(UserId user, ReservationId id) {
+        return ByteBuffer.allocate(1 + 2 * Integer.BYTES)
+                .put(BY_USER)
+                .putInt(user.value())
+                .putInt(id.value())
+                .array();
+    }
+
+    static byte[] byNumber(ReservationId id) {
+        return ByteBuffer.allocate(1 + Integer.BYTES)
+                .put(BY_NUMBER)
+                .putInt(id.value())
+                .array();
+    }
+}

@@ -1,0 +1,131 @@
+package dlsms.core.storage;
+
+import dlsms.engine.node.DiskException;
+import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.NodeId;
+import dlsms.wire.command.ClusterRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Recovers a cluster after most of its nodes were lost: the surviving nodes continue as a new cluster with their own
+ * disks. The lost nodes may still be running, so the new cluster has another id, and the two ignore each other. See
+ * docs/raft.md.
+ */
+public final class Recovery {
+
+    private static final String COPY = "recovery.new"; // a node's start deletes files with this ending
+
+    private Recovery() {}
+
+    /**
+     * Makes this node the only voter of the new cluster. Its whole log counts as committed. The new database is built
+     * beside the old one and replaces it at the end, so after a crash the folder has either the old or the new data.
+     *
+     * @param expected contents that the folder must still have
+     * @param cluster id of the new cluster
+     * @param members members of the new cluster
+     * @param applier applies the whole log to the state in a copy of the database
+     * @return where the new cluster continues: after a gap for the numbers that lost nodes may have used
+     * @throws WrongDataFolderException if the folder's contents have changed
+     */
+    public static AppliedState lead(
+            Path dataDir, StoppedNode expected, String cluster, Membership members, Consumer<RocksDatabase> applier) {
+        return FolderLock.whileHeld(dataDir, () -> {
+            LiveFolder folders = LiveFolder.asItIs(dataDir);
+            requireSame(dataDir, expected, StoppedNode.read(folders));
+            Path copy = dataDir.resolve(COPY);
+            FolderFiles.delete(copy);
+            FolderFiles.discard(folders.staged());
+            copy(folders.live(), copy.resolve("db"));
+            AppliedState applied;
+            try (var database = new RocksDatabase(copy, new NodeId(expected.node()))) {
+                applier.accept(database);
+                applied = stage(folders.staged(), database, cluster, members);
+            }
+            folders.switchOver();
+            folders.clean();
+            return applied;
+        });
+    }
+
+    private static void requireSame(Path dataDir, StoppedNode expected, StoppedNode found) {
+        if (!found.equals(expected)) {
+            throw new WrongDataFolderException("data folder " + dataDir + " has changed meanwhile: its log ends at "
+                    + found.last() + " now, not at " + expected.last());
+        }
+    }
+
+    // RocksDB's tables never change once they are written, so hard links are sufficient.
+    private static void copy(Path from, Path to) {
+        try {
+            Files.createDirectories(to);
+            for (Path file : FolderFiles.list(from)) {
+                Path target = to.resolve(file.getFileName());
+                if (file.toString().endsWith(".sst")) {
+                    Files.createLink(target, file);
+                } else {
+                    Files.copy(file, target);
+                }
+            }
+        } catch (IOException e) {
+            throw new DiskException(from + " can't be copied: " + e, e);
+        }
+    }
+
+    private static AppliedState stage(Path folder, RocksDatabase database, String cluster, Membership members) {
+        try (SnapshotReader reader = new RocksSnapshots(database).open();
+                RocksFolder staged = RocksFolder.open(folder, new RocksOptions())) {
+            var successor = new NewClusterDatabase(staged);
+            long number = 0;
+            for (Optional<byte[]> chunk = reader.chunk(0); chunk.isPresent(); chunk = reader.chunk(number)) {
+                successor.take(SnapshotChunk.decode(chunk.get()));
+                number += 1;
+            }
+            ClusterRecord before = database.reading(StoppedNode::cluster).orElseThrow();
+            LogBase base = successor.finish(reader.meta().base(), renamed(before, cluster));
+            HardState held = database.get(ColumnFamily.META, MetaKey.HARD_STATE)
+                    .map(MetaRecords::hardState)
+                    .orElse(HardState.INITIAL);
+            new NodeMetadata(
+                            Optional.of(database.self()),
+                            database.disk(),
+                            new HardState(held.term() + 1, Optional.empty()),
+                            base,
+                            new MembershipAt(base.index(), members))
+                    .writeTo(staged);
+            staged.flush();
+            return AppliedRecords.read(staged);
+        }
+    }
+
+    /**
+     * Lets this node join the new cluster, whose leader will send it the whole state. Until then it keeps its data. It
+     * can't lead with its own log, because the members in that log belong to the old cluster.
+     */
+    public static void follow(Path dataDir, StoppedNode expected, String cluster) {
+        try (var database = new RocksDatabase(dataDir, new NodeId(expected.node()))) {
+            ClusterRecord before = database.reading(StoppedNode::cluster)
+                    .filter(record -> expected.cluster().equals(Optional.of(record.getClusterId())))
+                    .orElseThrow(
+                            () -> new WrongDataFolderException("data folder " + dataDir + " has changed meanwhile"));
+            Batch batch = database.batch();
+            batch.put(ColumnFamily.META, MetaKey.CLUSTER, renamed(before, cluster));
+            database.writeSynced(batch);
+        }
+    }
+
+    private static ClusterRecord renamed(ClusterRecord before, String cluster) {
+        return before.toBuilder()
+                .addFormerClusterIds(before.getClusterId())
+                .setClusterId(cluster)
+                .build();
+    }
+}

@@ -1,0 +1,34 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.engine.node.DiskException;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status.Code;
+
+/** Converts exceptions of RocksDB. */
+final class RocksFailures {
+
+    private RocksFailures() {}
+
+    static RuntimeException reading(String what, RocksDBException e) {
+        // If a file of the database is missing, the data is damaged; the disk itself works.
+        boolean disk = code(e) == Code.IOError && !e.getMessage().contains("No such file");
+        String message = what + " can't be read: " + oneLine(e);
+        return disk ? new DiskException(message, e) : new CorruptDataException(message, e);
+    }
+
+    static RuntimeException writing(RocksDBException e) {
+        if (code(e) == Code.Corruption) {
+            return new CorruptDataException("the database can't be written: " + oneLine(e), e);
+        }
+        return new DiskException("the disk can't be written: " + oneLine(e), e);
+    }
+
+    private static Code code(RocksDBException e) {
+        return e.getStatus() == null ? Code.Undefined : e.getStatus().getCode();
+    }
+
+    private static String oneLine(RocksDBException e) {
+        return e.getMessage().replaceAll("\\s+", " ").strip();
+    }
+}

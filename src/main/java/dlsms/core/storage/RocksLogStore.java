@@ -1,0 +1,272 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.engine.node.LogStore;
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogReadRequest;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.RecoveredState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The log in RocksDB, with one synced batch for each append. Only for the loop's thread unless a method says otherwise.
+ */
+public final class RocksLogStore implements LogStore {
+
+    private final RocksDatabase database;
+    private volatile LogOutline outline = LogOutline.EMPTY;
+    private volatile long bytes;
+
+    /** @throws CorruptDataException if the log's bounds are inconsistent */
+    public RocksLogStore(RocksDatabase database) {
+        this.database = database;
+        database.whenOpened(this::reread);
+    }
+
+    private void reread() {
+        outline = database.reading(LogOutlineRecords::read);
+        bytes = outline.lastIndex() == outline.base().index() ? 0 : database.reading(this::bytesOnDisk);
+    }
+
+    private long bytesOnDisk(RocksFolder folder) {
+        byte[] first = BigEndianKeys.ofIndex(outline.base().index() + 1);
+        return folder.approximateBytes(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(outline.lastIndex() + 1));
+    }
+
+    /** The newest membership on this disk; empty if it has none. Any thread. */
+    public Optional<MembershipAt> membership() {
+        return outline.membership();
+    }
+
+    /**
+     * Durably stores {@code founders} as the members before the first entry. To be called before the node starts.
+     *
+     * @throws IllegalStateException if members are already known
+     */
+    public void found(Membership founders) {
+        LogOutline before = outline;
+        if (before.membership().isPresent()) {
+            throw new IllegalStateException(
+                    "members are known already: " + before.membership().get());
+        }
+        LogOutline after = before.founded(founders);
+        Batch batch = database.batch();
+        LogOutlineRecords.put(batch, before, after);
+        database.writeSynced(batch);
+        outline = after;
+    }
+
+    @Override
+    public void append(Optional<HardState> hardState, List<LogEntry> entries) {
+        if (hardState.isEmpty() && entries.isEmpty()) {
+            return;
+        }
+        LogOutline before = outline;
+        LogOutline after = before.appended(entries);
+        Batch batch = database.batch();
+        hardState.ifPresent(state -> batch.put(ColumnFamily.META, MetaKey.HARD_STATE, MetaRecords.encode(state)));
+        LogOutlineRecords.put(batch, before, after);
+        put(batch, entries, before.lastIndex());
+        database.writeSynced(batch);
+        outline = after;
+        count(before, entries);
+    }
+
+    private static void put(Batch batch, List<LogEntry> entries, long lastIndex) {
+        if (!entries.isEmpty() && entries.getFirst().index() <= lastIndex) {
+            byte[] first = BigEndianKeys.ofIndex(entries.getFirst().index());
+            batch.deleteRange(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(lastIndex + 1));
+        }
+        for (LogEntry entry : entries) {
+            LogRecord.put(batch, entry);
+        }
+    }
+
+    private void count(LogOutline before, List<LogEntry> entries) {
+        if (!entries.isEmpty()) {
+            long total = share(before, before.base().index(), entries.getFirst().index() - 1);
+            for (LogEntry entry : entries) {
+                total += entry.size();
+            }
+            bytes = total;
+        }
+    }
+
+    /**
+     * Estimates the bytes of the entries after {@code after} up to and including {@code last}, as if all entries had
+     * the same length.
+     */
+    private long share(LogOutline held, long after, long last) {
+        long entries = held.lastIndex() - held.base().index();
+        long asked = Math.min(last, held.lastIndex()) - after;
+        return asked == entries ? bytes : Math.round((double) bytes * asked / entries);
+    }
+
+    @Override
+    public RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax) {
+        LogOutline held = outline;
+        HardState hardState = database.get(ColumnFamily.META, MetaKey.HARD_STATE)
+                .map(MetaRecords::hardState)
+                .orElse(HardState.INITIAL);
+        if (appliedIndex > held.lastIndex()) {
+            throw new CorruptDataException(
+                    "the state has applied entry " + appliedIndex + ", but the log ends at entry " + held.lastIndex());
+        }
+        if (appliedIndex < held.base().index()) {
+            throw new CorruptDataException("the state has applied entry " + appliedIndex
+                    + ", but the log begins after entry " + held.base().index());
+        }
+        if (held.termAt(held.lastIndex()) > hardState.term()) {
+            throw new CorruptDataException("the log ends in term " + held.termAt(held.lastIndex())
+                    + ", but the newest term seen is " + hardState.term());
+        }
+        var limit = new SuffixLimit(appliedIndex, suffixBytesMax, suffixEntriesMax);
+        List<LogEntry> suffix = readSuffix(held, limit);
+        return new RecoveredState(hardState, held.base(), held.terms(), held.memberships(), suffix, appliedIndex);
+    }
+
+    /** How far back the suffix is read. */
+    private record SuffixLimit(long appliedIndex, long bytesMax, long entriesMax) {
+
+        /** Whether the entry at {@code index} is no longer needed, given the bytes of the applied entries after it. */
+        boolean isReached(long index, long appliedBytes) {
+            return index <= appliedIndex && (appliedBytes >= bytesMax || appliedIndex - index >= entriesMax);
+        }
+    }
+
+    /**
+     * Reads backwards from the last entry, and one entry further than needed, because each chain is checked against the
+     * previous entry.
+     */
+    private List<LogEntry> readSuffix(LogOutline held, SuffixLimit limit) {
+        var newestFirst = new ArrayList<LogEntry>();
+        long appliedBytes = 0;
+        try (Cursor cursor = database.cursor(ColumnFamily.LOG).last()) {
+            for (long index = held.lastIndex(); index > held.base().index(); index--) {
+                LogEntry entry = entryAt(cursor, index);
+                checkTerm(held, entry);
+                if (!newestFirst.isEmpty()) {
+                    checkFollows(newestFirst.getLast(), entry.chain());
+                }
+                if (limit.isReached(index, appliedBytes)) {
+                    return newestFirst.reversed();
+                }
+                appliedBytes += index <= limit.appliedIndex() ? entry.size() : 0;
+                newestFirst.add(entry);
+                cursor.previous();
+            }
+        }
+        if (!newestFirst.isEmpty()) {
+            checkFollows(newestFirst.getLast(), held.base().chain());
+        }
+        return newestFirst.reversed();
+    }
+
+    /** Any thread may call this, because a cursor sees the log as it was between two appends. */
+    @Override
+    public List<LogEntry> read(LogReadRequest wanted) {
+        return database.watched(() -> readNow(wanted));
+    }
+
+    private List<LogEntry> readNow(LogReadRequest wanted) {
+        var entries = new ArrayList<LogEntry>();
+        long bytesRead = 0;
+        long index = wanted.fromIndex();
+        try (Cursor cursor = database.cursor(ColumnFamily.LOG).at(BigEndianKeys.ofIndex(index))) {
+            if (cursor.valid() && isCompacted(index)) {
+                return List.of();
+            }
+            while (cursor.valid()) {
+                LogEntry entry = entryAt(cursor, index);
+                if (!entries.isEmpty()) {
+                    if (bytesRead + entry.size() > wanted.bytesMax()) {
+                        break;
+                    }
+                    checkFollows(entry, entries.getLast().chain());
+                }
+                bytesRead += entry.size();
+                entries.add(entry);
+                cursor.next();
+                index += 1;
+            }
+        }
+        return entries;
+    }
+
+    // Reads the base from the disk, because a compaction is on disk shortly before the summary in memory is updated.
+    private boolean isCompacted(long index) {
+        return database.get(ColumnFamily.META, MetaKey.BASE)
+                .map(MetaRecords::base)
+                .filter(base -> index <= base.index())
+                .isPresent();
+    }
+
+    private static LogEntry entryAt(Cursor cursor, long index) {
+        if (!cursor.valid() || BigEndianKeys.index(ColumnFamily.LOG, cursor.key()) != index) {
+            throw new CorruptDataException("log entry " + index + " is missing");
+        }
+        return LogRecord.decode(cursor.key(), cursor.value());
+    }
+
+    private static void checkTerm(LogOutline held, LogEntry entry) {
+        if (entry.term() != held.termAt(entry.index())) {
+            throw new CorruptDataException("log entry " + entry.index() + " is of term " + entry.term()
+                    + ", expected term " + held.termAt(entry.index()));
+        }
+    }
+
+    private static void checkFollows(LogEntry entry, long previousChain) {
+        if (!entry.follows(previousChain)) {
+            throw new CorruptDataException(
+                    "log entry " + entry.index() + " does not follow the entry before it: the rolling hash differs");
+        }
+    }
+
+    /**
+     * Deletes the entries in one synced batch, then the files that have nothing else. Does nothing if the index was
+     * already compacted.
+     *
+     * @throws IllegalArgumentException if the state has not applied the entry
+     */
+    @Override
+    public LogBase compact(long throughIndex) {
+        LogOutline before = outline;
+        if (throughIndex <= before.base().index()) {
+            return before.base();
+        }
+        long applied = database.reading(AppliedRecords::read).position().index();
+        if (throughIndex > Math.min(applied, before.lastIndex())) {
+            throw new IllegalArgumentException("entry " + throughIndex + " can't be compacted: the state has applied "
+                    + applied + ", the log ends at " + before.lastIndex());
+        }
+        LogOutline after = before.compacted(baseAt(throughIndex));
+        byte[] first = BigEndianKeys.ofIndex(before.base().index() + 1);
+        byte[] end = BigEndianKeys.ofIndex(throughIndex + 1);
+        Batch batch = database.batch();
+        LogOutlineRecords.put(batch, before, after);
+        batch.deleteRange(ColumnFamily.LOG, first, end);
+        database.writeSynced(batch);
+        bytes = share(before, throughIndex, before.lastIndex());
+        outline = after;
+        database.deleteFiles(ColumnFamily.LOG, first, end);
+        return after.base();
+    }
+
+    private LogBase baseAt(long index) {
+        byte[] key = BigEndianKeys.ofIndex(index);
+        LogEntry entry = database.get(ColumnFamily.LOG, key)
+                .map(record -> LogRecord.decode(key, record))
+                .orElseThrow(() -> new CorruptDataException("log entry " + index + " is missing"));
+        return new LogBase(entry.position(), entry.chain());
+    }
+
+    @Override
+    public long bytes() {
+        return bytes;
+    }
+}

@@ -1,0 +1,178 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.SnapshotMeta;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads a snapshot of the state chunk by chunk and remembers where each chunk begins. It doesn't block closing or
+ * reopening the database; after that each use throws an exception. Not thread-safe.
+ */
+final class RocksSnapshotReader implements SnapshotReader {
+
+    private static final byte[] FIRST = {};
+
+    private final ReadView moment;
+    private final SnapshotMeta meta;
+
+    // The beginnings of the chunks read so far and of the next one. The last one may be the end of the state.
+    private final List<Position> begins = new ArrayList<>();
+
+    /**
+     * A position in the state: byte {@code from} of the record at {@code key}, or the beginning of the next record if
+     * that key doesn't exist.
+     */
+    private record Position(int family, byte[] key, int from) {
+
+        boolean isEnd() {
+            return family == ColumnFamily.STATE.size();
+        }
+
+        Position nextFamily() {
+            return new Position(family + 1, FIRST, 0);
+        }
+    }
+
+    private RocksSnapshotReader(ReadView moment, SnapshotMeta meta) {
+        this.moment = moment;
+        this.meta = meta;
+        begins.add(new Position(0, FIRST, 0));
+    }
+
+    static RocksSnapshotReader open(RocksDatabase database) {
+        return database.watched(() -> openNow(database));
+    }
+
+    private static RocksSnapshotReader openNow(RocksDatabase database) {
+        // The entry may be compacted between the opening of the snapshot and the reading of the log. A newer snapshot
+        // then succeeds.
+        Optional<RocksSnapshotReader> reader = Optional.empty();
+        for (int tries = 0; reader.isEmpty() && tries < 10; tries++) {
+            reader = tryOpen(ReadView.now(database));
+        }
+        return reader.orElseThrow(
+                () -> new CorruptDataException("the log has neither the last entry applied nor a base there"));
+    }
+
+    private static Optional<RocksSnapshotReader> tryOpen(ReadView moment) {
+        Optional<RocksSnapshotReader> reader = Optional.empty();
+        try {
+            reader = base(moment)
+                    .map(base -> new SnapshotMeta(new SecureRandom().nextLong(), base, membership(moment, base)))
+                    .map(meta -> new RocksSnapshotReader(moment, meta));
+        } finally {
+            if (reader.isEmpty()) {
+                moment.close();
+            }
+        }
+        return reader;
+    }
+
+    private static Optional<LogBase> base(ReadView moment) {
+        LogPosition applied = AppliedRecords.decode(moment.get(ColumnFamily.META, MetaKey.APPLIED))
+                .position();
+        LogBase base = moment.get(ColumnFamily.META, MetaKey.BASE)
+                .map(MetaRecords::base)
+                .orElse(LogBase.NONE);
+        if (base.position().equals(applied)) {
+            return Optional.of(base);
+        }
+        byte[] key = BigEndianKeys.ofIndex(applied.index());
+        return moment.get(ColumnFamily.LOG, key)
+                .map(record -> LogRecord.decode(key, record))
+                .map(entry -> new LogBase(entry.position(), entry.chain()));
+    }
+
+    private static MembershipAt membership(ReadView moment, LogBase base) {
+        return moment.over(ColumnFamily.META, cursor -> membership(cursor.atOrBefore(MetaKey.members(base.index()))));
+    }
+
+    private static MembershipAt membership(Cursor cursor) {
+        if (!cursor.validWithin(MetaKey.MEMBERS)) {
+            return new MembershipAt(0, Membership.NONE);
+        }
+        byte[] key = cursor.key();
+        return new MembershipAt(MetaKey.number(MetaKey.MEMBERS, key), LogOutlineRecords.decode(key, cursor.value()));
+    }
+
+    @Override
+    public SnapshotMeta meta() {
+        return meta;
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * @throws IllegalArgumentException if the previous chunk has not been read yet
+     * @throws IllegalStateException if the database was closed or reopened
+     * @throws CorruptDataException if a record can't be read; it is not sent
+     */
+    @Override
+    public Optional<byte[]> chunk(long number) {
+        if (number < 0 || number >= begins.size()) {
+            throw new IllegalArgumentException("chunk " + number + ", though " + begins.size() + " begin");
+        }
+        Position begin = begins.get((int) number);
+        if (begin.isEnd()) {
+            return Optional.empty();
+        }
+        var writer = new SnapshotChunk.Writer(meta.id(), number);
+        Position end = fill(writer, begin);
+        if (number == begins.size() - 1) {
+            begins.add(end);
+        }
+        return Optional.of(writer.bytes());
+    }
+
+    private Position fill(SnapshotChunk.Writer writer, Position begin) {
+        Position at = begin;
+        while (!at.isEnd()) {
+            Optional<Position> full = fillFrom(writer, at);
+            if (full.isPresent()) {
+                return full.get();
+            }
+            at = at.nextFamily();
+        }
+        return at;
+    }
+
+    /** Returns the position where the chunk became full; empty if the family ended first. */
+    private Optional<Position> fillFrom(SnapshotChunk.Writer writer, Position begin) {
+        return moment.over(
+                ColumnFamily.STATE.get(begin.family()), cursor -> fill(writer, begin, cursor.at(begin.key())));
+    }
+
+    private static Optional<Position> fill(SnapshotChunk.Writer writer, Position begin, Cursor cursor) {
+        ColumnFamily family = ColumnFamily.STATE.get(begin.family());
+        for (; cursor.valid(); cursor.next()) {
+            byte[] key = cursor.key();
+            if (!family.isState(key)) {
+                continue;
+            }
+            byte[] record = cursor.value();
+            int from = Arrays.equals(key, begin.key()) ? begin.from() : 0;
+            if (from == 0) {
+                Frame.open(family, key, record);
+            }
+            int taken = writer.add(family, key, record, from);
+            if (from + taken < record.length) {
+                return Optional.of(new Position(begin.family(), key, from + taken));
+            }
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        moment.close();
+    }
+}

@@ -1,0 +1,34 @@
+package dlsms.core.storage;
+
+import dlsms.engine.node.SnapshotReader;
+import dlsms.engine.node.SnapshotStaging;
+import dlsms.engine.node.Snapshots;
+
+/** Snapshots of the state, based on RocksDB's own snapshots: creating one writes nothing. Thread-safe. */
+public final class RocksSnapshots implements Snapshots {
+
+    /** While a snapshot is open, data that was deleted since can't be removed from disk. */
+    static final int READERS_MAX = 16;
+
+    private final RocksDatabase database;
+
+    /** @param database an open database */
+    public RocksSnapshots(RocksDatabase database) {
+        this.database = database;
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * @throws IllegalStateException if {@value #READERS_MAX} are open
+     */
+    @Override
+    public SnapshotReader open() {
+        return RocksSnapshotReader.open(database);
+    }
+
+    @Override
+    public SnapshotStaging staging() {
+        return database.staging();
+    }
+}

@@ -1,0 +1,211 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.engine.node.DiskException;
+import dlsms.engine.node.SnapshotStaging;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.SnapshotMeta;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Collects a received snapshot in a separate database beside the live one. The progress is written in the same batch as
+ * the data, so a transfer continues correctly after a restart. There is only one snapshot at a time; another one
+ * replaces it. Thread-safe.
+ */
+final class RocksStaging implements SnapshotStaging, AutoCloseable {
+
+    /** If less space than this is free, nothing is accepted, because the live state and its log need it. */
+    static final long SPACE_BYTES_MIN = 64L << 20;
+
+    private final Path dataDir;
+    private final LiveFolder folders;
+    private Optional<RocksFolder> open = Optional.empty();
+    private Optional<StagingRecord> record = Optional.empty();
+    private boolean closed;
+
+    RocksStaging(Path dataDir, LiveFolder folders) {
+        this.dataDir = dataDir;
+        this.folders = folders;
+    }
+
+    @Override
+    public synchronized long begin(SnapshotMeta meta) {
+        checkSpace();
+        Optional<StagingRecord> here = found().filter(each -> each.meta().equals(meta));
+        if (here.isEmpty()) {
+            drop();
+            staged(folder -> put(folder, folder.batch(), new StagingRecord(meta, 0, false)));
+        }
+        return found().orElseThrow().next();
+    }
+
+    @Override
+    public synchronized void take(long number, byte[] bytes) {
+        StagingRecord before = found().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
+        if (before.complete() || number != before.next()) {
+            throw new IllegalArgumentException("chunk " + number + " came, wanted next is " + before.next());
+        }
+        SnapshotChunk chunk = SnapshotChunk.decode(bytes);
+        if (chunk.snapshot() != before.meta().id() || chunk.number() != number) {
+            throw new IllegalArgumentException("chunk " + chunk.number() + " of snapshot " + chunk.snapshot()
+                    + " came as chunk " + number + " of " + before.meta().id());
+        }
+        checkSpace();
+        staged(folder -> {
+            Batch batch = folder.batch();
+            new StagedParts(folder).put(batch, chunk.parts());
+            put(folder, batch, before.taken());
+        });
+    }
+
+    // Not synced. If a power cut loses chunks, it also loses the record of them, so they are requested again.
+    private void put(RocksFolder staged, Batch batch, StagingRecord now) {
+        batch.put(ColumnFamily.META, MetaKey.STAGING, now.encode());
+        staged.write(batch);
+        record = Optional.of(now);
+    }
+
+    /** @throws IllegalArgumentException if chunks are missing, or the state doesn't match the snapshot's description */
+    @Override
+    public synchronized void complete(long chunks) {
+        StagingRecord before = found().orElseThrow(() -> new IllegalArgumentException("no snapshot was begun"));
+        if (chunks != before.next()) {
+            throw new IllegalArgumentException(chunks + " chunks were sent, " + before.next() + " came");
+        }
+        if (before.complete()) {
+            return;
+        }
+        staged(folder -> complete(folder, before));
+    }
+
+    private void complete(RocksFolder staged, StagingRecord before) {
+        LogPosition applied = AppliedRecords.read(staged).position();
+        LogPosition expected = before.meta().base().position();
+        if (!applied.equals(expected)
+                || staged.get(ColumnFamily.META, MetaKey.STAGING_PART).isPresent()) {
+            throw new IllegalArgumentException(
+                    "the snapshot ends at " + applied + ", or in a record, expected is " + expected);
+        }
+        Batch batch = staged.batch();
+        batch.put(ColumnFamily.META, MetaKey.STAGING, before.completed().encode());
+        staged.writeSynced(batch);
+        record = Optional.of(before.completed());
+        close(staged);
+    }
+
+    /**
+     * Makes the staged state the live one. First this node's own records are added durably, then the pointer is
+     * switched, then {@code openLive} opens the selected database.
+     *
+     * @throws DiskException if this snapshot is not staged any more
+     */
+    synchronized void handOver(SnapshotMeta meta, NodeMetadata metadata, Runnable openLive) {
+        seal(meta, metadata);
+        record = Optional.empty();
+        folders.switchOver();
+        openLive.run();
+    }
+
+    /** Prepares the staged state completely, except for the switch. */
+    synchronized void seal(SnapshotMeta meta, NodeMetadata metadata) {
+        if (found().filter(each -> each.complete() && each.meta().equals(meta)).isEmpty()) {
+            throw new DiskException("snapshot " + meta.id() + " is not staged any more");
+        }
+        staged(folder -> {
+            metadata.writeTo(folder);
+            close(folder);
+        });
+    }
+
+    private interface Use {
+        void of(RocksFolder staged);
+    }
+
+    /**
+     * Runs an operation on the staged database. After a failed write the database is closed, because it accepts no
+     * writes until it is reopened; the next use reads its progress again. A damaged database is deleted: it isn't this
+     * node's state, and the sender still has the snapshot.
+     */
+    private void staged(Use use) {
+        try {
+            use.of(folder());
+        } catch (DiskException e) {
+            letGo();
+            throw e;
+        } catch (CorruptDataException e) {
+            drop();
+            throw new DiskException("what was staged can't be read and is dropped: " + e.getMessage(), e);
+        }
+    }
+
+    /** Closes the database and drops what is known about it. The next use reads it again. */
+    synchronized void letGo() {
+        open.ifPresent(this::close);
+        record = Optional.empty();
+    }
+
+    /** Deletes a snapshot from an earlier process unless it is newer than the state. */
+    synchronized void dropUnlessAheadOf(long appliedIndex) {
+        if (found().filter(each -> each.meta().base().index() > appliedIndex).isEmpty()) {
+            drop();
+        }
+    }
+
+    private Optional<StagingRecord> found() {
+        if (closed) {
+            throw new IllegalStateException("the data folder " + dataDir + " is closed");
+        }
+        if (record.isEmpty() && Files.isDirectory(folders.staged())) {
+            record = read();
+        }
+        return record;
+    }
+
+    // An unreadable snapshot is deleted, because the sender still has it.
+    private Optional<StagingRecord> read() {
+        try {
+            return folder().get(ColumnFamily.META, MetaKey.STAGING).map(StagingRecord::decode);
+        } catch (CorruptDataException e) {
+            drop();
+            return Optional.empty();
+        } catch (DiskException e) {
+            letGo();
+            throw e;
+        }
+    }
+
+    private RocksFolder folder() {
+        if (open.isEmpty()) {
+            RocksFolder staged = RocksFolder.open(folders.staged(), new RocksOptions());
+            open = Optional.of(staged);
+            staged.flush(); // as with the live database: after a failed sync the data may exist only in memory
+        }
+        return open.get();
+    }
+
+    private void close(RocksFolder staged) {
+        staged.close();
+        open = Optional.empty();
+    }
+
+    private void drop() {
+        letGo();
+        FolderFiles.discard(folders.staged());
+    }
+
+    private void checkSpace() {
+        long usable = FolderFiles.usableBytes(dataDir);
+        if (usable < SPACE_BYTES_MIN) {
+            throw new DiskException("a snapshot needs more room: " + usable + " bytes are free, at least "
+                    + SPACE_BYTES_MIN + " wanted");
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        open.ifPresent(this::close);
+    }
+}

@@ -1,0 +1,242 @@
+package dlsms.core.storage;
+
+import com.google.protobuf.UnsafeByteOperations;
+import dlsms.core.codec.ChangeCodec;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.ReservationCodec;
+import dlsms.core.codec.UserCodec;
+import dlsms.core.codec.ValueCodec;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.ClusterRecord;
+import dlsms.wire.command.Event;
+import dlsms.wire.command.RequestRecord;
+import dlsms.wire.command.ReservationRecord;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** The state in RocksDB. Live records are read once at start and written through. History is read on demand. */
+public final class SeatStore implements SeatRecords, StoredHistory {
+
+    /** Events are kept for this many entries of the log: 90 s at 11,000 per second. */
+    public static final long OUTBOX_ENTRIES_MAX = 1_000_000;
+
+    /** Events are kept up to this many uncompressed bytes. */
+    public static final long OUTBOX_BYTES_MAX = 256L << 20;
+
+    private final RocksDatabase database;
+    private final PastRecords past;
+    private final TotalsRecords totals;
+    private final OutboxWriter outbox;
+    private final TrimmedFamily requests;
+
+    /** Uses an open database. Reads only where the outbox and the requests begin. */
+    public SeatStore(RocksDatabase database) {
+        this(database, OutboxLimits.DEFAULT);
+    }
+
+    SeatStore(RocksDatabase database, OutboxLimits outboxLimits) {
+        this.database = database;
+        this.past = new PastRecords(database);
+        this.totals = new TotalsRecords(database);
+        this.outbox = new OutboxWriter(database, outboxLimits);
+        this.requests = new TrimmedFamily(database, ColumnFamily.REQUESTS);
+    }
+
+    @Override
+    public AppliedState load(SeatState state) {
+        database.get(ColumnFamily.META, MetaKey.CLUSTER)
+                .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()))
+                .map(ValueCodec::decode)
+                .ifPresent(state::restore);
+        try {
+            RecordKind.ALL.forEach(kind -> each(kind, state::restore));
+        } catch (IllegalStateException e) {
+            throw new CorruptDataException("the state contradicts itself: " + e.getMessage(), e);
+        }
+        MessageRecords.load(database, state.messages());
+        AppliedState applied = database.reading(AppliedRecords::read);
+        state.restore(applied.lastIds());
+        state.restore(applied.retention());
+        state.restore(applied.level());
+        state.restore(applied.upgradeHold());
+        return applied;
+    }
+
+    @Override
+    public void loadRequests(EachRequest each) {
+        try (Cursor cursor = database.cursor(ColumnFamily.REQUESTS).first()) {
+            while (cursor.valid()) {
+                var request = RequestOutline.decode(cursor.key(), cursor.value());
+                each.remembered(request.idHash(), request.index(), request.stampMicros());
+                cursor.next();
+            }
+        }
+    }
+
+    private void each(RecordKind<?, ?> kind, Consumer<StateRecord> consumer) {
+        try (Cursor cursor = database.cursor(kind.family()).at(kind.prefix())) {
+            while (cursor.validWithin(kind.prefix())) {
+                consumer.accept(kind.read(cursor.key(), cursor.value()));
+                cursor.next();
+            }
+        }
+    }
+
+    @Override
+    public Optional<RememberedRequest> request(long index) {
+        byte[] key = BigEndianKeys.ofIndex(index);
+        return database.get(ColumnFamily.REQUESTS, key)
+                .map(record -> Frame.unwrap(ColumnFamily.REQUESTS, key, record, RequestRecord.parser()))
+                .map(SeatStore::decode);
+    }
+
+    @Override
+    public void write(StateChange change) {
+        Batch batch = database.batch();
+        change.events().forEach(entry -> put(batch, entry));
+        change.messages().forEach(event -> MessageRecords.put(batch, event));
+        change.forgotten().forEach(reservation -> past.move(batch, ReservationCodec.encode(reservation)));
+        change.requests().forEach(request -> put(batch, request));
+        batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(change.applied()));
+        if (!change.totals().isEmpty()) {
+            totals.add(batch, change.totals());
+        }
+        Instant droppedBefore = change.applied().retention().names().droppedBefore();
+        outbox.dropBefore(batch, Micros.of(droppedBefore));
+        outbox.write(batch, change.events(), change.applied().position().index());
+        requests.trim(batch, change.requestsKeptFrom(), droppedBefore);
+        database.write(batch);
+    }
+
+    // This is done on each node for each reservation, so records that were encoded for the outbox are not encoded
+    // again.
+    private void put(Batch batch, StateChange.EntryEvents entry) {
+        for (int at = 0; at < entry.events().size(); at++) {
+            put(batch, entry.events().get(at), entry.record().getEvents(at));
+        }
+    }
+
+    private void put(Batch batch, SeatEvent event, Event encoded) {
+        event.changed().ifPresent(changed -> put(batch, changed, encoded));
+        switch (event) {
+            case SeatEvent.ClusterInitialized(Cluster cluster) ->
+                batch.put(ColumnFamily.META, MetaKey.CLUSTER, ValueCodec.encode(cluster)); // with its secret
+            case SeatEvent.HistoryDropped(List<Reservation> dropped, int next) ->
+                dropped.forEach(reservation -> past.drop(batch, reservation));
+            case NamesEvent.NamesDropped dropped -> {
+                dropped.records().forEach(reservation -> past.drop(batch, reservation));
+                dropped.waitlist()
+                        .forEach(id -> batch.delete(ColumnFamily.WAITLIST, RecordKind.WAITLIST_ENTRY.key(id.value())));
+            }
+            case NamesEvent other -> {} // written with the applied state, or with the totals
+            case SeatEvent.Changed changed -> {} // already written
+            case SeatEvent.WaiterNotified notified -> {} // already written
+            case SeatEvent.RetentionSet set -> {} // written with the applied state
+            case SeatEvent.LevelRaised raised -> {} // written with the applied state
+            case SeatEvent.TimeSetBack back -> {} // written with the applied state
+            case SeatEvent.OperationExecuted executed -> {}
+            case SeatEvent.MessagesChanged other -> {} // never among these
+        }
+    }
+
+    private void put(Batch batch, SeatEvent.Changed changed, Event encoded) {
+        StateRecord record = changed.record();
+        ColumnFamily family = RecordKind.of(record).family();
+        byte[] key = RecordKind.of(record).key(record.number());
+        if (changed.after().isEmpty()) {
+            batch.delete(family, key);
+            return;
+        }
+        switch (record) {
+            case User user -> batch.put(family, key, UserCodec.encode(user)); // with the password's hash
+            case Reservation over
+            when !over.status().blocks() -> past.move(batch, (ReservationRecord) ChangeCodec.recordAfter(encoded));
+            default -> batch.put(family, key, ChangeCodec.recordAfter(encoded));
+        }
+    }
+
+    private static void put(Batch batch, RememberedRequest request) {
+        batch.put(
+                ColumnFamily.REQUESTS, BigEndianKeys.ofIndex(request.position().index()), encode(request));
+    }
+
+    @Override
+    public Optional<Reservation> past(ReservationId id) {
+        return database.watched(() -> past.find(id));
+    }
+
+    @Override
+    public List<Reservation> pastOf(UserId user, int max) {
+        return database.watched(() -> past.of(user, max));
+    }
+
+    @Override
+    public List<Reservation> pastUpTo(ReservationId last, int max) {
+        return database.watched(() -> past.upTo(last, max));
+    }
+
+    @Override
+    public StoredHistory history() {
+        return this;
+    }
+
+    @Override
+    public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
+        return database.watched(() -> past.between(first, last));
+    }
+
+    @Override
+    public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
+        return database.watched(() -> totals.of(branch, first, last));
+    }
+
+    @Override
+    public boolean hasEventsBefore(Instant moment) {
+        return new Outbox(database)
+                .after(0, 1, 1).entries().stream()
+                        .anyMatch(entry -> entry.stamp().isBefore(moment));
+    }
+
+    @Override
+    public void purge() {
+        database.purge();
+    }
+
+    private static RequestRecord encode(RememberedRequest request) {
+        return RequestRecord.newBuilder()
+                .setActorUserId(request.actor().value())
+                .setRequestId(request.requestId())
+                .setCommandHash(UnsafeByteOperations.unsafeWrap(request.commandHash()))
+                .setAnswer(UnsafeByteOperations.unsafeWrap(request.answer()))
+                .setIndex(request.position().index())
+                .setTerm(request.position().term())
+                .setStamp(request.stampMicros())
+                .setIdHash(request.idHash())
+                .build();
+    }
+
+    private static RememberedRequest decode(RequestRecord record) {
+        return new RememberedRequest(
+                new UserId(record.getActorUserId()),
+                record.getRequestId(),
+                record.getIdHash(),
+                record.getCommandHash().toByteArray(),
+                record.getAnswer().toByteArray(),
+                new LogPosition(record.getTerm(), record.getIndex()),
+                record.getStamp());
+    }
+}

@@ -1,0 +1,57 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.EventCodec;
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.wire.command.EventsRecord;
+import java.util.List;
+
+/**
+ * The changes of several consecutive entries, which are written together or not at all.
+ *
+ * @param applied how far the state has applied the log after them
+ * @param events the entries that have events, in order
+ * @param forgotten reservations that left the state and become history
+ * @param messages changes of messages to people, in order
+ * @param totals amounts that are added to the totals
+ * @param requests applied requests
+ * @param requestsKeptFrom index of the oldest request that is still remembered; older ones may be deleted
+ */
+public record StateChange(
+        AppliedState applied,
+        List<EntryEvents> events,
+        List<Reservation> forgotten,
+        List<SeatEvent.MessagesChanged> messages,
+        List<DayTotals> totals,
+        List<RememberedRequest> requests,
+        long requestsKeptFrom) {
+
+    /** Creates a change without messages and totals. */
+    public StateChange(
+            AppliedState applied,
+            List<EntryEvents> events,
+            List<Reservation> forgotten,
+            List<RememberedRequest> requests,
+            long requestsKeptFrom) {
+        this(applied, events, forgotten, List.of(), List.of(), requests, requestsKeptFrom);
+    }
+
+    /**
+     * The events of one entry.
+     *
+     * @param record the events as stored in the outbox, see {@link EventCodec}
+     * @param encoded the record's bytes
+     */
+    public record EntryEvents(List<SeatEvent> events, EventsRecord record, byte[] encoded) {
+
+        /** Encodes the record. */
+        public static EntryEvents of(List<SeatEvent> events, EventsRecord record) {
+            return new EntryEvents(events, record, record.toByteArray());
+        }
+
+        long index() {
+            return record.getIndex();
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.wire.command.ClusterRecord;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a stopped node has on disk.
+ *
+ * @param node the node's name
+ * @param cluster id of its cluster; empty if the cluster was never founded
+ * @param formerClusters ids of the clusters from which its cluster was recovered
+ * @param last newest entry of its log
+ * @param members newest membership in its log
+ */
+public record StoppedNode(
+        String node, Optional<String> cluster, List<String> formerClusters, LogPosition last, Membership members) {
+
+    /**
+     * Reads the data without changing anything.
+     *
+     * @throws WrongDataFolderException if there is no data
+     * @throws DataFolderLockedException if a node is running there
+     * @throws CorruptDataException if it can't be read
+     */
+    public static StoppedNode of(Path dataDir) {
+        if (!LiveFolder.holdsData(dataDir)) {
+            throw new WrongDataFolderException("data folder " + dataDir + " holds no data");
+        }
+        return FolderLock.whileHeld(dataDir, () -> read(LiveFolder.asItIs(dataDir)));
+    }
+
+    /** The caller must have locked the folder. */
+    static StoppedNode read(LiveFolder folders) {
+        Path messages = FolderVerification.temporary();
+        try (RocksFolder folder = RocksFolder.readOnly(folders.live(), messages)) {
+            return read(folder);
+        } finally {
+            FolderFiles.delete(messages);
+        }
+    }
+
+    private static StoppedNode read(RocksFolder folder) {
+        LogOutline log = LogOutlineRecords.read(folder);
+        Optional<ClusterRecord> cluster = cluster(folder);
+        return new StoppedNode(
+                FolderIdentity.read(folder).owner().orElse(""),
+                cluster.map(ClusterRecord::getClusterId),
+                cluster.map(StoppedNode::formerIds).orElse(List.of()),
+                new LogPosition(log.termAt(log.lastIndex()), log.lastIndex()),
+                log.membership().map(MembershipAt::membership).orElse(Membership.NONE));
+    }
+
+    static Optional<ClusterRecord> cluster(RocksFolder folder) {
+        return folder.get(ColumnFamily.META, MetaKey.CLUSTER)
+                .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()));
+    }
+
+    static List<String> formerIds(ClusterRecord cluster) {
+        return List.copyOf(cluster.getFormerClusterIdsList());
+    }
+}

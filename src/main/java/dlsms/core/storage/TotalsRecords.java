@@ -1,0 +1,76 @@
+package dlsms.core.storage;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.NamesCodec;
+import dlsms.core.seat.DayTotals;
+import dlsms.wire.command.TotalsRecord;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** Stores the totals beside the reservations that are over, under their branch, day and area. */
+final class TotalsRecords {
+
+    static final byte KIND = 't';
+
+    private static final int HASH_BYTES = 16;
+
+    private final RocksDatabase database;
+
+    TotalsRecords(RocksDatabase database) {
+        this.database = database;
+    }
+
+    /** Adds amounts to what the disk has. It is called once for a batch, on the main loop's thread. */
+    void add(Batch batch, List<DayTotals> amounts) {
+        var added = new DayTotals.Sums();
+        amounts.forEach(added::add);
+        for (DayTotals each : added.all()) {
+            byte[] key = key(each);
+            database.get(ColumnFamily.PAST, key).ifPresent(record -> added.add(decode(key, record)));
+        }
+        added.all().forEach(sum -> batch.put(ColumnFamily.PAST, key(sum), NamesCodec.encode(sum)));
+    }
+
+    List<DayTotals> of(String branch, LocalDate first, LocalDate last) {
+        var found = new ArrayList<DayTotals>();
+        byte[] end = key(branch, last.plusDays(1), new byte[0]);
+        try (Cursor cursor = database.cursor(ColumnFamily.PAST).at(key(branch, first, new byte[0]))) {
+            for (; cursor.valid() && Arrays.compareUnsigned(cursor.key(), end) < 0; cursor.next()) {
+                found.add(decode(cursor.key(), cursor.value()));
+            }
+        }
+        return found;
+    }
+
+    /** @throws CorruptDataException if the record can't be read or stands under another key */
+    static DayTotals decode(byte[] key, byte[] record) {
+        DayTotals totals = NamesCodec.decode(Frame.unwrap(ColumnFamily.PAST, key, record, TotalsRecord.parser()));
+        if (!Arrays.equals(key, key(totals))) {
+            throw new CorruptDataException("the totals of " + totals.day() + " stand under another key");
+        }
+        return totals;
+    }
+
+    private static byte[] key(DayTotals totals) {
+        return key(totals.area().branch(), totals.day(), hash(totals.area().area()));
+    }
+
+    // The day's sign bit is flipped, so that days before 1970 sort first.
+    private static byte[] key(String branch, LocalDate day, byte[] area) {
+        return ByteBuffer.allocate(1 + HASH_BYTES + Long.BYTES + area.length)
+                .put(KIND)
+                .put(hash(branch))
+                .putLong(day.toEpochDay() ^ Long.MIN_VALUE)
+                .put(area)
+                .array();
+    }
+
+    // A key in a snapshot has at most 255 bytes, and names may be longer.
+    private static byte[] hash(String name) {
+        return Arrays.copyOf(BackupFormat.digest().digest(name.getBytes(StandardCharsets.UTF_8)), HASH_BYTES);
+    }
+}

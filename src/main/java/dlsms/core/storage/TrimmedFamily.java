@@ -1,0 +1,43 @@
+package dlsms.core.storage;
+
+import java.time.Instant;
+
+/**
+ * A column family whose keys are indexes and whose oldest records are deleted, many at a time. Only for the loop's
+ * thread.
+ */
+final class TrimmedFamily {
+
+    // Each deleted range slows down all readers until it is compacted, so there should be few.
+    private static final long STEP_ENTRIES = 4_096;
+
+    private final RocksDatabase database;
+    private final ColumnFamily family;
+    private long from;
+    private Instant trimmedFor = Instant.EPOCH;
+
+    TrimmedFamily(RocksDatabase database, ColumnFamily family) {
+        this.database = database;
+        this.family = family;
+        database.whenOpened(this::reread);
+    }
+
+    private void reread() {
+        try (Cursor cursor = database.cursor(family).first()) {
+            from = cursor.valid() ? BigEndianKeys.index(family, cursor.key()) : 0;
+        }
+    }
+
+    /**
+     * Deletes the records before {@code keptFrom} if there are enough of them, or if names were dropped since.
+     *
+     * @param droppedBefore see {@link KeptNames}
+     */
+    void trim(Batch batch, long keptFrom, Instant droppedBefore) {
+        if (keptFrom - from >= (droppedBefore.equals(trimmedFor) ? STEP_ENTRIES : 1)) {
+            trimmedFor = droppedBefore;
+            batch.deleteRange(family, BigEndianKeys.ofIndex(from), BigEndianKeys.ofIndex(keptFrom));
+            from = keptFrom;
+        }
+    }
+}

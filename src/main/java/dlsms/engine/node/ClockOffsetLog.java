@@ -1,0 +1,68 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.NodeId;
+import java.util.Locale;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs once when a clock is wrong, and once when it is right again. Only for the loop's thread. */
+final class ClockOffsetLog {
+
+    /** A clock that NTP controls is never this far off. */
+    static final long OFF_MICROS = 1_000_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ClockOffsetLog.class);
+
+    private final NodeId self;
+    private boolean off;
+    private boolean apart;
+
+    ClockOffsetLog(NodeId self) {
+        this.self = self;
+    }
+
+    /** @param clocks the clocks of all nodes, for the log */
+    void look(ClusterClock.Status now, Supplier<String> clocks) {
+        boolean isApart = now.agreed() == ClusterClock.Agreed.APART;
+        if (isApart != apart) {
+            apart = isApart;
+            sayApart(clocks.get());
+        }
+        long limit = off ? OFF_MICROS / 2 : OFF_MICROS;
+        boolean isOff = now.agreed() == ClusterClock.Agreed.YES && Math.abs(now.offMicros()) > limit;
+        if (isOff != off && !isApart) {
+            off = isOff;
+            sayOff(seconds(now.offMicros()));
+        }
+    }
+
+    private void sayApart(String clocks) {
+        if (apart) {
+            LOG.warn(
+                    "event=clocks-apart node={} clocks=\"{}\" no majority of the clocks agrees, so this node takes no"
+                            + " writes: let NTP (chrony, systemd-timesyncd) set them",
+                    self,
+                    clocks);
+        } else {
+            LOG.info("event=clocks-agree node={} clocks=\"{}\"", self, clocks);
+        }
+    }
+
+    private void sayOff(String seconds) {
+        if (off) {
+            LOG.warn(
+                    "event=clock-off node={} offset={} this machine's clock is off by so many seconds from what a"
+                            + " majority's clocks say, which counts: let NTP (chrony, systemd-timesyncd) set it",
+                    self,
+                    seconds);
+        } else {
+            LOG.info("event=clock-right node={} offset={}", self, seconds);
+        }
+    }
+
+    /** Formats the seconds with a sign. */
+    static String seconds(long micros) {
+        return String.format(Locale.ROOT, "%+.3f", micros / 1e6);
+    }
+}

@@ -1,0 +1,48 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.Ready;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The committed entries that a follower has not applied yet. The leader answers the callers, so nobody waits for a
+ * follower's state unless a read does. While new entries keep arriving, a follower therefore applies them once per tick
+ * and not after each batch. That saves a write to the disk for each batch. Confined to the main loop's thread.
+ */
+final class DelayedEntries {
+
+    private List<LogEntry> delayed = new ArrayList<>();
+
+    /**
+     * Returns the entries that this turn applies.
+     *
+     * @param mayWait whether this node is a follower on which nobody waits for the state, and no tick is due
+     */
+    List<LogEntry> due(Ready ready, boolean mayWait) {
+        if (ready.install().isPresent()) {
+            forget(); // the snapshot contains their effects
+        }
+        // A follower that is catching up gets entries that are committed already. It applies them at once.
+        boolean moreIsComing = !ready.entries().isEmpty()
+                && (ready.committed().isEmpty()
+                        || ready.committed().getLast().index()
+                                < ready.entries().getFirst().index());
+        if (mayWait && moreIsComing) {
+            delayed.addAll(ready.committed());
+            return List.of();
+        }
+        if (delayed.isEmpty()) {
+            return ready.committed();
+        }
+        List<LogEntry> due = delayed;
+        due.addAll(ready.committed());
+        forget();
+        return due;
+    }
+
+    /** Drops the entries, because the state was replaced. Raft hands them out again if they are still needed. */
+    void forget() {
+        delayed = new ArrayList<>();
+    }
+}

@@ -1,0 +1,132 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.DiskHealth;
+import dlsms.engine.raft.Input;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Determines the health of the disk from the loop's own writes and from reports of others. Only for the loop's thread,
+ * unless a method says otherwise.
+ */
+final class DiskHealthMonitor {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskHealthMonitor.class);
+
+    /** The time between two probes of a sick disk. */
+    private static final long PROBE_EVERY_NANOS = Duration.ofSeconds(1).toNanos();
+
+    private final String node;
+    private final long slowNanos;
+    private final Disk disk;
+    private final Clock clock;
+    private final AwakeTime awake;
+    private final Counters counters;
+
+    /** Reported by a check outside the loop. */
+    private volatile DiskHealth told = DiskHealth.GOOD;
+
+    private volatile boolean slow;
+    private volatile boolean failed;
+    private DiskHealth known = DiskHealth.GOOD; // the health that Raft was told last
+    private long nextProbeNanos;
+
+    /** @param awake the clock that times the writes */
+    DiskHealthMonitor(NodeSettings settings, NodePorts ports, Counters counters, AwakeTime awake) {
+        this.awake = awake;
+        this.node = settings.raft().self().value();
+        this.slowNanos = settings.upkeep().diskSlowMax().toNanos();
+        this.disk = ports.disk();
+        this.clock = ports.clock();
+        this.counters = counters;
+    }
+
+    /** Any thread. */
+    void tell(DiskHealth health) {
+        told = health;
+    }
+
+    /** The worst of the reported and the observed health. Any thread. */
+    DiskHealth health() {
+        return slow || failed ? DiskHealth.SICK : told;
+    }
+
+    /** Whether a write has failed and the disk has not been opened again since. Any thread. */
+    boolean failed() {
+        return failed;
+    }
+
+    /** Runs an operation that may wait for the disk, and marks the disk as sick if that took too long. */
+    <T> T timed(Supplier<T> write) {
+        long began = awake.nanos();
+        T result = write.get();
+        long took = awake.nanos() - began;
+        if (took > slowNanos && !slow) {
+            slow = true;
+            counters.diskSick();
+            nextProbeNanos = clock.nanos() + PROBE_EVERY_NANOS;
+            LOG.warn("event=disk-sick node={} why=slow millis={}", node, took / 1_000_000);
+        }
+        return result;
+    }
+
+    void timed(Runnable write) {
+        timed(() -> {
+            write.run();
+            return true;
+        });
+    }
+
+    /** Records a failed write. Memory and disk may differ from now on. */
+    void failed(DiskException e) {
+        if (!failed) {
+            failed = true;
+            counters.diskSick();
+            LOG.warn("event=disk-sick node={} why=failed: {}", node, e.getMessage());
+        } else {
+            LOG.warn("event=disk-still-sick node={} why={}", node, e.getMessage());
+        }
+        nextProbeNanos = clock.nanos() + PROBE_EVERY_NANOS;
+    }
+
+    /** Records that everything was opened again. The new Raft has not been told any health yet. */
+    void recovered() {
+        failed = false;
+        known = DiskHealth.GOOD;
+        LOG.info("event=disk-well node={} after=failed", node);
+    }
+
+    /** Whether the disk should be tried again now. */
+    boolean isProbeDue() {
+        return (slow || failed) && clock.nanos() - nextProbeNanos >= 0;
+    }
+
+    /** Writes a small record to a slow disk, if that is due. */
+    void probe() {
+        if (!isProbeDue()) {
+            return;
+        }
+        long began = awake.nanos();
+        disk.probe();
+        long took = awake.nanos() - began;
+        nextProbeNanos = clock.nanos() + PROBE_EVERY_NANOS;
+        if (took <= slowNanos) {
+            slow = false;
+            LOG.info("event=disk-well node={} after=slow", node);
+        }
+    }
+
+    /** Returns an input for Raft if the health has changed. */
+    Optional<Input> news() {
+        DiskHealth now = health();
+        if (now == known) {
+            return Optional.empty();
+        }
+        LOG.info("event=disk-health node={} health={}", node, now);
+        known = now;
+        return Optional.of(new Input.DiskHealthIs(now));
+    }
+}

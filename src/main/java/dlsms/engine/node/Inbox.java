@@ -1,0 +1,298 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.Input;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.Message;
+import dlsms.engine.raft.NodeId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * The bounded queue of inputs for the next turn. Any thread adds; the loop's thread takes. The node's own promises come
+ * first, then notices, messages, requests of callers (proposals last), and finally the tick. So a node that was paused
+ * processes its messages before it decides that the leader is silent.
+ *
+ * <p>The I/O thread wakes the loop only after it has read all sockets that had data, so one turn takes everything.
+ */
+final class Inbox {
+
+    /** Whether {@link #drain} may wait for inputs; in a simulation it never does. */
+    enum Waiting {
+        UNTIL_TICK,
+        NEVER
+    }
+
+    private final NodeSettings settings;
+    private final Clock clock;
+    private final Counters counters;
+    private final Waiting waiting;
+    private final IoThread io;
+
+    private final ReentrantLock lock = new ReentrantLock();
+    private final Condition arrived = lock.newCondition();
+    private final ArrayDeque<Received> messages = new ArrayDeque<>();
+    private final ArrayDeque<CallerRequest> requests = new ArrayDeque<>();
+    private final ProposalBatcher proposals;
+    private final LinkedHashMap<Topic, Input> news = new LinkedHashMap<>();
+    private long messageBytes;
+    private boolean drainWaits;
+    private boolean wakeHandedOver; // to the I/O thread
+    private volatile boolean closed;
+
+    // Only for the loop's thread. Inputs that Raft must not lose; one turn can only produce a limited number.
+    private final List<Input> own = new ArrayList<>();
+    private long nextTickNanos;
+    private boolean ticked;
+
+    private record Received(Input.Received input, long bytes) {}
+
+    /** Only the latest notice of each topic is kept. */
+    private record Topic(Class<? extends Input> kind, Optional<NodeId> of) {}
+
+    Inbox(NodeSettings settings, Clock clock, Counters counters, Waiting waiting, IoThread io) {
+        this.settings = settings;
+        this.clock = clock;
+        this.counters = counters;
+        this.waiting = waiting;
+        this.io = io;
+        this.proposals = new ProposalBatcher(settings);
+        this.nextTickNanos = clock.nanos() + settings.tick().toNanos();
+    }
+
+    /** Adds a message. Returns false and counts it if it was dropped because the inbox is full. */
+    boolean offer(NodeId from, Message message) {
+        long bytes = bytesOf(message);
+        lock.lock();
+        try {
+            boolean full = messages.size() >= settings.limits().inboxInputsMax()
+                    || bytes > 0
+                            && messageBytes > 0
+                            && messageBytes + bytes > settings.limits().inboxBytesMax();
+            if (full || closed) {
+                counters.messageDropped();
+                return false;
+            }
+            messages.add(new Received(new Input.Received(from, message), bytes));
+            messageBytes += bytes;
+            wakeDrain();
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Adds a request. Returns false if the inbox is full or closed. */
+    boolean offer(CallerRequest request) {
+        lock.lock();
+        try {
+            if (requests.size() + proposals.size() >= settings.limits().inboxInputsMax() || closed) {
+                return false;
+            }
+            if (!request.gathers()) {
+                requests.add(request);
+                wakeDrain();
+            } else if (proposals.add(request, clock.nanos())) {
+                wakeDrain();
+            }
+            return true;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Adds a notice, which is never dropped. Their number is bounded, because only the newest of each kind and node is
+     * kept.
+     */
+    void tell(Input input, Optional<NodeId> about) {
+        lock.lock();
+        try {
+            news.put(new Topic(input.getClass(), about), input);
+            wakeDrain();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Records that this turn's proposals are being replicated. Later proposals are collected meanwhile. Only for the
+     * loop's thread.
+     */
+    void batchBegan() {
+        lock.lock();
+        try {
+            proposals.batchBegan();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * Records that no proposals are being replicated any more. Only for the loop's thread.
+     *
+     * @param answered number of proposals that this turn answered
+     */
+    void batchEnded(int answered) {
+        lock.lock();
+        try {
+            proposals.batchEnded(answered, clock.nanos());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Adds an input at the front of the next turn; it is never dropped. Only for the loop's thread. */
+    void addOwn(Input input) {
+        own.add(input);
+    }
+
+    /**
+     * Drops everything that {@link #addOwn} added, because that Raft instance no longer exists. Only for the loop's
+     * thread.
+     */
+    void forgetOwn() {
+        own.clear();
+    }
+
+    /**
+     * Returns the inputs since the last turn. Waits for the first one, at most until the next tick. Only for the loop's
+     * thread.
+     */
+    List<Input> drain(int inputsMax) throws InterruptedException {
+        var inputs = new ArrayList<>(own);
+        own.clear();
+        for (CallerRequest request : takeArrived(inputs, inputsMax)) {
+            request.taken(clock).ifPresent(inputs::add);
+        }
+        ticked = tickIsDue();
+        if (ticked) {
+            inputs.add(new Input.Tick());
+        }
+        return inputs;
+    }
+
+    /** Whether the last drain ended with a tick. Only for the loop's thread. */
+    boolean ticked() {
+        return ticked;
+    }
+
+    /** Whether the next turn has no inputs so far, except perhaps a tick. Only for the loop's thread. */
+    boolean isEmpty() {
+        lock.lock();
+        try {
+            return own.isEmpty() && nothingArrived(clock.nanos());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Refuses further inputs and lets a waiting drain return. */
+    void close() {
+        lock.lock();
+        try {
+            closed = true;
+            wakeDrain();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Any thread. */
+    boolean isClosed() {
+        return closed;
+    }
+
+    private List<CallerRequest> takeArrived(List<Input> inputs, int inputsMax) throws InterruptedException {
+        lock.lock();
+        try {
+            if (waiting == Waiting.UNTIL_TICK && inputs.isEmpty()) {
+                awaitArrival();
+            }
+            inputs.addAll(news.values());
+            news.clear();
+            for (int i = 0; i < inputsMax && !messages.isEmpty(); i++) {
+                Received received = messages.poll();
+                messageBytes -= received.bytes();
+                inputs.add(received.input());
+            }
+            var taken = new ArrayList<CallerRequest>();
+            for (int i = 0; i < inputsMax && !requests.isEmpty(); i++) {
+                taken.add(requests.poll());
+            }
+            proposals.take(taken, clock.nanos());
+            return taken;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void awaitArrival() throws InterruptedException {
+        drainWaits = true;
+        try {
+            long now = clock.nanos();
+            while (nothingArrived(now) && !closed && nextTickNanos - now > 0) {
+                arrived.awaitNanos(proposals.sleepNanos(now, nextTickNanos - now));
+                now = clock.nanos();
+            }
+        } finally {
+            drainWaits = false;
+        }
+    }
+
+    private boolean nothingArrived(long now) {
+        return messages.isEmpty() && requests.isEmpty() && news.isEmpty() && !proposals.isDue(now);
+    }
+
+    /** The caller holds the lock. */
+    private void wakeDrain() {
+        if (!drainWaits) {
+            return; // the loop checks the queues before it waits
+        }
+        if (!io.isCurrent()) {
+            arrived.signal();
+        } else if (!wakeHandedOver) {
+            wakeHandedOver = true;
+            io.execute(this::wakeNow);
+        }
+    }
+
+    private void wakeNow() {
+        lock.lock();
+        try {
+            wakeHandedOver = false;
+            arrived.signal();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /**
+     * A pause causes only one tick, however long it was: a node that didn't run must not count that time as silence of
+     * the leader.
+     */
+    private boolean tickIsDue() {
+        long now = clock.nanos();
+        if (now - nextTickNanos < 0) {
+            return false;
+        }
+        long tickNanos = settings.tick().toNanos();
+        boolean paused = now - nextTickNanos >= tickNanos;
+        nextTickNanos = paused ? now + tickNanos : nextTickNanos + tickNanos;
+        return true;
+    }
+
+    private static long bytesOf(Message message) {
+        long bytes = 0;
+        if (message instanceof Message.Append append) {
+            for (LogEntry entry : append.entries()) {
+                bytes += entry.size();
+            }
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,25 @@
+package dlsms.engine.node;
+
+import java.util.concurrent.CompletableFuture;
+
+/** Completes futures when the leader changes. Any thread may call {@link #next}. */
+final class LeaderChangeSignal {
+
+    private final IoThread io;
+    private volatile CompletableFuture<Void> next = new CompletableFuture<>();
+
+    LeaderChangeSignal(IoThread io) {
+        this.io = io;
+    }
+
+    CompletableFuture<Void> next() {
+        return next.copy();
+    }
+
+    /** Only for the loop's thread. */
+    void changed() {
+        CompletableFuture<Void> waited = next;
+        next = new CompletableFuture<>();
+        io.execute(() -> waited.complete(null));
+    }
+}

@@ -1,0 +1,43 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.HardState;
+import dlsms.engine.raft.LogBase;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogReadRequest;
+import dlsms.engine.raft.RecoveredState;
+import java.util.List;
+import java.util.Optional;
+
+/** The durable log. Only for the loop's thread, except for {@link #read}. */
+public interface LogStore {
+
+    /**
+     * Reads what the disk has at start.
+     *
+     * @param suffixBytesMax bytes of entries to load into memory, besides those after {@code appliedIndex}
+     * @param suffixEntriesMax the most of these entries, because small ones take more memory than their size
+     */
+    RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax);
+
+    /**
+     * Writes everything in one synced batch. When this method returns, the data survives a power cut. The same batch
+     * first truncates the log at the first entry's index. Returns at once if there is nothing to write.
+     */
+    void append(Optional<HardState> hardState, List<LogEntry> entries);
+
+    /**
+     * Reads entries that are no longer in memory. Returns an empty list if the log doesn't have the first one. Any
+     * thread.
+     */
+    List<LogEntry> read(LogReadRequest wanted);
+
+    /**
+     * Deletes the entries up to and including {@code throughIndex}, which are applied.
+     *
+     * @return the position before the oldest remaining entry
+     */
+    LogBase compact(long throughIndex);
+
+    /** The approximate size of the entries in the log. Any thread. */
+    long bytes();
+}

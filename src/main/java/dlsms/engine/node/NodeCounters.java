@@ -1,0 +1,45 @@
+package dlsms.engine.node;
+
+/**
+ * Counts the work of a node since it started and the requests that wait, for operators.
+ *
+ * @param turns turns of the loop
+ * @param inputs inputs of these turns
+ * @param writes turns that wrote to the log; each is one sync
+ * @param entriesWritten entries written to the log
+ * @param entriesApplied entries applied to the state
+ * @param messagesDropped messages dropped because the inbox was full
+ * @param proposalsWaiting proposals without an answer yet
+ * @param readsWaiting reads without an answer yet
+ */
+public record NodeCounters(
+        long turns,
+        long inputs,
+        long writes,
+        long entriesWritten,
+        long entriesApplied,
+        long messagesDropped,
+        int proposalsWaiting,
+        int readsWaiting,
+        Upkeep upkeep) {
+
+    /**
+     * Maintenance of disk and log.
+     *
+     * @param diskSick how often a write took too long or failed
+     * @param entriesCompacted entries deleted from the log
+     * @param snapshotsAsked how often a follower needed a snapshot
+     * @param snapshotsSent snapshots that arrived completely
+     * @param snapshotsInstalled snapshots installed on this node
+     * @param leaderChanges how often this node saw a new leader
+     * @param loopHangs how often a turn of the loop took longer than a write may take
+     */
+    public record Upkeep(
+            long diskSick,
+            long entriesCompacted,
+            long snapshotsAsked,
+            long snapshotsSent,
+            long snapshotsInstalled,
+            long leaderChanges,
+            long loopHangs) {}
+}

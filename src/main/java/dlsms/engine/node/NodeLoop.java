@@ -1,0 +1,396 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.DiskHealth;
+import dlsms.engine.raft.Input;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogReadRequest;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.Raft;
+import dlsms.engine.raft.RaftSettings;
+import dlsms.engine.raft.RaftStatus;
+import dlsms.engine.raft.Ready;
+import dlsms.engine.raft.RecoveredState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The main loop, which owns Raft, the log and the state. Confined to its thread unless a method says otherwise. */
+final class NodeLoop {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
+
+    private final NodeSettings settings;
+    private final RandomGenerator dice;
+    private final NodePorts ports;
+    private final LogStore log;
+    private final StateMachine machine;
+    private final Counters counters = new Counters();
+    private final DelayedEntries delayed = new DelayedEntries();
+    private final ClusterClock time;
+    private final Inbox inbox;
+    private final Answers answers;
+    private final MessageRouter peers;
+    private final Proposals proposals;
+    private final Reads reads;
+    private final AwakeTime awake;
+    private final DiskHealthMonitor disk;
+    private final Compaction compaction;
+    private final Snapshotting snapshots;
+    private final RefusalLog refusals;
+    private final MajorityWatch majority;
+    private final LeaderChangeSignal leaderNews;
+    private Raft raft; // created again after a failed write
+    private long durableIndex; // last entry whose effect on the state is durable
+    private Membership others = Membership.NONE; // the membership that the peers were told last
+    private Optional<NodeId> lastLeader = Optional.empty();
+    private volatile RaftStatus status;
+    private volatile Turn underWay = Turn.NONE;
+
+    /** The inbox for callers' requests and the collected answers. */
+    record Mail(Inbox in, Answers out) {}
+
+    /** One turn of the loop, identified by the object itself. The start is measured by {@link AwakeTime}. */
+    static final class Turn {
+
+        static final Turn NONE = new Turn(0);
+
+        private final long beganNanos;
+
+        private Turn(long beganNanos) {
+            this.beganNanos = beganNanos;
+        }
+
+        long beganNanos() {
+            return beganNanos;
+        }
+    }
+
+    /** Recovers the data on the disk. */
+    NodeLoop(NodeSettings settings, NodePorts ports, RandomGenerator dice, Inbox.Waiting waiting) {
+        this.settings = settings;
+        this.dice = dice;
+        this.ports = ports;
+        awake = new AwakeTime(ports.clock());
+        log = ports.log();
+        machine = ports.machine();
+        raft = restored();
+        status = raft.status();
+        time = new ClusterClock(settings, ports);
+        inbox = new Inbox(settings, time, counters, waiting, ports.io());
+        answers = new Answers(ports.io());
+        var mail = new Mail(inbox, answers);
+        peers = new MessageRouter(settings.raft().self(), ports.peers(), inbox);
+        disk = new DiskHealthMonitor(settings, ports, counters, awake);
+        proposals = new Proposals(settings, ports, mail, counters, this::turnStatus);
+        reads = new Reads(settings, ports, mail, counters);
+        compaction = new Compaction(settings.upkeep(), log, ports.clock(), counters);
+        snapshots = new Snapshotting(settings.raft().self(), ports, compaction, counters);
+        refusals = new RefusalLog(settings.raft().self().value(), counters, ports.clock());
+        majority = new MajorityWatch(settings, ports.peers(), status);
+        leaderNews = new LeaderChangeSignal(ports.io());
+    }
+
+    private Raft restored() {
+        RaftSettings.Limits limits = settings.raft().limits();
+        RecoveredState restored =
+                log.restore(machine.appliedIndex(), limits.suffixBytesMax(), limits.suffixEntriesMax());
+        return new Raft(settings.raft(), restored, dice);
+    }
+
+    /** Runs one turn and the periodic work between two turns. */
+    void advance() throws InterruptedException {
+        underWay = new Turn(awake.nanos());
+        try {
+            if (disk.failed()) {
+                turnWithoutDisk();
+            } else {
+                turn();
+                maintain();
+            }
+        } catch (DiskException e) {
+            giveWay(e);
+        }
+        boolean leaderChanged = publishStatus();
+        if (leaderChanged) {
+            proposals.leaderChanged(electionTimeout());
+            leaderNews.changed();
+        }
+        if (inbox.ticked()) {
+            time.look(status).ifPresent(inbox::addOwn);
+            proposals.expire();
+            reads.expire();
+            reads.askAgain();
+            proposals.admission().look();
+            reads.admission().look();
+            refusals.look();
+            lookForMajority();
+        }
+        if (inbox.ticked() || leaderChanged) {
+            proposals.routeParked();
+        }
+    }
+
+    /** Refuses requests that can't be answered without a majority, see {@link MajorityWatch}. */
+    private void lookForMajority() {
+        majority.look(status);
+        if (majority.last().lost()) {
+            proposals.withoutMajority(majority.last().sentence());
+            reads.withoutMajority(majority.last().sentence());
+        }
+    }
+
+    /** One turn of the node. This process affects the cluster only here, in this order. */
+    void turn() throws InterruptedException {
+        List<Input> inputs = happened(); // ticks, messages, proposals, reads
+        Ready ready = raft.step(inputs); // Raft computes what follows
+        peers.send(ready.messages()); // these promise nothing: a leader's AppendEntries need not wait for its disk
+        install(ready); // a snapshot replaces log and state
+        disk.timed(() -> log.append(ready.hardState(), ready.entries())); // durable when it returns: a group commit
+        peers.send(ready.promises()); // votes, vote requests and acknowledgements: only now
+        noteDurable(ready);
+        List<LogEntry> due = delayed.due(ready, mayDelay());
+        List<AppliedProposal> applied = disk.timed(() -> machine.apply(due)); // committed: change the seats
+        proposals.complete(ready.proposalResults(), applied); // answer the proposals
+        reads.complete(ready.reads()); // and the reads for which the state is recent enough
+        answers.leave();
+        load(ready.wanted()); // entries for a follower that is far behind; an input of the next turn
+        snapshots.send(ready.snapshots()); // and snapshots for followers whose entries are no longer in the log
+        counters.turn(inputs.size(), ready.entries().size(), writes(ready), due.size());
+    }
+
+    private boolean mayDelay() {
+        return status.role() == RaftStatus.RoleName.FOLLOWER && !inbox.ticked() && reads.waiting() == 0;
+    }
+
+    private List<Input> happened() throws InterruptedException {
+        disk.news().ifPresent(inbox::addOwn);
+        return taken();
+    }
+
+    private List<Input> taken() throws InterruptedException {
+        List<Input> inputs = inbox.drain(settings.limits().inputsPerTurnMax());
+        for (Input input : inputs) {
+            if (input instanceof Input.SnapshotSent(NodeId to, boolean arrived)) {
+                snapshots.sent(to, arrived);
+            }
+        }
+        return inputs;
+    }
+
+    private void install(Ready ready) {
+        ready.install().ifPresent(meta -> {
+            snapshots.install(meta);
+            proposals.installed(meta.base().position());
+            durableIndex = meta.base().index();
+        });
+    }
+
+    // A synced write also makes all earlier writes durable, so the state as it was before it.
+    private void noteDurable(Ready ready) {
+        if (writes(ready)) {
+            durableIndex = machine.appliedIndex();
+        }
+    }
+
+    private void load(Optional<LogReadRequest> wanted) {
+        wanted.ifPresent(entries -> inbox.addOwn(new Input.Loaded(log.read(entries))));
+    }
+
+    private static boolean writes(Ready ready) {
+        return ready.hardState().isPresent() || !ready.entries().isEmpty();
+    }
+
+    /** Does a little of the periodic maintenance at each tick. */
+    private void maintain() {
+        if (inbox.ticked()) {
+            compaction.dropBefore(machine.oldBeforeMicros());
+            compaction.advance(raft.status(), durableIndex).ifPresent(inbox::addOwn);
+            disk.probe();
+        }
+    }
+
+    /**
+     * Handles a failed write. Raft's memory may be ahead of the disk, so nothing may be promised from it any more. But
+     * a leader can still ask another node to take over.
+     */
+    private void giveWay(DiskException e) {
+        boolean led = status.role() == RaftStatus.RoleName.LEADER;
+        boolean wasWell = !disk.failed();
+        disk.failed(e);
+        if (wasWell) {
+            if (led) {
+                disk.news()
+                        .ifPresent(sick -> peers.send(raft.step(List.of(sick)).messages()));
+            }
+            inbox.forgetOwn();
+            proposals.diskFailed();
+            reads.raftLost();
+        }
+    }
+
+    /** A turn without a usable disk: answers what needs no promise, and once a second opens the disk again. */
+    private void turnWithoutDisk() throws InterruptedException {
+        List<Input> inputs = taken();
+        proposals.complete(SuspendedRaft.proposalResults(inputs), List.of());
+        reads.complete(SuspendedRaft.answers(inputs));
+        answers.leave();
+        if (disk.isProbeDue()) {
+            recover();
+        }
+    }
+
+    /** Recovers from the durable data, as after a kill and a restart. */
+    private void recover() {
+        ports.disk().reopen();
+        machine.reload();
+        delayed.forget();
+        disk.timed(ports.disk()::probe);
+        raft = restored();
+        durableIndex = machine.appliedIndex();
+        disk.recovered();
+    }
+
+    /** Answers all waiting and all later requests, after the last turn. */
+    void close(String why) {
+        underWay = Turn.NONE;
+        answers.leave();
+        proposals.close(why);
+        reads.close(why);
+    }
+
+    /** Answers callers whose deadline passed while the loop hangs. It removes their requests later. Any thread. */
+    void answerLate() {
+        proposals.answerLate();
+        reads.answerLate();
+    }
+
+    /** The clock that the watchdog keeps running. */
+    AwakeTime awake() {
+        return awake;
+    }
+
+    /** The turn that began last; {@link Turn#NONE} before the first and after the last one. Any thread. */
+    Turn turnUnderWay() {
+        return underWay;
+    }
+
+    /** Any thread. */
+    RaftStatus status() {
+        return status;
+    }
+
+    /** @param hangs whether this loop hangs, which means that the disk is sick. Any thread. */
+    NodeView view(boolean hangs) {
+        RaftStatus now = status;
+        DiskHealth health = hangs ? DiskHealth.SICK : disk.health();
+        return NodeView.of(
+                now,
+                machine.appliedIndex(),
+                NodeView.disk(health, now, log.bytes(), snapshots),
+                NodeView.clock(time.status()),
+                majority.last());
+    }
+
+    /** Any thread may wait for it. */
+    LeaderChangeSignal leaderNews() {
+        return leaderNews;
+    }
+
+    /** Any thread. */
+    Majority majority() {
+        return majority.last();
+    }
+
+    /** @param hangs whether this loop hangs. Any thread. */
+    NodeHealth health(boolean hangs) {
+        return NodeHealth.of(status, settings.raft().disk(), machine.appliedIndex(), disk.health(), hangs);
+    }
+
+    /** Any thread. */
+    Inbox inbox() {
+        return inbox;
+    }
+
+    /** Any thread. */
+    ClusterClock time() {
+        return time;
+    }
+
+    /** Any thread may report to it. */
+    DiskHealthMonitor disk() {
+        return disk;
+    }
+
+    /** Any thread may propose. */
+    Proposals proposals() {
+        return proposals;
+    }
+
+    /** Any thread may read. */
+    Reads reads() {
+        return reads;
+    }
+
+    /** Any thread. */
+    Counters counting() {
+        return counters;
+    }
+
+    /** Any thread. */
+    NodeCounters counters() {
+        return counters.snapshot(proposals.waiting(), reads.waiting());
+    }
+
+    /** Any thread. */
+    NodePressure pressure() {
+        return new NodePressure(
+                new NodePressure.Queue(
+                        proposals.waiting(), proposals.admission().waitingMax(), proposals.oldestNanos()),
+                new NodePressure.Queue(reads.waiting(), reads.admission().waitingMax(), reads.oldestNanos()),
+                counters.refused());
+    }
+
+    private TurnStatus turnStatus() {
+        return new TurnStatus(status, disk.health(), time.agreed());
+    }
+
+    private Duration electionTimeout() {
+        return Duration.ofNanos(settings.tick().toNanos() * settings.raft().electionTicks());
+    }
+
+    private boolean publishStatus() {
+        RaftStatus before = status;
+        RaftStatus now = disk.failed() ? SuspendedRaft.status(before) : raft.status();
+        status = now;
+        Membership members = now.membership().membership();
+        if (!members.equals(others)) {
+            others = members;
+            ports.peers().members(members);
+            LOG.info(
+                    "event=members node={} index={} members={}",
+                    now.self(),
+                    now.membership().index(),
+                    members);
+        }
+        if (now.leader().isPresent() && !now.leader().equals(lastLeader)) {
+            lastLeader = now.leader();
+            counters.leaderChanged();
+        }
+        boolean leaderChanged = !before.leader().equals(now.leader());
+        if (leaderChanged || before.role() != now.role()) {
+            LOG.info(
+                    "event=role node={} role={} leader={} term={} last={} commit={}",
+                    now.self(),
+                    now.role(),
+                    now.leader().map(NodeId::value).orElse("none"),
+                    now.term(),
+                    now.last().index(),
+                    now.commitIndex());
+        }
+        return leaderChanged;
+    }
+}

@@ -1,0 +1,23 @@
+package dlsms.engine.node;
+
+/**
+ * The disk or another node has data of a later release. Nothing is damaged and the data isn't changed, but the node
+ * must stop until it is upgraded.
+ */
+public final class NodeTooOldException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    /**
+     * @param level the cluster's level
+     * @param known the highest level that this release knows
+     */
+    public static NodeTooOldException of(int level, int known) {
+        return new NodeTooOldException("the cluster has level " + level + ", this release knows " + known);
+    }
+
+    /** @param why one line that says what is unknown */
+    public NodeTooOldException(String why) {
+        super("this node is older than the cluster: upgrade it (" + why + ")");
+    }
+}

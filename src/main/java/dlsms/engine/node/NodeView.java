@@ -1,0 +1,115 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.DiskHealth;
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.RaftStatus;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * The status of a node for operators, without terms of Raft: {@link RaftStatus} with the condition of state and disk.
+ *
+ * @param role follower, pre_candidate, candidate or leader
+ * @param lastChain rolling hash of the log up to {@code lastIndex}
+ * @param peers what a leader knows about the other nodes; empty if this node doesn't lead
+ */
+public record NodeView(
+        String self,
+        String role,
+        Optional<String> leader,
+        long term,
+        long lastIndex,
+        long lastChain,
+        long commitIndex,
+        long appliedIndex,
+        List<PeerView> peers,
+        MembersView members,
+        DiskView disk,
+        ClockView clock,
+        Majority majority) {
+
+    /** @param state probing, replicating, loading (from disk), refusing (its disk is full) or snapshot */
+    public record PeerView(String id, long matchIndex, long nextIndex, boolean active, String state) {}
+
+    /**
+     * The members according to the newest membership in this node's log.
+     *
+     * @param index index of its entry; 0 for the founders
+     * @param committed false while the change is under way and can still be undone
+     * @param members the members, by name
+     */
+    public record MembersView(long index, boolean committed, List<MemberView> members) {}
+
+    /**
+     * @param address address of the peer port, {@code HOST:PORT}; empty if unknown
+     * @param role voter, learner or returning (lost its disk, and votes again when it has caught up)
+     * @param disk number of its data folder; 0 if not known yet
+     */
+    public record MemberView(String id, String address, String role, long disk) {}
+
+    /**
+     * @param health good, full (no new data is accepted) or sick (a write failed or took too long)
+     * @param logBase index of the last entry that was deleted from the log; 0 if none was
+     * @param logBytes approximate size of the entries in the log
+     * @param snapshotSent last entry in the newest snapshot that another node received from this one; 0 if none since
+     *     the start
+     * @param snapshotInstalled last entry in the newest snapshot that this node installed; 0 if none since the start
+     */
+    public record DiskView(String health, long logBase, long logBytes, long snapshotSent, long snapshotInstalled) {}
+
+    /**
+     * @param agreed yes (a majority of the clocks agree), unheard (too few clocks answered) or apart (the clocks differ
+     *     too much)
+     * @param offMicros how far this machine's clock is ahead of the time that was last agreed on
+     */
+    public record ClockView(String agreed, long offMicros) {}
+
+    static ClockView clock(ClusterClock.Status status) {
+        return new ClockView(lower(status.agreed()), status.offMicros());
+    }
+
+    static NodeView of(RaftStatus status, long appliedIndex, DiskView disk, ClockView clock, Majority majority) {
+        return new NodeView(
+                status.self().value(),
+                lower(status.role()),
+                status.leader().map(leader -> leader.value()),
+                status.term(),
+                status.last().index(),
+                status.lastChain(),
+                status.commitIndex(),
+                appliedIndex,
+                status.peers().stream().map(NodeView::peer).toList(),
+                members(status),
+                disk,
+                clock,
+                majority);
+    }
+
+    static DiskView disk(DiskHealth health, RaftStatus status, long logBytes, Snapshotting snapshots) {
+        return new DiskView(
+                lower(health), status.base().index(), logBytes, snapshots.sentIndex(), snapshots.installedIndex());
+    }
+
+    private static PeerView peer(RaftStatus.PeerStatus peer) {
+        return new PeerView(peer.id().value(), peer.matchIndex(), peer.nextIndex(), peer.active(), peer.state());
+    }
+
+    private static MembersView members(RaftStatus status) {
+        long index = status.membership().index();
+        return new MembersView(
+                index,
+                index <= status.commitIndex(),
+                status.membership().membership().members().stream()
+                        .map(NodeView::member)
+                        .toList());
+    }
+
+    private static MemberView member(Member member) {
+        return new MemberView(member.id().value(), member.address(), lower(member.role()), member.disk());
+    }
+
+    private static String lower(Enum<?> name) {
+        return name.name().toLowerCase(Locale.ROOT);
+    }
+}

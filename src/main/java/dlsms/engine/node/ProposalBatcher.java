@@ -1,0 +1,92 @@
+package dlsms.engine.node;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+
+/**
+ * Collects proposals for a turn and decides how long they wait for each other. A batch (an append to each follower, a
+ * sync on each disk, an acknowledgement from each) costs the cluster nearly the same with one entry as with a hundred.
+ * So while a batch is being replicated, new proposals are collected for the next one. After a large batch the next one
+ * waits briefly until as many proposals are there as there are callers, because the callers that were just answered
+ * will soon propose again.
+ *
+ * <p>A single caller never waits. The wait for a batch is limited; after that the next batch is sent in parallel.
+ * Guarded by the inbox's lock.
+ */
+final class ProposalBatcher {
+
+    private final NodeSettings.Gather settings;
+    private final int perTurnMax;
+    private final ArrayDeque<CallerRequest> waiting = new ArrayDeque<>();
+    private int wanted; // proposals wait while there are fewer than this
+    private long untilNanos; // proposals wait no longer than until then; unused if wanted is 0
+    private long beganNanos; // when the newest batch was taken
+
+    ProposalBatcher(NodeSettings settings) {
+        this.settings = settings.gather();
+        this.perTurnMax = settings.limits().inputsPerTurnMax();
+    }
+
+    /** Adds a proposal. Returns whether a turn should take the waiting ones now. */
+    boolean add(CallerRequest proposal, long nowNanos) {
+        waiting.add(proposal);
+        return !holdsBack(nowNanos);
+    }
+
+    int size() {
+        return waiting.size();
+    }
+
+    /** Whether a turn should take the waiting proposals now. */
+    boolean isDue(long nowNanos) {
+        return !waiting.isEmpty() && !holdsBack(nowNanos);
+    }
+
+    /** Returns how long the loop may sleep, which is at most {@code nanos}. */
+    long sleepNanos(long nowNanos, long nanos) {
+        return holdsBack(nowNanos) ? Math.min(nanos, untilNanos - nowNanos) : nanos;
+    }
+
+    /** Moves the proposals for this turn to {@code taken}. */
+    void take(Collection<CallerRequest> taken, long nowNanos) {
+        if (holdsBack(nowNanos)) {
+            return;
+        }
+        wanted = 0;
+        if (!waiting.isEmpty()) {
+            beganNanos = nowNanos;
+        }
+        for (int i = 0; i < perTurnMax && !waiting.isEmpty(); i++) {
+            taken.add(waiting.poll());
+        }
+    }
+
+    /** Records that the last batch is in the log and is being replicated. */
+    void batchBegan() {
+        hold(Integer.MAX_VALUE, beganNanos, settings.underWayMax().toNanos());
+    }
+
+    /**
+     * Records that nothing is being replicated any more.
+     *
+     * @param answered number of callers that were just answered
+     */
+    void batchEnded(int answered, long nowNanos) {
+        if (answered < settings.answeredMin()) {
+            wanted = 0;
+        } else {
+            long tookNanos = nowNanos - beganNanos;
+            int callers = Math.min(answered + waiting.size(), perTurnMax);
+            hold(callers, nowNanos, Math.min(2 * tookNanos, settings.pauseMax().toNanos()));
+        }
+    }
+
+    private void hold(int count, long sinceNanos, long nanos) {
+        wanted = count;
+        untilNanos = sinceNanos + nanos;
+    }
+
+    private boolean holdsBack(long nowNanos) {
+        return waiting.size() < wanted && nowNanos - untilNanos < 0;
+    }
+}

@@ -1,0 +1,400 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.DiskHealth;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.MemberChange;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.ProposalResult;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * The commands of this node's callers that wait for an answer. Routes each to the leader, and again when the leader
+ * changes. Only for the loop's thread unless a method says otherwise; any thread may propose.
+ */
+final class Proposals {
+
+    /** The limit that is reported while the disk has too little free space. */
+    static final String DISK_RESERVE = "disk-reserve";
+
+    /** The limit that is reported if more proposals wait than can be answered in time. */
+    static final String WAIT_MAX = "proposalWaitMillisMax";
+
+    /** The limit that is reported if no majority of the clocks agree. */
+    static final String CLOCKS_APART = "clocksApartMax";
+
+    /** Freeing disk space or setting a clock takes a person, so it takes longer. */
+    private static final long PERSON_NEEDED_RETRY_MILLIS = 1_000;
+
+    private final NodeSettings.Limits limits;
+    private final NodePorts ports;
+    private final Inbox inbox;
+    private final Answers answers;
+    private final Counters counters;
+    private final Supplier<TurnStatus> turnStatus;
+    private final Admission admission;
+
+    private final AtomicLong tickets = new AtomicLong();
+    private final AtomicLong waitingBytes = new AtomicLong();
+    private final ConcurrentHashMap<Long, Proposal> waiting = new ConcurrentHashMap<>();
+    private volatile boolean closed;
+
+    // Ordered by index first: a committed entry decides all proposals up to its index. Only for the loop's thread.
+    private final TreeMap<LogPosition, Proposal> appended =
+            new TreeMap<>(Comparator.comparingLong(LogPosition::index).thenComparingLong(LogPosition::term));
+
+    Proposals(
+            NodeSettings settings,
+            NodePorts ports,
+            NodeLoop.Mail mail,
+            Counters counters,
+            Supplier<TurnStatus> turnStatus) {
+        this.limits = settings.limits();
+        this.admission = new Admission(WAIT_MAX, limits.proposalsMax(), settings, counters, ports.clock());
+        this.ports = ports;
+        this.inbox = mail.in();
+        this.answers = mail.out();
+        this.counters = counters;
+        this.turnStatus = turnStatus;
+    }
+
+    CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline, Proposal.Scope scope) {
+        Optional<ProposalOutcome> refusal = refusal(command, deadline);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
+        }
+        // This node's own callers were checked before they cost anything.
+        if (scope == Proposal.Scope.ONLY_HERE && admission.refuses(waiting.size())) {
+            return CompletableFuture.completedFuture(new ProposalOutcome.Busy(WAIT_MAX, admission.retryMillis()));
+        }
+        return start(new Proposal(tickets.incrementAndGet(), command, deadline, scope));
+    }
+
+    /** Proposes a change of members, if this node leads. */
+    CompletableFuture<ProposalOutcome> change(MemberChange change, Deadline deadline) {
+        Optional<ProposalOutcome> refusal = refusal(new byte[0], deadline);
+        if (refusal.isPresent()) {
+            return CompletableFuture.completedFuture(refusal.get());
+        }
+        return start(Proposal.of(tickets.incrementAndGet(), change, deadline));
+    }
+
+    private CompletableFuture<ProposalOutcome> start(Proposal proposal) {
+        route(proposal);
+        if (closed) {
+            finish(proposal, proposal.givenUp("the node is closing"));
+        }
+        return proposal.answer;
+    }
+
+    int waiting() {
+        return waiting.size();
+    }
+
+    /** Any thread. */
+    Admission admission() {
+        return admission;
+    }
+
+    /** How long the oldest proposal has waited since a leader was known. Looks at all of them. Any thread. */
+    long oldestNanos() {
+        long now = ports.clock().nanos();
+        return waiting.values().stream()
+                .filter(proposal -> proposal.stage != Proposal.Stage.PARKED)
+                .mapToLong(proposal -> now - proposal.sinceNanos)
+                .max()
+                .orElse(0);
+    }
+
+    /** Handles the results of this turn's proposals, then the proposals whose entries were applied. */
+    void complete(List<ProposalResult> proposalResults, List<AppliedProposal> applied) {
+        int before = appended.size();
+        for (ProposalResult result : proposalResults) {
+            Optional.ofNullable(waiting.get(result.ticket())).ifPresent(proposal -> settle(proposal, result));
+        }
+        int underWay = appended.size();
+        for (AppliedProposal one : applied) {
+            complete(one);
+        }
+        if (appended.isEmpty() && underWay > 0) {
+            inbox.batchEnded(underWay);
+        } else if (underWay > before) {
+            inbox.batchBegan();
+        }
+    }
+
+    /** Gives up proposals whose entries a snapshot up to {@code base} replaced: their outcome is unknown here. */
+    void installed(LogPosition base) {
+        while (!appended.isEmpty() && appended.firstKey().index() <= base.index()) {
+            finish(
+                    appended.pollFirstEntry().getValue(),
+                    new ProposalOutcome.Unknown("a snapshot took the place of its entry"));
+        }
+    }
+
+    /** Answers Unknown for proposals appended or queued here. Forwarded ones are answered by their node. */
+    void diskFailed() {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.stage == Proposal.Stage.APPENDED || proposal.stage == Proposal.Stage.QUEUED) {
+                giveUp(proposal, "the disk failed");
+            }
+        }
+        appended.clear();
+    }
+
+    /** Routes the proposals that waited for a leader, if there is one now. */
+    void routeParked() {
+        if (waiting.isEmpty() || turnStatus.get().raft().leader().isEmpty()) {
+            return;
+        }
+        // A separate list would have to be cleaned of proposals that were answered meanwhile.
+        waiting.values().stream()
+                .filter(proposal -> proposal.stage == Proposal.Stage.PARKED && !proposal.answer.isDone())
+                .sorted(Comparator.comparingLong(proposal -> proposal.ticket))
+                .forEach(this::route);
+    }
+
+    /**
+     * Handles a new leader. The former one may hang silently, so proposals that were sent to it wait no longer than
+     * {@code patience}. Then the caller is answered, and may propose again with the same request id.
+     */
+    void leaderChanged(Duration patience) {
+        Optional<NodeId> leader = turnStatus.get().raft().leader();
+        Deadline ends = Deadline.in(patience, ports.clock());
+        for (Proposal proposal : waiting.values()) {
+            boolean elsewhere = proposal.stage == Proposal.Stage.FORWARDED && !proposal.sentTo.equals(leader);
+            if (leader.isPresent() && elsewhere && proposal.until.nanos() - ends.nanos() > 0) {
+                proposal.until = ends;
+            }
+        }
+    }
+
+    /** Answers proposals that have waited long enough. */
+    void expire() {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.until.passed(ports.clock())) {
+                giveUp(proposal, proposal.until == proposal.deadline ? "the deadline passed" : "the leader changed");
+            }
+        }
+    }
+
+    /** Gives up proposals because no majority can be reached. Only those that a turn has yet to take stay. */
+    void withoutMajority(String why) {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.stage != Proposal.Stage.QUEUED) {
+                giveUp(proposal, why);
+            }
+        }
+    }
+
+    /**
+     * Answers proposals whose deadline has passed while the loop hangs. The loop may be processing any of them, so the
+     * answer is Unknown. They are counted until the loop continues and removes them. Any thread.
+     */
+    void answerLate() {
+        for (Proposal proposal : waiting.values()) {
+            if (proposal.deadline.passed(ports.clock())) {
+                proposal.answer.complete(new ProposalOutcome.Unknown("the node hangs"));
+            }
+        }
+    }
+
+    /** Answers all waiting and all later proposals. */
+    void close(String why) {
+        closed = true;
+        for (Proposal proposal : waiting.values()) {
+            giveUp(proposal, why);
+        }
+    }
+
+    private Optional<ProposalOutcome> refusal(byte[] command, Deadline deadline) {
+        if (closed || deadline.passed(ports.clock())) {
+            return Optional.of(new ProposalOutcome.Refused(closed ? "the node is closing" : "the deadline passed"));
+        }
+        if (command.length > limits.commandBytesMax()) {
+            counters.refused("commandBytesMax");
+            return Optional.of(new ProposalOutcome.Busy("commandBytesMax"));
+        }
+        if (waiting.size() >= limits.proposalsMax()) {
+            return Optional.of(busy("proposalsMax"));
+        }
+        if (waitingBytes.get() + command.length > limits.proposalsBytesMax()) {
+            return Optional.of(busy("proposalsBytesMax"));
+        }
+        return Optional.empty();
+    }
+
+    /** Sets the stage before other threads see the proposal. One that is refused at once is never seen by others. */
+    private void route(Proposal proposal) {
+        TurnStatus now = turnStatus.get();
+        Optional<NodeId> leader = now.raft().leader();
+        proposal.sinceNanos = ports.clock().nanos();
+        if (now.leads() && !now.canStamp(proposal)) {
+            withoutTime(proposal, now.time());
+        } else if (now.leads()) {
+            proposal.stage = Proposal.Stage.QUEUED;
+            register(proposal);
+            if (!inbox.offer(proposal)) {
+                finish(proposal, inbox.isClosed() ? proposal.givenUp("the node is closing") : busy("inboxInputsMax"));
+            }
+        } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
+            finish(proposal, new ProposalOutcome.Refused(notLeader(leader)));
+        } else if (leader.isPresent()) {
+            proposal.stage = Proposal.Stage.FORWARDED;
+            proposal.sentTo = leader;
+            proposal.until = proposal.deadline;
+            register(proposal);
+            forward(proposal, leader.get());
+        } else if (now.disk() == DiskHealth.FULL) {
+            finish(proposal, busy(DISK_RESERVE));
+        } else {
+            proposal.stage = Proposal.Stage.PARKED;
+            register(proposal);
+        }
+    }
+
+    /**
+     * Handles a proposal on a leader without an agreed time. If the other clocks just haven't answered yet, the
+     * proposal waits.
+     */
+    private void withoutTime(Proposal proposal, ClusterClock.Agreed time) {
+        register(proposal);
+        if (time == ClusterClock.Agreed.APART) {
+            finish(proposal, busy(CLOCKS_APART));
+        } else if (proposal.scope == Proposal.Scope.ONLY_HERE) {
+            finish(proposal, new ProposalOutcome.Refused("this node has not heard the clocks of a majority yet"));
+        }
+    }
+
+    private static String notLeader(Optional<NodeId> leader) {
+        return "this node does not lead" + leader.map(id -> ", " + id + " does").orElse("");
+    }
+
+    private void register(Proposal proposal) {
+        if (waiting.putIfAbsent(proposal.ticket, proposal) == null) {
+            waitingBytes.addAndGet(proposal.command.length);
+        }
+    }
+
+    private void forward(Proposal proposal, NodeId leader) {
+        ports.peers().forward(leader, proposal.command, proposal.deadline).thenAccept(result -> {
+            switch (result) {
+                case ProposalOutcome.Refused refused -> refusedThere(proposal, refused);
+                case AppliedProposal applied -> answered(proposal, applied);
+                case ProposalOutcome.Busy busy -> busyThere(proposal, busy);
+                case ProposalOutcome.Unknown unknown -> finish(proposal, unknown);
+            }
+        });
+    }
+
+    private void refusedThere(Proposal proposal, ProposalOutcome.Refused refused) {
+        if (proposal.deadline.over(ports.clock())) {
+            finish(proposal, refused);
+        } else {
+            proposal.stage = Proposal.Stage.PARKED;
+        }
+    }
+
+    /** Uses this node's own estimate if the leader suggested no delay. */
+    private void busyThere(Proposal proposal, ProposalOutcome.Busy busy) {
+        boolean told = busy.retryMillis() > 0;
+        if (told && !needsPerson(busy.limit())) { // fewer requests would not help a full disk
+            admission.refusedThere(busy.retryMillis());
+        }
+        finish(proposal, told ? busy : new ProposalOutcome.Busy(busy.limit(), admission.retryMillis()));
+    }
+
+    private void answered(Proposal proposal, AppliedProposal applied) {
+        admission.answered(proposal.sinceNanos);
+        finish(proposal, applied);
+    }
+
+    private void settle(Proposal proposal, ProposalResult result) {
+        switch (result) {
+            case ProposalResult.Appended(long ticket, LogPosition position) -> {
+                proposal.position = position;
+                appended.put(position, proposal);
+            }
+            case ProposalResult.NotLeader(long ticket, Optional<NodeId> leader) ->
+                tryElsewhere(proposal, notLeader(leader));
+            case ProposalResult.Refused refused -> tell(proposal, new ProposalOutcome.Refused(refused.why()));
+            case ProposalResult.Busy(long ticket, ProposalResult.Busy.Why why) -> {
+                switch (why) {
+                    case UNCOMMITTED_BYTES -> tell(proposal, busy("uncommittedBytesMax"));
+                    case HAND_OVER -> tryElsewhere(proposal, "leadership is being handed over");
+                    case DISK -> diskRefuses(proposal);
+                }
+            }
+        }
+    }
+
+    private void diskRefuses(Proposal proposal) {
+        if (turnStatus.get().disk() == DiskHealth.FULL) {
+            tell(proposal, busy(DISK_RESERVE));
+        } else {
+            tryElsewhere(proposal, "this node's disk is sick");
+        }
+    }
+
+    private void complete(AppliedProposal applied) {
+        long index = applied.position().index();
+        while (!appended.isEmpty() && appended.firstKey().index() <= index) {
+            Proposal proposal = appended.pollFirstEntry().getValue();
+            if (proposal.position.equals(applied.position())) {
+                tell(proposal, applied);
+                answers.add(() -> admission.answered(proposal.sinceNanos));
+            } else {
+                // An entry of another term was committed at this index. So this proposal can't be committed there or
+                // anywhere else any more (§5.3, Log Matching).
+                tryElsewhere(proposal, "another entry took its place");
+            }
+        }
+    }
+
+    private void tryElsewhere(Proposal proposal, String why) {
+        switch (proposal.scope) {
+            case ONLY_HERE -> tell(proposal, new ProposalOutcome.Refused(why));
+            case ANY_LEADER -> proposal.stage = Proposal.Stage.PARKED;
+        }
+    }
+
+    private void giveUp(Proposal proposal, String why) {
+        finish(proposal, proposal.givenUp(why));
+        appended.remove(proposal.position, proposal);
+    }
+
+    /** Answers with the turn's other answers. Only for proposals that a turn took: no other turn takes them again. */
+    private void tell(Proposal proposal, ProposalOutcome result) {
+        forget(proposal);
+        answers.add(proposal.answer, result);
+    }
+
+    /** Answers at once. Any thread. */
+    private void finish(Proposal proposal, ProposalOutcome result) {
+        forget(proposal);
+        proposal.answer.complete(result);
+    }
+
+    private void forget(Proposal proposal) {
+        if (waiting.remove(proposal.ticket, proposal)) {
+            waitingBytes.addAndGet(-proposal.command.length);
+        }
+    }
+
+    private ProposalOutcome busy(String limit) {
+        counters.refused(limit);
+        return new ProposalOutcome.Busy(
+                limit, needsPerson(limit) ? PERSON_NEEDED_RETRY_MILLIS : admission.retryMillis());
+    }
+
+    private static boolean needsPerson(String limit) {
+        return limit.equals(DISK_RESERVE) || limit.equals(CLOCKS_APART);
+    }
+}

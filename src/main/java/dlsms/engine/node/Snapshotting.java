@@ -1,0 +1,71 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.SnapshotMeta;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Manages the snapshots that this node installs and sends. Only for the loop's thread, except for the two indexes. */
+final class Snapshotting {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Snapshotting.class);
+
+    private final NodeId self;
+    private final NodePorts ports;
+    private final Compaction compaction;
+    private final Counters counters;
+    private volatile long sentIndex;
+    private volatile long installedIndex;
+
+    Snapshotting(NodeId self, NodePorts ports, Compaction compaction, Counters counters) {
+        this.self = self;
+        this.ports = ports;
+        this.compaction = compaction;
+        this.counters = counters;
+    }
+
+    /** Replaces log and state by a snapshot. */
+    void install(SnapshotMeta meta) {
+        ports.disk().install(meta);
+        ports.machine().reload();
+        installedIndex = meta.base().index();
+        counters.snapshotInstalled();
+        LOG.info(
+                "event=snapshot-installed node={} term={} index={}",
+                self,
+                meta.base().position().term(),
+                installedIndex);
+    }
+
+    /** Sends the state to followers whose next entries are no longer in the log. */
+    void send(List<NodeId> followers) {
+        for (NodeId to : followers) {
+            long appliedIndex = ports.machine().appliedIndex();
+            LOG.info("event=snapshot-needed node={} by={} applied={}", self, to, appliedIndex);
+            counters.snapshotAsked();
+            compaction.snapshotAsked(to, appliedIndex);
+            ports.peers().sendSnapshot(to);
+        }
+    }
+
+    /** Records the outcome of a transfer. */
+    void sent(NodeId to, boolean arrived) {
+        compaction.snapshotSent(to, arrived);
+        if (arrived) {
+            counters.snapshotSent();
+            sentIndex = compaction.held(to).orElse(sentIndex);
+        }
+        LOG.info("event=snapshot-outcome node={} to={} arrived={}", self, to, arrived);
+    }
+
+    /** A lower bound for the last entry in the newest snapshot that arrived; 0 if there was none. Any thread. */
+    long sentIndex() {
+        return sentIndex;
+    }
+
+    /** The last entry in the newest installed snapshot; 0 if there was none. Any thread. */
+    long installedIndex() {
+        return installedIndex;
+    }
+}

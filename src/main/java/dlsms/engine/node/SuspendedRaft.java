@@ -1,0 +1,55 @@
+package dlsms.engine.node;
+
+import dlsms.engine.raft.Input;
+import dlsms.engine.raft.ProposalResult;
+import dlsms.engine.raft.RaftStatus;
+import dlsms.engine.raft.ReadAnswer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answers of a node whose disk can't be used. It behaves like a Raft that knows no leader and accepts no messages,
+ * because it could promise nothing.
+ */
+final class SuspendedRaft {
+
+    private SuspendedRaft() {}
+
+    static List<ProposalResult> proposalResults(List<Input> inputs) {
+        var proposalResults = new ArrayList<ProposalResult>();
+        for (Input input : inputs) {
+            if (input instanceof Input.Propose proposal) {
+                proposalResults.add(new ProposalResult.NotLeader(proposal.ticket(), Optional.empty()));
+            } else if (input instanceof Input.ChangeMembers change) {
+                proposalResults.add(new ProposalResult.NotLeader(change.ticket(), Optional.empty()));
+            }
+        }
+        return proposalResults;
+    }
+
+    static List<ReadAnswer> answers(List<Input> inputs) {
+        var answers = new ArrayList<ReadAnswer>();
+        for (Input input : inputs) {
+            if (input instanceof Input.Read read) {
+                answers.add(new ReadAnswer.Failed(read.ticket()));
+            }
+        }
+        return answers;
+    }
+
+    static RaftStatus status(RaftStatus last) {
+        return new RaftStatus(
+                last.self(),
+                RaftStatus.RoleName.FOLLOWER,
+                Optional.empty(),
+                last.term(),
+                last.last(),
+                last.lastChain(),
+                last.commitIndex(),
+                last.heardCommitIndex(),
+                last.base(),
+                last.membership(),
+                List.of());
+    }
+}

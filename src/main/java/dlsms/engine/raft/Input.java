@@ -1,0 +1,46 @@
+package dlsms.engine.raft;
+
+import java.util.List;
+
+/** Everything that can happen to a node. Time and chance are inputs too. */
+public sealed interface Input {
+
+    /** One tick of the clock has passed. A pause of the process counts as one tick, however long it was. */
+    record Tick() implements Input {}
+
+    /** A message arrived, or a promise of this node to itself became durable. */
+    record Received(NodeId from, Message message) implements Input {}
+
+    /** A client wants to append a command. The {@link ProposalResult} carries the same ticket. */
+    record Propose(long ticket, long stampMicros, byte[] command) implements Input {}
+
+    /** A client wants to read. The {@link ReadAnswer} carries the same ticket. */
+    record Read(long ticket) implements Input {}
+
+    /**
+     * Hands leadership to {@code to} (T§3.10), for an operator or because the node stops. Ignored by a node that
+     * doesn't lead.
+     */
+    record Transfer(NodeId to) implements Input {}
+
+    /** The entries for which {@link Ready#wanted} asked, read from the disk; empty if the log no longer has them. */
+    record Loaded(List<LogEntry> entries) implements Input {}
+
+    /** An operator wants to change the members. The {@link ProposalResult} carries the same ticket. */
+    record ChangeMembers(long ticket, MemberChange change) implements Input {}
+
+    /** The connection to or from {@code peer} broke, so the peer may be dead. */
+    record PeerLost(NodeId peer) implements Input {}
+
+    /** The health of the disk has changed. */
+    record DiskHealthIs(DiskHealth health) implements Input {}
+
+    /** The log on disk now begins after {@code base}. */
+    record Compacted(LogBase base) implements Input {}
+
+    /** A complete snapshot is on disk and can be installed. */
+    record SnapshotReceived(SnapshotMeta meta) implements Input {}
+
+    /** A snapshot for which {@link Ready#snapshots} asked was sent completely, or its transfer broke off. */
+    record SnapshotSent(NodeId to, boolean arrived) implements Input {}
+}

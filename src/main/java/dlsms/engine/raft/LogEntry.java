@@ -1,0 +1,94 @@
+package dlsms.engine.raft;
+
+import java.util.Arrays;
+import java.util.zip.CRC32C;
+
+/**
+ * One entry of the log (§5.3). Raft doesn't interpret the command.
+ *
+ * @param stampMicros the leader's clock when it appended the entry, in microseconds since 1970; 0 except for a
+ *     {@link Kind#COMMAND}
+ * @param command never modified after construction; empty for a {@link Kind#NOOP}
+ * @param chain rolling hash over this entry and all entries before it: if two logs have equal chains at one index, they
+ *     are equal up to there
+ */
+public record LogEntry(LogPosition position, Kind kind, long stampMicros, byte[] command, long chain) {
+
+    /**
+     * The first entry of a leader's term is a NOOP, which commits entries of earlier terms (§8). MEMBERS carries a
+     * {@link Membership}, which is in force as soon as the entry is in the log (T§4.1).
+     */
+    public enum Kind {
+        COMMAND,
+        NOOP,
+        MEMBERS
+    }
+
+    /** Creates an entry for a log whose rolling hash is {@code previousChain} so far. */
+    public static LogEntry chained(
+            long previousChain, LogPosition position, Kind kind, long stampMicros, byte[] command) {
+        return new LogEntry(
+                position, kind, stampMicros, command, chain(previousChain, position, kind, stampMicros, command));
+    }
+
+    public long index() {
+        return position.index();
+    }
+
+    public long term() {
+        return position.term();
+    }
+
+    /** Returns the bytes that this entry counts in limits: its command and an allowance for the rest. */
+    public int size() {
+        return command.length + 48;
+    }
+
+    /** Whether this entry continues a log whose rolling hash is {@code previousChain}. */
+    public boolean follows(long previousChain) {
+        return chain == chain(previousChain, position, kind, stampMicros, command);
+    }
+
+    /** Returns this entry with the chain that it has in a log whose rolling hash is {@code previousChain} so far. */
+    public LogEntry after(long previousChain) {
+        long chainHere = chain(previousChain, position, kind, stampMicros, command);
+        return chainHere == chain ? this : new LogEntry(position, kind, stampMicros, command, chainHere);
+    }
+
+    private static long chain(long previousChain, LogPosition position, Kind kind, long stampMicros, byte[] command) {
+        var crc = new CRC32C();
+        crc.update(command, 0, command.length);
+        long hash = mix(previousChain ^ position.index());
+        hash = mix(hash ^ position.term());
+        hash = mix(hash ^ stampMicros);
+        return mix(hash ^ (crc.getValue() << 2 | kind.ordinal()) ^ ((long) command.length << 33));
+    }
+
+    // The finalizer of SplitMix64: each input bit changes about half of the output bits.
+    private static long mix(long value) {
+        long hash = value + 0x9E3779B97F4A7C15L;
+        hash = (hash ^ (hash >>> 30)) * 0xBF58476D1CE4E5B9L;
+        hash = (hash ^ (hash >>> 27)) * 0x94D049BB133111EBL;
+        return hash ^ (hash >>> 31);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof LogEntry entry
+                && chain == entry.chain
+                && position.equals(entry.position)
+                && kind == entry.kind
+                && stampMicros == entry.stampMicros
+                && Arrays.equals(command, entry.command);
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(chain);
+    }
+
+    @Override
+    public String toString() {
+        return kind + "(" + position + ", " + command.length + " bytes)";
+    }
+}

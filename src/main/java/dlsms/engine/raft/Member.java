@@ -1,0 +1,67 @@
+package dlsms.engine.raft;
+
+import java.util.Locale;
+
+/**
+ * A member of the cluster.
+ *
+ * @param address address of its peer port, {@code HOST:PORT}; Raft only stores it
+ * @param disk number of the data folder whose promises count; 0 for any
+ */
+public record Member(NodeId id, String address, Role role, long disk) {
+
+    /** What the member counts for. */
+    public enum Role {
+        /** It votes, and its disk counts for commits. */
+        VOTER,
+        /** It receives the log but doesn't count, until an operator promotes it (T§4.2.1). */
+        LEARNER,
+        /**
+         * A voter that lost its disk. It is a learner until it has caught up; then the leader makes it a voter again.
+         */
+        RETURNING
+    }
+
+    /** @throws IllegalArgumentException if the address can't be written into an entry, or the disk is negative */
+    public Member {
+        if (!isAddress(address)) {
+            throw new IllegalArgumentException("an address has up to 300 printable characters, not: " + address);
+        }
+        if (disk < 0) {
+            throw new IllegalArgumentException("a disk's number is not negative: " + disk);
+        }
+    }
+
+    /**
+     * Whether {@code text} can be written into an entry as an address: at most 300 printable characters without blanks.
+     */
+    public static boolean isAddress(String text) {
+        return text.length() <= 300 && text.chars().noneMatch(c -> c <= ' ' || c > '~');
+    }
+
+    public boolean isVoter() {
+        return role == Role.VOTER;
+    }
+
+    /** For example {@code n1@10.0.0.1:9191 voter 38261e851d20216c}; the disk is in hexadecimal. */
+    @Override
+    public String toString() {
+        return id + (address.isEmpty() ? "" : "@" + address) + " " + role.name().toLowerCase(Locale.ROOT)
+                + (disk == 0 ? "" : " " + Long.toHexString(disk));
+    }
+
+    /** Returns a copy with another role. */
+    public Member as(Role other) {
+        return new Member(id, address, other, disk);
+    }
+
+    /** Returns a copy with another address. */
+    public Member at(String otherAddress) {
+        return new Member(id, otherAddress, role, disk);
+    }
+
+    /** Returns a copy with another disk. */
+    public Member on(long otherDisk) {
+        return new Member(id, address, role, otherDisk);
+    }
+}

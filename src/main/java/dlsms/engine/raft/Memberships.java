@@ -1,0 +1,62 @@
+package dlsms.engine.raft;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The memberships in the log, starting with the one in force at its base. The newest one counts (T§4.1). */
+final class Memberships {
+
+    private final ArrayList<MembershipAt> inLog = new ArrayList<>(); // in the order of the log; never empty
+
+    /** @param restored empty if the node has known only the founders */
+    Memberships(Membership founders, List<MembershipAt> restored) {
+        if (restored.isEmpty() || restored.getFirst().index() > 0) {
+            inLog.add(new MembershipAt(0, founders));
+        }
+        for (MembershipAt each : restored) {
+            append(each);
+        }
+    }
+
+    /** The membership in force, committed or not. */
+    MembershipAt current() {
+        return inLog.getLast();
+    }
+
+    /** Returns the membership in force at {@code index}, which is not before the base. */
+    Membership upTo(long index) {
+        int last = inLog.size() - 1;
+        while (last > 0 && inLog.get(last).index() > index) {
+            last--;
+        }
+        return inLog.get(last).membership();
+    }
+
+    void append(MembershipAt newer) {
+        if (!inLog.isEmpty() && newer.index() <= current().index()) {
+            throw new IllegalArgumentException("members change at " + newer.index() + ", but at "
+                    + current().index() + " before that");
+        }
+        inLog.add(newer);
+    }
+
+    /** Removes the memberships at {@code index} and after it. The previous one is in force again (T§4.1). */
+    void cutFrom(long index) {
+        while (inLog.size() > 1 && current().index() >= index) {
+            inLog.removeLast();
+        }
+    }
+
+    /** Drops memberships that are no longer needed because the log now begins after {@code baseIndex}. */
+    void startAfter(long baseIndex) {
+        while (inLog.size() > 1 && inLog.get(1).index() <= baseIndex) {
+            inLog.removeFirst();
+        }
+    }
+
+    /** Replaces all memberships after a snapshot replaced the log. */
+    void restartWith(MembershipAt installed) {
+        inLog.clear();
+        inLog.add(installed);
+    }
+}

@@ -1,0 +1,35 @@
+package dlsms.engine.raft;
+
+import java.util.Optional;
+
+/** The result of a proposal in the step that received it. */
+public sealed interface ProposalResult {
+
+    /** The ticket of the {@link Input.Propose}. */
+    long ticket();
+
+    /**
+     * The proposal is in the leader's log at {@code position}. It commits there, or never, if another entry commits at
+     * this index.
+     */
+    record Appended(long ticket, LogPosition position) implements ProposalResult {}
+
+    /** This node doesn't lead. The proposal was not appended and never will be. */
+    record NotLeader(long ticket, Optional<NodeId> leader) implements ProposalResult {}
+
+    /** The proposal was not appended, but may be tried again. */
+    record Busy(long ticket, Why why) implements ProposalResult {
+
+        public enum Why {
+            /** {@link RaftSettings#uncommittedBytesMax} is reached. */
+            UNCOMMITTED_BYTES,
+            /** Leadership is being transferred. */
+            HAND_OVER,
+            /** The leader's disk is full or sick, and no other node has taken over. */
+            DISK
+        }
+    }
+
+    /** The change of members is impossible now. Nothing was appended. */
+    record Refused(long ticket, String why) implements ProposalResult {}
+}

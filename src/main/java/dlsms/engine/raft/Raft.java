@@ -1,0 +1,192 @@
+package dlsms.engine.raft;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Raft as a function from inputs to outputs. It uses no clock, disk or network. Not thread-safe. */
+public final class Raft {
+
+    private static final int FOLLOWED_ENTRIES_MAX = 256;
+
+    private final RaftState state;
+    private final StepOutput outbox = new StepOutput();
+    private final AppendHandler following;
+    private final Replication replication;
+    private final MemberChanges changes;
+    private final LeadershipTransfer handover;
+    private final Election election;
+    private final ReadIndex reads;
+
+    /**
+     * Starts as a follower with the recovered state, without a leader.
+     *
+     * @param dice the only source of randomness: for election timeouts and the number of the first round
+     * @throws IllegalArgumentException if the recovered parts don't form one log
+     */
+    public Raft(RaftSettings settings, RecoveredState restored, RandomGenerator dice) {
+        state = new RaftState(settings, restored, outbox, dice);
+        following = new AppendHandler(state, outbox);
+        var rounds = new Rounds(dice);
+        replication = new Replication(state, outbox, rounds);
+        changes = new MemberChanges(state, outbox, replication);
+        handover = new LeadershipTransfer(state, outbox);
+        election = new Election(state, outbox, replication);
+        reads = new ReadIndex(state, outbox, following, rounds);
+    }
+
+    /**
+     * Processes the inputs since the last step and returns what the node must do. Everything that the last step
+     * returned must have been done.
+     *
+     * @throws LogDivergedException if this log and the leader's have different histories; the node must stop
+     * @throws IllegalStateException if an invariant of the algorithm is broken; the node must stop
+     */
+    public Ready step(List<Input> inputs) {
+        for (Input input : inputs) {
+            take(input);
+        }
+        replication.commit();
+        changes.flush();
+        reads.flush();
+        replication.flush();
+        handover.flush();
+        var ready = outbox.take(
+                state.takeHardState(), state.log().takeChanged(), state.log().takeCommitted());
+        RaftSettings.Limits limits = state.settings().limits();
+        state.log().forget(limits.suffixBytesMax(), suffixEntriesMax(limits));
+        return ready;
+    }
+
+    // Only a leader needs old entries in memory. On other nodes they would only survive long enough to be expensive to
+    // collect.
+    private int suffixEntriesMax(RaftSettings.Limits limits) {
+        return state.role() instanceof Leader
+                ? limits.suffixEntriesMax()
+                : Math.min(limits.suffixEntriesMax(), FOLLOWED_ENTRIES_MAX);
+    }
+
+    private void take(Input input) {
+        switch (input) {
+            case Input.Tick tick -> tick();
+            case Input.Received received -> receive(received.from(), received.message());
+            case Input.Propose proposal -> replication.onPropose(proposal);
+            case Input.Read read -> reads.onRead(read.ticket());
+            case Input.Transfer transfer -> handover.onTransfer(transfer.to());
+            case Input.Loaded loaded -> replication.onLoaded(loaded.entries());
+            case Input.ChangeMembers change -> changes.onChange(change);
+            case Input.PeerLost lost -> state.lost(lost.peer());
+            case Input.DiskHealthIs health -> state.diskIs(health.health());
+            case Input.Compacted compacted -> state.log().compactTo(compacted.base());
+            case Input.SnapshotReceived received -> following.onSnapshot(received.meta());
+            case Input.SnapshotSent sent -> replication.onSnapshotSent(sent.to(), sent.arrived());
+        }
+    }
+
+    private void tick() {
+        state.tick();
+        replication.onTick();
+        handover.onTick();
+        election.onTick();
+        reads.onTick();
+    }
+
+    private void receive(NodeId from, Message message) {
+        if (!concerns(from, message)) {
+            return;
+        }
+        if (message.term() > state.term() && tellsTerm(message)) {
+            state.adopt(message.term());
+        }
+        switch (message) {
+            case Message.RequestVote request -> election.onRequestVote(from, request);
+            case Message.Vote vote -> election.onVote(from, vote);
+            case Message.Append append -> following.onAppend(from, append);
+            case Message.Appended answer -> {
+                reads.confirm(from, roundOf(answer.term(), answer.round()), answer.disk());
+                replication.onAppended(from, answer);
+            }
+            case Message.AppendRejected answer -> {
+                reads.confirm(from, roundOf(answer.term(), answer.round()), answer.disk());
+                replication.onRejected(from, answer);
+            }
+            case Message.ReadRequest request -> reads.onReadRequest(from, request);
+            case Message.ReadGranted answer -> reads.onReadGranted(from, answer);
+            case Message.TimeoutNow handover -> election.onTimeoutNow(handover);
+        }
+    }
+
+    // This node's membership may be outdated, so Appends and vote requests are accepted from anybody (§6). Other
+    // messages must come from a member. A removed member may still answer as long as the leader sends to it, but can't
+    // make anybody adopt its term.
+    private boolean concerns(NodeId from, Message message) {
+        boolean speaks = message instanceof Message.Append || message instanceof Message.RequestVote;
+        if (speaks || from.equals(state.self()) || state.membership().contains(from)) {
+            return true;
+        }
+        boolean leads = state.leader().filter(from::equals).isPresent();
+        boolean sentTo =
+                state.role() instanceof Leader leader && leader.peer(from).isPresent();
+        return leads || (sentTo && message.term() <= state.term());
+    }
+
+    // "If RPC request or response contains term T > currentTerm: set currentTerm = T" (figure 2), with two exceptions.
+    // A PreVote and its granted answer name a term that nobody has begun. And whether a candidate's term is adopted
+    // depends on whether a leader is heard (see Election).
+    private static boolean tellsTerm(Message message) {
+        return switch (message) {
+            case Message.RequestVote request -> false;
+            case Message.Vote vote -> !(vote.preVote() && vote.granted());
+            case Message.Append append -> true;
+            case Message.Appended answer -> true;
+            case Message.AppendRejected answer -> true;
+            case Message.ReadRequest request -> true;
+            case Message.ReadGranted answer -> true;
+            case Message.TimeoutNow handover -> true;
+        };
+    }
+
+    private long roundOf(long answerTerm, long round) {
+        return answerTerm == state.term() ? round : 0;
+    }
+
+    /** Returns the node's status after the last step. Only for the thread that calls {@link #step}. */
+    public RaftStatus status() {
+        RaftLog log = state.log();
+        return new RaftStatus(
+                state.self(),
+                roleName(),
+                state.leader(),
+                state.term(),
+                log.last(),
+                log.lastChain(),
+                log.commitIndex(),
+                Math.max(log.commitIndex(), following.heardCommitIndex()),
+                log.base(),
+                state.membershipAt(),
+                peers());
+    }
+
+    private RaftStatus.RoleName roleName() {
+        return switch (state.role()) {
+            case RaftRole.Follower follower -> RaftStatus.RoleName.FOLLOWER;
+            case RaftRole.PreCandidate candidate -> RaftStatus.RoleName.PRE_CANDIDATE;
+            case RaftRole.Candidate candidate -> RaftStatus.RoleName.CANDIDATE;
+            case Leader leader -> RaftStatus.RoleName.LEADER;
+        };
+    }
+
+    private List<RaftStatus.PeerStatus> peers() {
+        if (!(state.role() instanceof Leader leader)) {
+            return List.of();
+        }
+        List<RaftStatus.PeerStatus> peers = new ArrayList<>();
+        for (Progress peer : leader.peers()) {
+            if (peer.departed()) {
+                continue;
+            }
+            peers.add(peer.status(state.settings().electionTicks(), state.nowTick()));
+        }
+        return List.copyOf(peers);
+    }
+}

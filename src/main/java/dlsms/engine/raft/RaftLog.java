@@ -1,0 +1,305 @@
+package dlsms.engine.raft;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The log (§5.3): the terms of all entries, and the newest entries themselves, the suffix. The suffix always contains
+ * every uncommitted entry. It also contains the last committed one, because an entry that replaces the next one needs
+ * its chain.
+ */
+final class RaftLog {
+
+    private final TermRuns terms;
+    private final Memberships memberships;
+    private LogBase base; // the position before the oldest entry on disk
+    private final ArrayList<LogEntry> suffix;
+    private long forgottenIndex; // index of the entry before the suffix; at least the base's
+    private long forgottenChain; // 0 if unknown
+    private long commitIndex; // never goes back
+    private long handedOutIndex; // last entry that was returned for applying; at most commitIndex
+    private long changedFromIndex = Long.MAX_VALUE; // from here on the disk is not up to date
+    private long suffixBytes;
+    private long uncommittedBytes;
+    private List<LogEntry> lastSlice = List.of(); // cached, because all followers that keep up get the same entries
+
+    /** @throws IllegalArgumentException if the restored parts don't form one log */
+    RaftLog(Membership founders, RecoveredState restored) {
+        base = restored.base();
+        terms = new TermRuns(base.position(), restored.terms());
+        memberships = new Memberships(founders, restored.memberships());
+        suffix = new ArrayList<>(restored.suffix());
+        forgottenIndex = suffix.isEmpty() ? base.index() : suffix.getFirst().index() - 1;
+        forgottenChain = forgottenIndex == base.index() ? base.chain() : 0;
+        commitIndex = restored.appliedIndex();
+        handedOutIndex = commitIndex;
+        check(restored);
+        for (LogEntry entry : suffix) {
+            suffixBytes += entry.size();
+            uncommittedBytes += entry.index() > commitIndex ? entry.size() : 0;
+        }
+    }
+
+    private void check(RecoveredState restored) {
+        boolean gap = forgottenIndex > base.index() && forgottenIndex >= commitIndex;
+        if (lastIndex() < commitIndex || forgottenIndex < base.index() || commitIndex < base.index() || gap) {
+            throw new IllegalArgumentException("the restored entries " + (forgottenIndex + 1) + ".." + lastIndex()
+                    + " don't reach from " + base.position() + " to the applied one, " + commitIndex);
+        }
+        if (suffix.isEmpty() && !terms.last().equals(base.position())) {
+            throw new IllegalArgumentException("the restored terms and entries disagree on whether the log is empty");
+        }
+        if (memberships.current().index() > lastIndex()) {
+            throw new IllegalArgumentException(
+                    "members change at " + memberships.current().index() + ", but the log ends at " + lastIndex());
+        }
+        for (int i = 0; i < suffix.size(); i++) {
+            LogPosition position = suffix.get(i).position();
+            if (position.index() != forgottenIndex + 1 + i || terms.termAt(position.index()) != position.term()) {
+                throw new IllegalArgumentException("the restored entries have a gap or another term at " + position);
+            }
+        }
+    }
+
+    long lastIndex() {
+        return forgottenIndex + suffix.size();
+    }
+
+    LogPosition last() {
+        return suffix.isEmpty() ? base.position() : suffix.getLast().position();
+    }
+
+    long lastChain() {
+        return suffix.isEmpty() ? base.chain() : suffix.getLast().chain();
+    }
+
+    /** The position before the oldest entry on disk. */
+    LogBase base() {
+        return base;
+    }
+
+    /**
+     * Whether the entry at {@code index} was compacted. It is committed then, so every leader's log had the same one.
+     */
+    boolean compacted(long index) {
+        return index < base.index();
+    }
+
+    /** The newest membership in the log, committed or not. */
+    MembershipAt membership() {
+        return memberships.current();
+    }
+
+    long commitIndex() {
+        return commitIndex;
+    }
+
+    /** The total size of the entries after {@link #commitIndex}. */
+    long uncommittedBytes() {
+        return uncommittedBytes;
+    }
+
+    /** The newest membership that is known to be committed. */
+    Membership committedMembership() {
+        return memberships.upTo(commitIndex);
+    }
+
+    /** Whether the log has an entry at this position, or begins directly after it (the consistency check of §5.3). */
+    boolean contains(LogPosition position) {
+        return !compacted(position.index())
+                && position.index() <= lastIndex()
+                && termAt(position.index()) == position.term();
+    }
+
+    /** Returns the term of an entry in the log; 0 at index 0. */
+    long termAt(long index) {
+        return holds(index) ? at(index).term() : terms.termAt(index);
+    }
+
+    /** Returns the position of an entry in the log. */
+    LogPosition positionAt(long index) {
+        return holds(index) ? at(index).position() : new LogPosition(terms.termAt(index), index);
+    }
+
+    /** Returns the rolling hash up to {@code index}; 0 if it isn't in memory, and before the first entry. */
+    long chainAt(long index) {
+        if (holds(index)) {
+            return at(index).chain();
+        }
+        if (index == base.index()) {
+            return base.chain();
+        }
+        return index == forgottenIndex ? forgottenChain : 0;
+    }
+
+    /**
+     * Returns the last position whose index is at most {@code index} and whose term is at most {@code term}; NONE if
+     * that is before the base.
+     */
+    LogPosition lastAtMost(long index, long term) {
+        return terms.lastAtMost(Math.min(index, lastIndex()), term);
+    }
+
+    /** Whether the entry is in memory. */
+    boolean holds(long index) {
+        return index > forgottenIndex && index <= lastIndex();
+    }
+
+    private LogEntry at(long index) {
+        return suffix.get((int) (index - forgottenIndex - 1));
+    }
+
+    /** Returns entries in memory from {@code fromIndex} on: at least one, further ones up to {@code bytesMax}. */
+    List<LogEntry> slice(long fromIndex, int bytesMax) {
+        if (!lastSlice.isEmpty() && lastSlice.getFirst().index() == fromIndex) {
+            return lastSlice;
+        }
+        int from = (int) (fromIndex - forgottenIndex - 1);
+        int to = from + 1;
+        long bytes = suffix.get(from).size();
+        while (to < suffix.size() && bytes + suffix.get(to).size() <= bytesMax) {
+            bytes += suffix.get(to).size();
+            to++;
+        }
+        lastSlice = List.copyOf(suffix.subList(from, to));
+        return lastSlice;
+    }
+
+    /** Appends an entry. Its chain is computed again, so that it is correct for this log. */
+    void append(LogEntry entry) {
+        var chained = entry.after(lastChain());
+        suffix.add(chained);
+        terms.append(chained.position());
+        if (chained.kind() == LogEntry.Kind.MEMBERS) {
+            memberships.append(new MembershipAt(chained.index(), Membership.decode(chained.command())));
+        }
+        suffixBytes += chained.size();
+        uncommittedBytes += chained.size();
+        changed(chained.index());
+    }
+
+    /**
+     * Removes the entry at {@code index} and all later ones (§5.3).
+     *
+     * @throws IllegalStateException if one of them is committed
+     */
+    void cutFrom(long index) {
+        if (index <= commitIndex) {
+            throw new IllegalStateException(
+                    "a leader's entry conflicts at " + index + ", but " + commitIndex + " is committed here");
+        }
+        List<LogEntry> tail = suffix.subList((int) (index - forgottenIndex - 1), suffix.size());
+        for (LogEntry entry : tail) {
+            suffixBytes -= entry.size();
+            uncommittedBytes -= entry.size();
+        }
+        tail.clear();
+        terms.cutFrom(index);
+        memberships.cutFrom(index);
+        changed(index);
+    }
+
+    private void changed(long index) {
+        changedFromIndex = Math.min(changedFromIndex, index);
+        lastSlice = List.of();
+    }
+
+    /** Commits up to {@code index}, which is in the log. Never goes back. */
+    void commitTo(long index) {
+        while (commitIndex < index) {
+            commitIndex++;
+            uncommittedBytes -= at(commitIndex).size();
+        }
+    }
+
+    /** Returns the entries that changed since the last call and must be made durable. */
+    List<LogEntry> takeChanged() {
+        if (changedFromIndex == Long.MAX_VALUE) {
+            return List.of();
+        }
+        List<LogEntry> changed = copy(changedFromIndex, lastIndex());
+        changedFromIndex = Long.MAX_VALUE;
+        return changed;
+    }
+
+    /** Returns the entries that were committed since the last call and must be applied. */
+    List<LogEntry> takeCommitted() {
+        if (handedOutIndex == commitIndex) {
+            return List.of();
+        }
+        List<LogEntry> committed = copy(handedOutIndex + 1, commitIndex);
+        handedOutIndex = commitIndex;
+        return committed;
+    }
+
+    private List<LogEntry> copy(long from, long to) {
+        return List.copyOf(suffix.subList((int) (from - forgottenIndex - 1), (int) (to - forgottenIndex)));
+    }
+
+    /**
+     * Drops the oldest applied entries from memory if there are more than {@code entriesMax} or {@code bytesMax}. It
+     * drops down to three quarters of the limit, so that the remaining ones are seldom moved.
+     */
+    void forget(long bytesMax, int entriesMax) {
+        if (!exceeds(bytesMax, entriesMax)) {
+            return;
+        }
+        int count = 0;
+        while (exceeds(bytesMax - bytesMax / 4, entriesMax - entriesMax / 4) && forgottenIndex + 1 < handedOutIndex) {
+            LogEntry oldest = suffix.get(count);
+            suffixBytes -= oldest.size();
+            forgottenChain = oldest.chain();
+            forgottenIndex++;
+            count++;
+        }
+        suffix.subList(0, count).clear();
+    }
+
+    private boolean exceeds(long bytesMax, int entriesMax) {
+        return suffixBytes - uncommittedBytes > bytesMax || handedOutIndex - forgottenIndex > entriesMax;
+    }
+
+    /**
+     * Records that the disk has deleted the entries up to {@code newer}. An older base than the present one is ignored.
+     *
+     * @throws IllegalArgumentException if that position was not yet returned for applying, or is not in the log
+     */
+    void compactTo(LogBase newer) {
+        if (newer.index() <= base.index()) {
+            return;
+        }
+        if (newer.index() > handedOutIndex || !contains(newer.position())) {
+            throw new IllegalArgumentException(
+                    "compacted to " + newer.position() + ", but applied is " + positionAt(handedOutIndex));
+        }
+        base = newer;
+        terms.startAfter(newer.position());
+        memberships.startAfter(newer.index());
+        if (newer.index() > forgottenIndex) {
+            List<LogEntry> gone = suffix.subList(0, (int) (newer.index() - forgottenIndex));
+            for (LogEntry entry : gone) {
+                suffixBytes -= entry.size();
+            }
+            gone.clear();
+            forgottenIndex = newer.index();
+            forgottenChain = newer.chain();
+            lastSlice = List.of();
+        }
+    }
+
+    /** Replaces the whole log by a snapshot, because the log has another history or ends before the snapshot (§7). */
+    void install(SnapshotMeta meta) {
+        base = meta.base();
+        terms.restartAfter(base.position());
+        memberships.restartWith(meta.membership());
+        suffix.clear();
+        suffixBytes = 0;
+        uncommittedBytes = 0;
+        forgottenIndex = base.index();
+        forgottenChain = base.chain();
+        commitIndex = base.index();
+        handedOutIndex = base.index();
+        changedFromIndex = Long.MAX_VALUE;
+        lastSlice = List.of();
+    }
+}

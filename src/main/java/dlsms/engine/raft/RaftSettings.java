@@ -1,0 +1,78 @@
+package dlsms.engine.raft;
+
+import java.util.SortedSet;
+
+/**
+ * The identity of a node and the limits of its Raft.
+ *
+ * @param disk number of this node's data folder; 0 if disks have no numbers
+ * @param founders the members before the first entry that changes them
+ * @param electionTicks a follower's timeout is random, between this many and twice as many ticks (§9.3)
+ * @param heartbeatTicks much smaller than {@code electionTicks}
+ * @param limits limits of messages and memory
+ */
+public record RaftSettings(
+        NodeId self, long disk, Membership founders, int electionTicks, int heartbeatTicks, Limits limits) {
+
+    /** @throws IllegalArgumentException if {@code electionTicks} is less than twice {@code heartbeatTicks} */
+    public RaftSettings {
+        if (heartbeatTicks < 1 || electionTicks < 2 * heartbeatTicks) {
+            throw new IllegalArgumentException(
+                    "electionTicks must be at least twice heartbeatTicks, which is at least 1");
+        }
+    }
+
+    /**
+     * Creates settings whose founders have no addresses and may use any disk.
+     *
+     * @throws IllegalArgumentException if the node is not a founder, or the ticks are invalid
+     */
+    public RaftSettings(NodeId self, SortedSet<NodeId> members, int electionTicks, int heartbeatTicks, Limits limits) {
+        this(self, 0, Membership.ofVoters(with(self, members)), electionTicks, heartbeatTicks, limits);
+    }
+
+    private static SortedSet<NodeId> with(NodeId self, SortedSet<NodeId> members) {
+        if (!members.contains(self)) {
+            throw new IllegalArgumentException("node " + self + " is not among the members " + members);
+        }
+        return members;
+    }
+
+    /** The names of the founders that vote. */
+    public SortedSet<NodeId> members() {
+        return founders.voters();
+    }
+
+    public long uncommittedBytesMax() {
+        return limits.uncommittedBytesMax();
+    }
+
+    /**
+     * @param appendBytesMax bytes of entries in one Append; a larger entry is sent alone
+     * @param inflightMessagesMax unanswered Appends with entries to one peer
+     * @param inflightBytesMax their total size
+     * @param uncommittedBytesMax bytes of uncommitted entries, above which a leader refuses proposals
+     * @param suffixBytesMax bytes of committed and applied entries that stay in memory for slow followers
+     * @param suffixEntriesMax number of these entries, because small ones take more memory than their size
+     */
+    public record Limits(
+            int appendBytesMax,
+            int inflightMessagesMax,
+            long inflightBytesMax,
+            long uncommittedBytesMax,
+            long suffixBytesMax,
+            int suffixEntriesMax) {
+
+        public static final Limits DEFAULT = new Limits(256 << 10, 64, 4L << 20, 32L << 20, 16L << 20);
+
+        /** Uses the default {@code suffixEntriesMax}. */
+        public Limits(
+                int appendBytesMax,
+                int inflightMessagesMax,
+                long inflightBytesMax,
+                long uncommittedBytesMax,
+                long suffixBytesMax) {
+            this(appendBytesMax, inflightMessagesMax, inflightBytesMax, uncommittedBytesMax, suffixBytesMax, 4_096);
+        }
+    }
+}

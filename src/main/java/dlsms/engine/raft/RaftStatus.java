@@ -1,0 +1,42 @@
+package dlsms.engine.raft;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The status of a node after a step, for operators, health checks and the routing of proposals.
+ *
+ * @param heardCommitIndex the greatest commit index that this node has or heard from a leader; the difference from
+ *     {@code commitIndex} shows how far it is behind
+ * @param base the position before the oldest entry of the log
+ * @param membership the newest membership in the log, committed or not
+ */
+public record RaftStatus(
+        NodeId self,
+        RoleName role,
+        Optional<NodeId> leader,
+        long term,
+        LogPosition last,
+        long lastChain,
+        long commitIndex,
+        long heardCommitIndex,
+        LogBase base,
+        MembershipAt membership,
+        List<PeerStatus> peers) {
+
+    /** The name of a {@link RaftRole}, without its state. */
+    public enum RoleName {
+        FOLLOWER,
+        PRE_CANDIDATE,
+        CANDIDATE,
+        LEADER
+    }
+
+    /**
+     * The leader's knowledge about a peer.
+     *
+     * @param active whether it answered within the last election timeout
+     * @param state probing, replicating, loading (from disk), refusing (its disk is full) or snapshot
+     */
+    public record PeerStatus(NodeId id, long matchIndex, long nextIndex, boolean active, String state) {}
+}

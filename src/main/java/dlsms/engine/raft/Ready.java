@@ -1,0 +1,32 @@
+package dlsms.engine.raft;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The actions that a step requires, to be done in this order (see {@code NodeLoop.turn}).
+ *
+ * @param messages messages that promise nothing, so they may be sent before the writes
+ * @param hardState to be made durable together with the entries
+ * @param entries to be made durable; the log on disk is first truncated at the first one's index
+ * @param promises messages that may be sent only when the two above are durable; some are for the node itself
+ * @param committed entries to apply, in order, each once
+ * @param proposalResults results of the proposals in this step
+ * @param reads results of reads
+ * @param wanted entries to read from the log on disk and return as {@link Input.Loaded}
+ * @param install a received snapshot that replaces log and state before {@code hardState} and {@code entries} are
+ *     written
+ * @param snapshots followers that need a snapshot, because the log no longer has their entries; each is answered by an
+ *     {@link Input.SnapshotSent}
+ */
+public record Ready(
+        List<Envelope> messages,
+        Optional<HardState> hardState,
+        List<LogEntry> entries,
+        List<Envelope> promises,
+        List<LogEntry> committed,
+        List<ProposalResult> proposalResults,
+        List<ReadAnswer> reads,
+        Optional<LogReadRequest> wanted,
+        Optional<SnapshotMeta> install,
+        List<NodeId> snapshots) {}

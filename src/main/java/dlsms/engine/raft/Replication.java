@@ -1,0 +1,286 @@
+package dlsms.engine.raft;
+
+import dlsms.engine.raft.Message.Append;
+import dlsms.engine.raft.Message.AppendRejected;
+import dlsms.engine.raft.Message.Appended;
+import java.util.List;
+
+/** A leader's main work: accepts proposals, replicates entries and counts acknowledgements (§5.3, §5.4.2). */
+final class Replication {
+
+    private static final byte[] EMPTY = {};
+    /** A snapshot is sent again if no result of the transfer is known after this many election timeouts. */
+    private static final long SNAPSHOT_PATIENCE_TIMEOUTS = 20;
+
+    private final RaftState state;
+    private final RaftLog log;
+    private final StepOutput outbox;
+    private final RaftSettings settings;
+    private final Rounds rounds;
+    private boolean heartbeatDue;
+    // Whether peers are told a new commit index even if there are no entries to send. Once per tick is enough, because
+    // nobody waits for it: the leader answers the callers, and a read on a follower asks for the index. A message for
+    // each commit would double their number.
+    private boolean newsDue;
+    // whether entries were appended since the last flush, so that this node's own disk must acknowledge them
+    private boolean appended;
+
+    Replication(RaftState state, StepOutput outbox, Rounds rounds) {
+        this.state = state;
+        this.log = state.log();
+        this.outbox = outbox;
+        this.settings = state.settings();
+        this.rounds = rounds;
+    }
+
+    /** Begins the leader's term with an entry of its own, which commits those of earlier terms (§8, §5.4.2). */
+    void begin() {
+        append(LogEntry.Kind.NOOP, 0, EMPTY);
+        heartbeatDue = false;
+    }
+
+    /** Appends a new membership, which is in force at once (T§4.1). */
+    LogPosition appendMembers(Leader leader, Membership members) {
+        LogPosition position = append(LogEntry.Kind.MEMBERS, 0, members.encode());
+        leader.lead(members, position.index(), state.nowTick());
+        return position;
+    }
+
+    private LogPosition append(LogEntry.Kind kind, long stampMicros, byte[] command) {
+        var position = new LogPosition(state.term(), log.lastIndex() + 1);
+        log.append(new LogEntry(position, kind, stampMicros, command, 0));
+        appended = true;
+        return position;
+    }
+
+    /** Appends a proposal, or reports why that is impossible. */
+    void onPropose(Input.Propose proposal) {
+        if (!(state.role() instanceof Leader leader)) {
+            outbox.decide(new ProposalResult.NotLeader(proposal.ticket(), state.leader()));
+            return;
+        }
+        boolean tooMuch = log.uncommittedBytes() > 0
+                && log.uncommittedBytes() + proposal.command().length > settings.uncommittedBytesMax();
+        if (state.health() != DiskHealth.GOOD) {
+            outbox.decide(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Why.DISK));
+        } else if (leader.transfer().isPresent()) {
+            outbox.decide(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Why.HAND_OVER));
+        } else if (tooMuch) {
+            outbox.decide(new ProposalResult.Busy(proposal.ticket(), ProposalResult.Busy.Why.UNCOMMITTED_BYTES));
+        } else {
+            LogPosition position = append(LogEntry.Kind.COMMAND, proposal.stampMicros(), proposal.command());
+            outbox.decide(new ProposalResult.Appended(proposal.ticket(), position));
+        }
+    }
+
+    void onTick() {
+        newsDue = true;
+        if (!(state.role() instanceof Leader leader)) {
+            return;
+        }
+        if (!leader.hearsMajority(settings.electionTicks(), state.nowTick())) {
+            state.stepDown(); // CheckQuorum (T§6.2)
+            return;
+        }
+        heartbeatDue |= state.nowTick() % settings.heartbeatTicks() == 0;
+        for (Progress peer : leader.peers()) {
+            boolean asksAlready = peer.state() == Progress.State.PROBING || peer.state() == Progress.State.SNAPSHOT;
+            if (!asksAlready && !peer.activeWithin(settings.electionTicks(), state.nowTick())) {
+                peer.probeAfter(peer.matchIndex(), false);
+            }
+            if (heartbeatDue) {
+                peer.askAgain(log.holds(peer.nextIndex()));
+            }
+        }
+        if (state.membershipAt().index() <= log.commitIndex()) {
+            leader.letGo(state.membershipAt(), settings.electionTicks(), state.nowTick());
+        }
+    }
+
+    /** Handles an acknowledgement from a peer or from this node's own disk. */
+    void onAppended(NodeId from, Appended answer) {
+        boolean current = answer.term() == state.term() && answer.matchIndex() <= log.lastIndex();
+        if (!(state.role() instanceof Leader leader) || !current) {
+            return;
+        }
+        if (from.equals(state.self())) {
+            leader.ownDiskHas(answer.matchIndex());
+            return;
+        }
+        leader.peer(from).ifPresent(peer -> {
+            if (peer.heard(answer.disk(), answer.round(), rounds, state.nowTick())) {
+                peer.matched(answer.matchIndex(), log.base().index());
+            }
+        });
+    }
+
+    /** Handles a rejection: the logs differ before the request's entries, or the peer accepts no entries now. */
+    void onRejected(NodeId from, AppendRejected answer) {
+        boolean current = answer.term() == state.term() && !from.equals(state.self());
+        if (!(state.role() instanceof Leader leader) || !current) {
+            return;
+        }
+        leader.peer(from).ifPresent(peer -> {
+            if (peer.heard(answer.disk(), answer.round(), rounds, state.nowTick())) {
+                goBack(peer, answer);
+            }
+        });
+    }
+
+    // Goes back a term at a time (§5.3). If the hint is not before the rejected index and is in this log, the logs
+    // agree, and the peer only refused the entries.
+    private void goBack(Progress peer, AppendRejected answer) {
+        boolean refused = answer.hint().index() >= answer.rejectedIndex() && log.contains(answer.hint());
+        if (refused && peer.state() != Progress.State.SNAPSHOT) {
+            peer.refused(answer.hint().index());
+        } else if (peer.isNews(answer.rejectedIndex())) {
+            long before = Math.min(answer.hint().index(), answer.rejectedIndex() - 1);
+            LogPosition agreeing = log.lastAtMost(before, answer.hint().term());
+            peer.rejected(answer.rejectedIndex(), agreeing.index(), agreeing.equals(answer.hint()));
+        }
+    }
+
+    /** Sends entries that were read from the disk to each slow follower that waits for them. */
+    void onLoaded(List<LogEntry> entries) {
+        if (!(state.role() instanceof Leader leader)) {
+            return;
+        }
+        for (Progress peer : leader.peers()) {
+            if (peer.state() != Progress.State.LOADING) {
+                continue;
+            }
+            if (entries.isEmpty()) { // the log no longer has them
+                peer.probeAfter(peer.matchIndex(), false);
+                continue;
+            }
+            peer.loaded();
+            if (entries.getFirst().index() == peer.nextIndex()) {
+                sendEntries(peer, withinAppend(entries));
+            }
+        }
+    }
+
+    // Returns as many entries as fit into one message. A single entry above the limit is sent alone.
+    private List<LogEntry> withinAppend(List<LogEntry> entries) {
+        long bytes = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            bytes += entries.get(i).size();
+            if (i > 0 && bytes > settings.limits().appendBytesMax()) {
+                return entries.subList(0, i);
+            }
+        }
+        return entries;
+    }
+
+    /**
+     * Handles the end of a snapshot transfer to {@code to}: either the snapshot arrived, and the follower must still
+     * confirm it, or the transfer broke off.
+     */
+    void onSnapshotSent(NodeId to, boolean arrived) {
+        if (state.role() instanceof Leader leader) {
+            long restTicks = (arrived ? 2L : 1L) * settings.electionTicks();
+            leader.peer(to).ifPresent(peer -> peer.snapshotEnded(state.nowTick() + restTicks));
+        }
+    }
+
+    /** Commits what a majority of the voters has. */
+    void commit() {
+        if (!(state.role() instanceof Leader leader)) {
+            return;
+        }
+        long agreed = leader.agreedIndex();
+        // An entry of an earlier term may sit on a majority and still be overwritten (§5.4.2, figure 8).
+        // So only entries of our own term are counted; the earlier ones commit along with them.
+        if (agreed > log.commitIndex() && log.termAt(agreed) == state.term()) {
+            log.commitTo(agreed);
+        }
+    }
+
+    /** Sends each peer what it lacks, once in a step. */
+    void flush() {
+        if (!(state.role() instanceof Leader leader)) {
+            return;
+        }
+        long news = newsDue ? log.commitIndex() : 0;
+        for (Progress peer : leader.peers()) {
+            sendSnapshotWhereNeeded(peer);
+            boolean sent = sendMissing(peer);
+            if (!sent && (heartbeatDue || peer.owesWord(news, rounds.last()))) {
+                var append = appendOf(peer, List.of());
+                peer.said(append);
+                outbox.send(peer.id(), append);
+            }
+        }
+        loadForSlowest(leader);
+        if (appended) {
+            outbox.promise(state.self(), new Appended(state.term(), log.lastIndex(), 0, settings.disk()));
+        }
+        appended = false;
+        heartbeatDue = false;
+        newsDue = false;
+    }
+
+    private void sendSnapshotWhereNeeded(Progress peer) {
+        if (peer.state() != Progress.State.SNAPSHOT && log.compacted(peer.nextIndex() - 1)) {
+            peer.needsSnapshot();
+        }
+        if (peer.mayBeginSnapshot(settings.electionTicks(), state.nowTick())) {
+            peer.snapshotBegins(state.nowTick() + SNAPSHOT_PATIENCE_TIMEOUTS * settings.electionTicks());
+            outbox.sendSnapshot(peer.id());
+        }
+    }
+
+    private boolean sendMissing(Progress peer) {
+        boolean sent = false;
+        while (peer.mayCarryEntries(settings.limits()) && log.holds(peer.nextIndex())) {
+            sendEntries(peer, log.slice(peer.nextIndex(), settings.limits().appendBytesMax()));
+            sent = true;
+        }
+        return sent;
+    }
+
+    private void sendEntries(Progress peer, List<LogEntry> entries) {
+        long bytes = 0;
+        for (LogEntry entry : entries) {
+            bytes += entry.size();
+        }
+        var append = appendOf(peer, entries);
+        peer.sent(entries.getLast().index(), bytes, append);
+        outbox.send(peer.id(), append);
+    }
+
+    private Append appendOf(Progress peer, List<LogEntry> entries) {
+        // For a peer that needs a snapshot this is the base of the log. The peer agrees with it as soon as it has the
+        // snapshot.
+        long before = Math.max(peer.nextIndex() - 1, log.base().index());
+        return new Append(
+                state.term(), log.positionAt(before), log.chainAt(before), entries, log.commitIndex(), rounds.last());
+    }
+
+    // Reads from the disk once in a step, for the follower that is furthest behind. When it has caught up with the next
+    // one, both are served together.
+    private void loadForSlowest(Leader leader) {
+        long fromIndex = Long.MAX_VALUE;
+        for (Progress peer : leader.peers()) {
+            if (needsLoad(peer)) {
+                fromIndex = Math.min(fromIndex, peer.nextIndex());
+            }
+        }
+        if (fromIndex == Long.MAX_VALUE) {
+            return;
+        }
+        for (Progress peer : leader.peers()) {
+            if (needsLoad(peer) && peer.nextIndex() == fromIndex) {
+                peer.loading();
+            }
+        }
+        outbox.want(new LogReadRequest(fromIndex, settings.limits().appendBytesMax()));
+    }
+
+    private boolean needsLoad(Progress peer) {
+        return peer.state() == Progress.State.REPLICATING
+                && peer.mayCarryEntries(settings.limits())
+                && peer.nextIndex() <= log.lastIndex()
+                && !log.holds(peer.nextIndex());
+    }
+}

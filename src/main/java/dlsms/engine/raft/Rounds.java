@@ -1,0 +1,25 @@
+package dlsms.engine.raft;
+
+import java.util.random.RandomGenerator;
+
+/**
+ * Numbers the rounds in which a leader checks that its peers still follow it. Numbers only grow. Each Append carries
+ * the latest one, and its answer repeats it. So an answer with a number was sent after that round began.
+ */
+final class Rounds {
+
+    private long last;
+
+    /** @param dice for the first number, so that an answer from before a restart doesn't match a new round */
+    Rounds(RandomGenerator dice) {
+        last = dice.nextLong(1L << 62);
+    }
+
+    long next() {
+        return ++last;
+    }
+
+    long last() {
+        return last;
+    }
+}

@@ -1,0 +1,70 @@
+package dlsms.engine.raft;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the output of a step. At its end it becomes a {@link Ready}. */
+final class StepOutput {
+
+    private List<Envelope> messages = new ArrayList<>();
+    private List<Envelope> promises = new ArrayList<>();
+    private List<ProposalResult> proposalResults = new ArrayList<>();
+    private List<ReadAnswer> reads = new ArrayList<>();
+    private Optional<LogReadRequest> wanted = Optional.empty();
+    private Optional<SnapshotMeta> install = Optional.empty();
+    private List<NodeId> snapshots = new ArrayList<>();
+
+    void send(NodeId to, Message message) {
+        messages.add(new Envelope(to, message));
+    }
+
+    /** Adds a message that may be sent only when the writes of this step are durable. */
+    void promise(NodeId to, Message message) {
+        promises.add(new Envelope(to, message));
+    }
+
+    /**
+     * Drops the promises of an older term when a newer one begins within the step, because the writes they refer to
+     * won't happen in that form.
+     */
+    void withdrawPromises() {
+        promises.clear();
+    }
+
+    void decide(ProposalResult result) {
+        proposalResults.add(result);
+    }
+
+    void answer(ReadAnswer answer) {
+        reads.add(answer);
+    }
+
+    void want(LogReadRequest entries) {
+        wanted = Optional.of(entries);
+    }
+
+    /** Makes a received snapshot replace log and state. */
+    void install(SnapshotMeta meta) {
+        install = Optional.of(meta);
+    }
+
+    /** Asks for a snapshot for {@code to}, because the log no longer has its entries. */
+    void sendSnapshot(NodeId to) {
+        snapshots.add(to);
+    }
+
+    /** Returns the collected output with what must be written and applied, and clears it. */
+    Ready take(Optional<HardState> hardState, List<LogEntry> entries, List<LogEntry> committed) {
+        var ready = new Ready(
+                messages, hardState, entries, promises, committed, proposalResults, reads, wanted, install, snapshots);
+        messages = new ArrayList<>();
+        promises = new ArrayList<>();
+        proposalResults = new ArrayList<>();
+        reads = new ArrayList<>();
+        wanted = Optional.empty();
+        install = Optional.empty();
+        snapshots = new ArrayList<>();
+        return ready;
+    }
+}

@@ -1,0 +1,94 @@
+package dlsms.engine.raft;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The term of each entry in the whole log, in compact form: one position for each term, that of its first entry. The
+ * first run starts at the log's base if it has one.
+ */
+final class TermRuns {
+
+    private final ArrayList<LogPosition> starts;
+
+    /** @param starts in order; positions at or before {@code base} are ignored */
+    TermRuns(LogPosition base, List<LogPosition> starts) {
+        this.starts = new ArrayList<>();
+        startAfter(base);
+        for (LogPosition start : starts) {
+            if (start.index() > base.index()) {
+                append(start);
+            }
+        }
+    }
+
+    /** Drops everything before {@code base}, after which the log now begins. */
+    void startAfter(LogPosition base) {
+        starts.removeIf(start -> start.index() <= base.index());
+        if (base.index() > 0) {
+            starts.addFirst(base);
+        }
+    }
+
+    /** Drops everything except {@code base}. */
+    void restartAfter(LogPosition base) {
+        starts.clear();
+        startAfter(base);
+    }
+
+    /** Records that the log's last entry is now at {@code position}. */
+    void append(LogPosition position) {
+        if (starts.isEmpty() || starts.getLast().term() != position.term()) {
+            starts.add(position);
+        }
+    }
+
+    /** Drops everything from {@code index} on. */
+    void cutFrom(long index) {
+        while (!starts.isEmpty() && starts.getLast().index() >= index) {
+            starts.removeLast();
+        }
+    }
+
+    /** The start of the last run; NONE if the log is empty. */
+    LogPosition last() {
+        return starts.isEmpty() ? LogPosition.NONE : starts.getLast();
+    }
+
+    /** Returns the term at {@code index}, which is the base or in the log; 0 before the base. */
+    long termAt(long index) {
+        int run = runOf(index);
+        return run < 0 ? 0 : starts.get(run).term();
+    }
+
+    /**
+     * Returns the last position, not before the base, whose index is at most {@code index} and whose term is at most
+     * {@code term}.
+     */
+    LogPosition lastAtMost(long index, long term) {
+        long end = index;
+        for (int run = runOf(index); run >= 0; run--) {
+            LogPosition start = starts.get(run);
+            if (start.term() <= term) {
+                return new LogPosition(start.term(), end);
+            }
+            end = start.index() - 1;
+        }
+        return LogPosition.NONE;
+    }
+
+    // Binary search for the last run that starts at or before the index; -1 if there is none.
+    private int runOf(long index) {
+        int low = 0;
+        int high = starts.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            if (starts.get(middle).index() <= index) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return high;
+    }
+}

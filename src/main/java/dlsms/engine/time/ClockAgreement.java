@@ -1,0 +1,85 @@
+package dlsms.engine.time;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The time on which the clocks of a majority agree, as its offset from the monotonic clock against which all readings
+ * were taken.
+ *
+ * @param clocks number of clocks that agree, including those that don't report their time
+ */
+public record ClockAgreement(long aheadMicros, int clocks) {
+
+    /**
+     * The clocks of the voters.
+     *
+     * @param own reading of the node's own clock, if the node votes
+     * @param others readings of the other voters' clocks
+     * @param silent number of voters whose release doesn't report its clock
+     * @param voters number of all voters, including those that can't be reached
+     */
+    public record Clocks(Optional<Reading> own, List<Reading> others, int silent, int voters) {
+
+        /** Whether enough clocks answered for a majority. */
+        public boolean isMajority() {
+            return own.stream().count() + others.size() + silent > voters / 2;
+        }
+    }
+
+    /**
+     * Marzullo's algorithm. Each reading is an interval that contains the right time if that clock is right. The right
+     * time lies where most intervals overlap, provided that they belong to a majority. The result is the median clock,
+     * so a clock at the edge of the overlap has no influence.
+     *
+     * <p>A silent clock counts as agreeing with the largest group. If two groups are equally large and neither is a
+     * majority without silent clocks, the group with the node's own clock wins.
+     *
+     * @param apartMicrosMax clocks that differ by more than this don't agree
+     */
+    public static Optional<ClockAgreement> of(Clocks clocks, long apartMicrosMax) {
+        if (!clocks.isMajority()) {
+            return Optional.empty();
+        }
+        List<Reading> all = new ArrayList<>(clocks.others());
+        clocks.own().ifPresent(all::add);
+        List<Reading> agreeing = mostThatMeet(all, clocks.own(), apartMicrosMax / 2);
+        int agreed = agreeing.size() + clocks.silent();
+        if (agreeing.isEmpty() || agreed <= clocks.voters() / 2) {
+            return Optional.empty();
+        }
+        // Every node computes the same median over all clocks, and that median lies within the agreeing majority.
+        boolean needsNoSilentOnes = agreeing.size() > clocks.voters() / 2;
+        return Optional.of(new ClockAgreement(median(needsNoSilentOnes ? all : agreeing), agreed));
+    }
+
+    /**
+     * The region where most intervals overlap starts at the beginning of one of them, so only these points are tried.
+     */
+    private static List<Reading> mostThatMeet(List<Reading> all, Optional<Reading> own, long toleranceMicros) {
+        List<Reading> most = List.of();
+        for (Reading first : all) {
+            long point = first.leastAheadMicros() - toleranceMicros;
+            List<Reading> meeting = all.stream()
+                    .filter(each -> each.leastAheadMicros() - toleranceMicros <= point)
+                    .filter(each -> each.mostAheadMicros() + toleranceMicros >= point)
+                    .toList();
+            boolean tips = own.isPresent() && meeting.contains(own.get()) && !most.contains(own.get());
+            if (meeting.size() > most.size() || meeting.size() == most.size() && tips) {
+                most = meeting;
+            }
+        }
+        return most;
+    }
+
+    private static long median(List<Reading> readings) {
+        List<Reading> sorted = readings.stream()
+                .sorted(Comparator.comparingLong(Reading::aheadMicros))
+                .toList();
+        long lower = sorted.get((sorted.size() - 1) / 2).aheadMicros();
+        long upper = sorted.get(sorted.size() / 2).aheadMicros();
+        return lower + (upper - lower) / 2;
+    }
+}

@@ -1,0 +1,48 @@
+package dlsms.engine.time;
+
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Optional;
+
+/**
+ * The newest readings of one clock. The most exact one is used. A reading that contradicts the newest one was taken
+ * before somebody set the clock, and is dropped. Not thread-safe.
+ */
+public final class ClockReadings {
+
+    private static final int KEPT_MAX = 8;
+
+    private final Limits limits;
+    private final Deque<Reading> readings = new ArrayDeque<>();
+
+    /**
+     * @param ageMicrosMax older readings are ignored
+     * @param driftPerMillion the most by which two clocks drift apart, in parts per million
+     */
+    public record Limits(long ageMicrosMax, long driftPerMillion) {}
+
+    public ClockReadings(Limits limits) {
+        this.limits = limits;
+    }
+
+    public void add(Reading newest) {
+        readings.removeIf(older -> !at(older, newest.atMicros()).agreesWith(newest));
+        readings.addLast(newest);
+        if (readings.size() > KEPT_MAX) {
+            readings.removeFirst();
+        }
+    }
+
+    /** Returns the most exact reading, extrapolated to now; empty if the clock was not read recently. */
+    public Optional<Reading> best(long nowMicros) {
+        readings.removeIf(reading -> nowMicros - reading.atMicros() > limits.ageMicrosMax());
+        return readings.stream()
+                .map(reading -> at(reading, nowMicros))
+                .min(Comparator.comparingLong(Reading::errorMicros));
+    }
+
+    private Reading at(Reading reading, long nowMicros) {
+        return reading.at(nowMicros, limits.driftPerMillion());
+    }
+}

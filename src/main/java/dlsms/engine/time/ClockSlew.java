@@ -1,0 +1,34 @@
+package dlsms.engine.time;
+
+/**
+ * A node's wall time, as an offset from its monotonic clock. It follows the agreed time by running slightly faster or
+ * slower (slewing), so it neither jumps nor goes back. Only a difference above {@code jumpMicros} is corrected at once.
+ *
+ * @param fromMicros offset when this correction began
+ * @param towardMicros offset to reach
+ * @param sinceMicros when this correction began, on the monotonic clock
+ */
+public record ClockSlew(long fromMicros, long towardMicros, long sinceMicros) {
+
+    /** The clock runs at most one part in this many faster or slower: an error of one second is gone after twenty. */
+    private static final long SLOWNESS = 20;
+
+    /** Sets the offset at once. */
+    public static ClockSlew at(long aheadMicros, long nowMicros) {
+        return new ClockSlew(aheadMicros, aheadMicros, nowMicros);
+    }
+
+    /** Starts to move towards another agreed offset. */
+    public ClockSlew toward(long agreedMicros, long nowMicros, long jumpMicros) {
+        long ahead = aheadMicros(nowMicros);
+        return Math.abs(agreedMicros - ahead) > jumpMicros
+                ? at(agreedMicros, nowMicros)
+                : new ClockSlew(ahead, agreedMicros, nowMicros);
+    }
+
+    /** Returns the current offset from the monotonic clock. */
+    public long aheadMicros(long nowMicros) {
+        long most = Math.max(0, nowMicros - sinceMicros) / SLOWNESS;
+        return fromMicros + Math.clamp(towardMicros - fromMicros, -most, most);
+    }
+}

@@ -1,0 +1,34 @@
+package dlsms.engine.transport;
+
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+
+/**
+ * The delay before the next attempt. It doubles from a minimum to a maximum, and is reduced by up to half at random, so
+ * that nodes don't retry in step.
+ */
+final class Backoff {
+
+    private final Duration min;
+    private final Duration max;
+    private final RandomGenerator dice;
+    private int failures;
+
+    Backoff(TransportSettings.Waits waits, RandomGenerator dice) {
+        this.min = waits.backoffMin();
+        this.max = waits.backoffMax();
+        this.dice = dice;
+    }
+
+    /** Returns the delay after a failure. */
+    synchronized Duration next() {
+        long nanos = Math.min(max.toNanos(), min.toNanos() << Math.min(failures, 16));
+        failures += 1;
+        return Duration.ofNanos(nanos - (long) (dice.nextDouble() * nanos / 2));
+    }
+
+    /** Resets the delay after a success. */
+    synchronized void reset() {
+        failures = 0;
+    }
+}

@@ -1,0 +1,95 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.NodeId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Decides from the answers of the other nodes who the members are. Pure. */
+final class DiscoveryRules {
+
+    private DiscoveryRules() {}
+
+    /** The present decision. */
+    sealed interface State {
+
+        /** No node knows any members, and these nodes have not answered yet. */
+        record Waiting(SortedSet<NodeId> silent) implements State {}
+
+        record Decided(DiscoveryOutcome outcome) implements State {}
+    }
+
+    static State state(Hello self, SortedMap<NodeId, Hello> answers) {
+        Optional<DiscoveryOutcome> decided =
+                twoClusters(answers).or(() -> takenOver(answers)).or(() -> twoLists(self, answers));
+        if (decided.isPresent()) {
+            return new State.Decided(decided.get());
+        }
+        SortedSet<NodeId> silent = new TreeSet<>(self.peers().keySet());
+        silent.removeAll(answers.keySet());
+        silent.remove(self.id());
+        return silent.isEmpty() ? new State.Decided(founded(self, answers)) : new State.Waiting(silent);
+    }
+
+    private static Optional<DiscoveryOutcome> twoClusters(SortedMap<NodeId, Hello> answers) {
+        SortedMap<String, NodeId> clusters = new TreeMap<>();
+        answers.forEach((id, answer) -> answer.clusterId().ifPresent(cluster -> clusters.put(cluster, id)));
+        if (clusters.size() < 2) {
+            return Optional.empty();
+        }
+        return Optional.of(new DiscoveryOutcome.Refused(
+                "those named in --peers are of different clusters: by cluster " + clusters));
+    }
+
+    private static Optional<DiscoveryOutcome> takenOver(SortedMap<NodeId, Hello> answers) {
+        return answers.values().stream()
+                .filter(Hello::knowsMembers)
+                .max(Comparator.comparingLong(answer -> answer.membership().index()))
+                .map(answer -> new DiscoveryOutcome.Known(answer.membership().membership(), answer.clusterId()));
+    }
+
+    /** Refuses to start if the nodes have different lists, because each list would become a cluster of its own. */
+    private static Optional<DiscoveryOutcome> twoLists(Hello self, SortedMap<NodeId, Hello> answers) {
+        return answers.values().stream()
+                .filter(answer -> !answer.peers().keySet().equals(self.peers().keySet()))
+                .findFirst()
+                .map(answer -> new DiscoveryOutcome.Refused("node " + self.id() + " was started with --peers "
+                        + self.peers().keySet() + " and node " + answer.id() + " with "
+                        + answer.peers().keySet() + ": nodes that found a cluster together need the same list"));
+    }
+
+    private static DiscoveryOutcome founded(Hello self, SortedMap<NodeId, Hello> answers) {
+        SortedMap<NodeId, Hello> all = new TreeMap<>(answers);
+        all.put(self.id(), self);
+        List<Member> members = new ArrayList<>();
+        for (Hello each : all.values()) {
+            members.add(new Member(each.id(), address(each.id(), all), Member.Role.VOTER, each.disk()));
+        }
+        return new DiscoveryOutcome.Known(new Membership(members), Optional.empty());
+    }
+
+    /**
+     * All founders must store the same addresses. If they know a node by different addresses, none is stored and each
+     * node uses its own options.
+     */
+    private static String address(NodeId id, SortedMap<NodeId, Hello> all) {
+        List<String> called = all.values().stream()
+                .map(each -> each.peers().get(id))
+                .distinct()
+                .toList();
+        return called.size() == 1 ? called.getFirst() : "";
+    }
+
+    /** The membership of a node that knows no members yet. */
+    static MembershipAt unknown() {
+        return new MembershipAt(0, Membership.NONE);
+    }
+}

@@ -1,0 +1,37 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.raft.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The disk numbers that each node has reported. A node may lose its disk and return with a new number, but a number is
+ * never used again. So if an older number appears again, two nodes use the same name. Thread-safe.
+ */
+final class DisksSeen {
+
+    private static final int KEPT_MAX = 100;
+
+    // Newest last; guarded by this object's lock.
+    private final SortedMap<NodeId, List<Long>> seen = new TreeMap<>();
+
+    /** Records a disk number. Returns a description of the problem if there is one. */
+    synchronized Optional<String> saw(NodeId id, long disk) {
+        List<Long> disks = seen.computeIfAbsent(id, unseen -> new ArrayList<>());
+        if (!disks.isEmpty() && disks.getLast() == disk) {
+            return Optional.empty();
+        }
+        if (disks.contains(disk)) {
+            return Optional.of("two nodes call themselves " + id + ", with data folders number " + disk + " and "
+                    + disks.getLast() + ": each node needs a name of its own");
+        }
+        if (disks.size() >= KEPT_MAX) {
+            disks.removeFirst();
+        }
+        disks.add(disk);
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,149 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.node.Snapshots;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.SnapshotMeta;
+import dlsms.wire.raft.SnapshotRequest;
+import dlsms.wire.raft.SnapshotResponse;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Receives snapshots, one at a time. A separate thread writes them. A stream may have only a few unprocessed messages,
+ * so little waits for that thread. Thread-safe.
+ */
+final class InboundSnapshots implements AutoCloseable {
+
+    /** How long a complete snapshot waits for its installation before another one may replace it. */
+    private static final Duration INSTALL_MAX = Duration.ofSeconds(30);
+
+    private static final int CLOSE_SECONDS = 2;
+
+    private final TransportSettings.SnapshotLimits limits;
+    private final Snapshots snapshots;
+    private final Supplier<PeerEvents> events;
+    private final NodeId self;
+    private final AtomicLong bytes = new AtomicLong();
+    private final ThreadPoolExecutor writer;
+
+    // Guarded by this object's lock.
+    private Optional<SnapshotSession> current = Optional.empty();
+    private Optional<Complete> complete = Optional.empty();
+
+    private record Complete(SnapshotMeta meta, long untilNanos) {}
+
+    InboundSnapshots(TransportSettings settings, Snapshots snapshots, Supplier<PeerEvents> events) {
+        this.self = settings.self();
+        this.limits = settings.limits().snapshots();
+        this.snapshots = snapshots;
+        this.events = events;
+        this.writer = new ThreadPoolExecutor(
+                1,
+                1,
+                10,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                Thread.ofPlatform().daemon().name("snapshot-receiver").factory(),
+                new ThreadPoolExecutor.DiscardPolicy());
+        writer.allowCoreThreadTimeOut(true);
+    }
+
+    /** Starts a transfer from a peer. */
+    synchronized StreamObserver<SnapshotRequest> open(NodeId from, ServerCallStreamObserver<SnapshotResponse> call) {
+        Optional<String> busy = busy(from);
+        if (busy.isPresent()) {
+            call.onError(Status.RESOURCE_EXHAUSTED.withDescription(busy.get()).asRuntimeException());
+            return new Deaf();
+        }
+        current.ifPresent(older -> older.fail(Status.ABORTED.withDescription("a newer stream took its place")));
+        var session = new SnapshotSession(this, from, call);
+        current = Optional.of(session);
+        return session;
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    synchronized List<SnapshotTraffic.Transfer> running() {
+        return current.flatMap(SnapshotSession::progress).stream().toList();
+    }
+
+    /** When this method returns, nothing is written any more. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            current.ifPresent(session -> session.fail(Status.UNAVAILABLE.withDescription("the node is closing")));
+        }
+        writer.shutdown();
+        try {
+            writer.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    NodeId self() {
+        return self;
+    }
+
+    Snapshots snapshots() {
+        return snapshots;
+    }
+
+    /** Runs work on the writing thread; drops it if this object is closed. */
+    void later(Runnable work) {
+        writer.execute(work);
+    }
+
+    /** Whether this node lacks entries that the snapshot contains. */
+    boolean isNews(SnapshotMeta meta) {
+        return events.get().commitIndex().getAsLong() < meta.base().index();
+    }
+
+    void count(int chunkBytes) {
+        bytes.addAndGet(chunkBytes);
+    }
+
+    /** Reports a complete snapshot. */
+    synchronized void completed(SnapshotMeta meta) {
+        complete = Optional.of(new Complete(meta, System.nanoTime() + INSTALL_MAX.toNanos()));
+        events.get().snapshotReceived().accept(meta);
+    }
+
+    synchronized void ended(SnapshotSession session) {
+        current = current.filter(each -> each != session);
+    }
+
+    // Starting another snapshot would drop the one that is about to be installed.
+    private Optional<String> busy(NodeId from) {
+        complete = complete.filter(each -> isNews(each.meta) && System.nanoTime() - each.untilNanos < 0);
+        if (complete.isPresent()) {
+            return Optional.of("a snapshot is about to be installed");
+        }
+        return current.filter(session -> !session.from().equals(from) && !session.isSilent(limits.silence()))
+                .map(session -> "a snapshot from " + session.from() + " is being received");
+    }
+
+    /** Ignores the messages of a refused stream. */
+    private static final class Deaf implements StreamObserver<SnapshotRequest> {
+
+        @Override
+        public void onNext(SnapshotRequest request) {}
+
+        @Override
+        public void onError(Throwable why) {}
+
+        @Override
+        public void onCompleted() {}
+    }
+}

@@ -1,0 +1,117 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.node.IoThread;
+import dlsms.net.tls.SecurePorts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.ServerChannel;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+
+/**
+ * The single thread for all connections, between nodes and with clients, and for their timers. It also sends and
+ * receives heartbeats, so no task on it may wait or take long. Uses Linux's epoll if its library can be loaded,
+ * otherwise the JDK's selector.
+ */
+public final class IoLoop implements IoThread, AutoCloseable {
+
+    private static final boolean EPOLL = Epoll.isAvailable();
+
+    private final EventLoopGroup group =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("io", true), handler());
+    private final EventLoop loop = group.next();
+    private final Optional<SecurePorts> tls;
+
+    /** Uses plain text for all connections. */
+    public IoLoop() {
+        this(Optional.empty());
+    }
+
+    /** @param tls secures the connections */
+    public IoLoop(Optional<SecurePorts> tls) {
+        this.tls = tls;
+    }
+
+    private static IoHandlerFactory handler() {
+        return EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException e) {
+            task.run(); // the node is closing, but waiting callers must still get their answers
+        }
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return loop.inEventLoop();
+    }
+
+    /**
+     * Serves the public port on this thread.
+     *
+     * @param watched prepares the port before its first connection
+     */
+    public NettyServerBuilder serve(NettyServerBuilder server, UnaryOperator<ServerChannel> watched) {
+        // The watcher comes before TLS, so connections that it refuses cause no handshake.
+        return serveAs(
+                server,
+                port -> watched.apply(tls.map(each -> each.forCallers(port)).orElse(port)));
+    }
+
+    /** Serves the peer port on this thread. */
+    NettyServerBuilder servePeers(NettyServerBuilder server) {
+        return serveAs(server, port -> tls.map(each -> each.forPeers(port)).orElse(port));
+    }
+
+    private NettyServerBuilder serveAs(NettyServerBuilder server, UnaryOperator<ServerChannel> prepared) {
+        return server.bossEventLoopGroup(group)
+                .workerEventLoopGroup(group)
+                .channelFactory(
+                        () -> prepared.apply(EPOLL ? new EpollServerSocketChannel() : new NioServerSocketChannel()));
+    }
+
+    /**
+     * Holds an outgoing connection on this thread.
+     *
+     * @param prepared prepares each attempt to connect
+     */
+    NettyChannelBuilder connect(NettyChannelBuilder channel, UnaryOperator<Channel> prepared) {
+        return channel.eventLoopGroup(group)
+                .channelFactory(() -> prepared.apply(EPOLL ? new EpollSocketChannel() : new NioSocketChannel()));
+    }
+
+    /** The TLS settings for connections to a peer, if TLS is used. */
+    Optional<SecurePorts.Peer> secure(String peer, InetSocketAddress address) {
+        return tls.map(each -> each.to(peer, address));
+    }
+
+    EventLoop loop() {
+        return loop;
+    }
+
+    /** To be closed after everything that uses it. */
+    @Override
+    public void close() {
+        group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,132 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.raft.Member;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.NodeId;
+import java.net.InetSocketAddress;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The members and their addresses. They come from the options until the log has them. An address that is missing in the
+ * log is taken from the options. Thread-safe.
+ */
+final class MemberAddresses {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberAddresses.class);
+    private static final int ADDRESS_CHARS_MAX = 300;
+
+    private final TransportSettings settings;
+    private final SortedMap<NodeId, InetSocketAddress> told = new ConcurrentSkipListMap<>();
+    private volatile SortedSet<NodeId> ids;
+    private volatile SortedMap<NodeId, InetSocketAddress> inLog = Collections.emptySortedMap();
+    private volatile Optional<String> calledAs = Optional.empty();
+
+    MemberAddresses(TransportSettings settings) {
+        this.settings = settings;
+        this.ids = Collections.unmodifiableSortedSet(
+                new TreeSet<>(settings.members().keySet()));
+    }
+
+    /** Replaces the members. Returns the addresses of the other members that are new or have changed. */
+    SortedMap<NodeId, InetSocketAddress> changed(Membership membership) {
+        SortedSet<NodeId> changed = new TreeSet<>();
+        SortedMap<NodeId, InetSocketAddress> others = new TreeMap<>();
+        for (Member member : membership.members()) {
+            changed.add(member.id());
+            if (!member.id().equals(settings.self())) {
+                address(member).ifPresent(address -> others.put(member.id(), address));
+            }
+        }
+        SortedMap<NodeId, InetSocketAddress> before = inLog;
+        ids = Collections.unmodifiableSortedSet(changed);
+        inLog = Collections.unmodifiableSortedMap(new TreeMap<>(others));
+        others.entrySet().removeIf(each -> each.getValue().equals(before.get(each.getKey())));
+        return others;
+    }
+
+    /** Records the metadata of a member's call: its own address, and the address by which it reached this node. */
+    void heard(NodeId caller, String address, String calledAs) {
+        if (contains(caller)) {
+            Optional.ofNullable(address)
+                    .filter(text -> text.length() <= ADDRESS_CHARS_MAX)
+                    .flatMap(MemberAddresses::parse)
+                    .ifPresent(parsed -> told.put(caller, parsed));
+            this.calledAs = Optional.ofNullable(calledAs);
+        }
+    }
+
+    /** The address by which a member reached this node last. */
+    Optional<String> calledAs() {
+        return calledAs;
+    }
+
+    /**
+     * Returns the next address to try for a member that isn't found at {@code address}. A wrong address costs only
+     * time, because each call also names its target. The order is: the log's address, that of the options, the one that
+     * the member reported.
+     */
+    Optional<InetSocketAddress> elsewhere(NodeId id, InetSocketAddress address) {
+        List<InetSocketAddress> known = Stream.of(
+                        inLog.get(id), settings.members().get(id), told.get(id))
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+        int next = (known.indexOf(address) + 1) % Math.max(1, known.size());
+        return known.isEmpty() || known.get(next).equals(address) ? Optional.empty() : Optional.of(known.get(next));
+    }
+
+    boolean contains(NodeId id) {
+        return ids.contains(id);
+    }
+
+    /** Includes this node if it is a member. */
+    int size() {
+        return ids.size();
+    }
+
+    private Optional<InetSocketAddress> address(Member member) {
+        if (member.address().isEmpty()) {
+            return Optional.ofNullable(settings.members().get(member.id()));
+        }
+        Optional<InetSocketAddress> parsed = parse(member.address());
+        if (parsed.isEmpty()) {
+            LOG.warn(
+                    "event=peer-address-unusable node={} peer={} address={}",
+                    settings.self(),
+                    member.id(),
+                    member.address());
+        }
+        return parsed;
+    }
+
+    /** Formats an address for {@link #parse}; empty if other nodes could not use it. */
+    static Optional<String> text(InetSocketAddress address) {
+        String host = address.getHostString();
+        String written = host.contains(":") ? "[" + host + "]" : host;
+        return address.getPort() == 0 ? Optional.empty() : Optional.of(written + ":" + address.getPort());
+    }
+
+    /** Parses {@code HOST:PORT}, as in a {@link Member}. Names are resolved at each connection. */
+    static Optional<InetSocketAddress> parse(String address) {
+        int colon = address.lastIndexOf(':');
+        String port = address.substring(colon + 1);
+        if (colon < 1 || !port.matches("[0-9]{1,5}") || Integer.parseInt(port) > 0xffff) {
+            return Optional.empty();
+        }
+        String host = address.substring(0, colon);
+        boolean bracketed = host.startsWith("[") && host.endsWith("]");
+        String plain = bracketed ? host.substring(1, host.length() - 1) : host;
+        return Optional.of(InetSocketAddress.createUnresolved(plain, Integer.parseInt(port)));
+    }
+}

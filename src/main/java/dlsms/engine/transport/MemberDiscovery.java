@@ -1,0 +1,231 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.node.Clock;
+import dlsms.engine.node.Peers;
+import dlsms.engine.raft.NodeId;
+import dlsms.wire.raft.HelloRequest;
+import dlsms.wire.raft.HelloResponse;
+import dlsms.wire.raft.RaftServiceGrpc;
+import dlsms.wire.raft.ReadClockRequest;
+import dlsms.wire.raft.ReadClockResponse;
+import io.grpc.ServerInterceptors;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds out who the members are when a node starts with an empty data folder. The node asks all nodes in its options,
+ * and answers the same question. A node that knows members sends them. If none does, the nodes in the options are the
+ * founders, as soon as all of them have reported their disks. Must be closed before the node opens its own
+ * {@link PeerServer} at the same port.
+ */
+public final class MemberDiscovery implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);
+    private static final Duration ASK_EVERY = Duration.ofMillis(200);
+
+    /** How long an answer is valid. For as long after the start, the node decides only if all nodes have answered. */
+    private static final Duration FRESH = Duration.ofSeconds(1);
+
+    private static final int ROUNDS_PER_LINE = 50;
+
+    private final Hello self;
+    private final IoLoop io;
+    private final PeerServer server;
+    private final SortedMap<NodeId, PeerChannel> peers = new TreeMap<>();
+    private final ConcurrentSkipListMap<NodeId, Answer> answers = new ConcurrentSkipListMap<>();
+    private final Set<NodeId> asked = ConcurrentHashMap.newKeySet();
+    private final DisksSeen disks = new DisksSeen();
+    private final CompletableFuture<DiscoveryOutcome> outcome = new CompletableFuture<>();
+    private final long startedNanos = System.nanoTime();
+    private Optional<ScheduledFuture<?>> rounds = Optional.empty();
+    private int round;
+    private volatile int level;
+
+    private record Answer(Hello hello, long atNanos) {}
+
+    /**
+     * @param settings have the nodes from the options
+     * @param disk number of this node's data folder, above 0
+     * @param listen address of the peer port
+     */
+    public MemberDiscovery(TransportSettings settings, long disk, InetSocketAddress listen, IoLoop io) {
+        this.io = io;
+        SortedMap<NodeId, String> named = new TreeMap<>();
+        settings.members()
+                .forEach((id, address) ->
+                        named.put(id, MemberAddresses.text(address).orElse("")));
+        this.self = new Hello(settings.self(), disk, named, DiscoveryRules.unknown(), Optional.empty());
+        var memberAddresses = new MemberAddresses(settings);
+        var hello = ServerInterceptors.intercept(new HelloService(), new PeerIdentity(settings, memberAddresses));
+        this.server = new PeerServer(listen, hello, io, settings.limits());
+        var others = new OtherClusters(memberAddresses);
+        settings.members().forEach((id, address) -> {
+            if (!id.equals(settings.self())) {
+                peers.put(id, new PeerChannel(settings, new PeerChannel.Peer(id, address), io, others, broken -> {}));
+            }
+        });
+    }
+
+    /**
+     * Starts to ask and to answer. A cluster of one node is founded at once.
+     *
+     * @throws IOException if the peer port can't be opened
+     */
+    public void start() throws IOException {
+        if (!peers.isEmpty()) {
+            server.start();
+        }
+        peers.values().forEach(PeerChannel::start);
+        long millis = ASK_EVERY.toMillis();
+        rounds = Optional.of(io.loop().scheduleWithFixedDelay(this::round, 0, millis, TimeUnit.MILLISECONDS));
+    }
+
+    /** Completes with the decision. This may take until the last founder is started. Cancelled by {@link #close}. */
+    public CompletableFuture<DiscoveryOutcome> outcome() {
+        return outcome.copy();
+    }
+
+    /** The highest cluster level that was reported; 0 if none was. It shows whether this release is too old. */
+    public int level() {
+        return level;
+    }
+
+    @Override
+    public void close() {
+        rounds.ifPresent(each -> each.cancel(false));
+        outcome.cancel(false);
+        server.close();
+        peers.values().forEach(PeerChannel::close);
+    }
+
+    private void round() {
+        if (outcome.isDone()) {
+            return;
+        }
+        peers.forEach(this::ask);
+        SortedMap<NodeId, Hello> fresh = new TreeMap<>();
+        answers.forEach((id, answer) -> {
+            if (System.nanoTime() - answer.atNanos < FRESH.toNanos()) {
+                fresh.put(id, answer.hello);
+            }
+        });
+        boolean allAnswered = fresh.size() == peers.size();
+        if (!allAnswered && System.nanoTime() - startedNanos < FRESH.toNanos()) {
+            return;
+        }
+        switch (DiscoveryRules.state(self, fresh)) {
+            case DiscoveryRules.State.Decided(DiscoveryOutcome decided) -> complete(decided);
+            case DiscoveryRules.State.Waiting(SortedSet<NodeId> silent) -> waiting(silent);
+        }
+    }
+
+    private void ask(NodeId id, PeerChannel peer) {
+        if (!peer.isReady()) {
+            answers.remove(id);
+        } else if (asked.add(id)) {
+            RaftServiceGrpc.newStub(peer.channel())
+                    .withDeadlineAfter(FRESH.toMillis(), TimeUnit.MILLISECONDS)
+                    .hello(self.request(), new Answering(id));
+        }
+    }
+
+    private void waiting(SortedSet<NodeId> silent) {
+        if (round % ROUNDS_PER_LINE == 0) {
+            LOG.info(
+                    "event=founding-waiting node={} for={} why=\"no members are known yet, and these were not heard\"",
+                    self.id(),
+                    silent);
+        }
+        round += 1;
+    }
+
+    private void saw(Hello hello) {
+        if (!hello.knowsMembers()) {
+            disks.saw(hello.id(), hello.disk()).ifPresent(wrong -> complete(new DiscoveryOutcome.Refused(wrong)));
+        }
+    }
+
+    private void complete(DiscoveryOutcome decided) {
+        if (outcome.complete(decided)) {
+            LOG.info("event=founding-decided node={} outcome=\"{}\"", self.id(), decided);
+        }
+    }
+
+    /**
+     * Answers other nodes before this node takes part. It also answers readClock, but reports that it knows no agreed
+     * time. If that method were unimplemented, a founder that already leads would think that this node runs the first
+     * release, and would count its clock as agreeing. No other method is available.
+     */
+    private final class HelloService extends RaftServiceGrpc.RaftServiceImplBase {
+
+        @Override
+        public void hello(HelloRequest request, StreamObserver<HelloResponse> response) {
+            try {
+                Hello caller = Hello.of(request);
+                if (self.peers().containsKey(caller.id())) {
+                    saw(caller);
+                }
+                response.onNext(self.response());
+                response.onCompleted();
+            } catch (IllegalArgumentException e) {
+                response.onError(
+                        Status.INVALID_ARGUMENT.withDescription(e.getMessage()).asRuntimeException());
+            }
+        }
+
+        @Override
+        public void readClock(ReadClockRequest request, StreamObserver<ReadClockResponse> response) {
+            response.onNext(
+                    WireMessages.clock(new Peers.ClockTold(Clock.system().wallMicros(), false)));
+            response.onCompleted();
+        }
+    }
+
+    private final class Answering implements StreamObserver<HelloResponse> {
+
+        private final NodeId from;
+
+        Answering(NodeId from) {
+            this.from = from;
+        }
+
+        @Override
+        public void onNext(HelloResponse response) {
+            try {
+                Hello hello = Hello.of(response);
+                level = Math.max(level, response.getLevel());
+                saw(hello);
+                answers.put(from, new Answer(hello, System.nanoTime()));
+            } catch (IllegalArgumentException e) {
+                LOG.warn("event=hello-unreadable node={} peer={} why=\"{}\"", self.id(), from, e.getMessage());
+            }
+        }
+
+        @Override
+        public void onError(Throwable why) {
+            LOG.debug("event=no-hello node={} peer={} why=\"{}\"", self.id(), from, why.toString());
+            answers.remove(from);
+            asked.remove(from);
+        }
+
+        @Override
+        public void onCompleted() {
+            asked.remove(from);
+        }
+    }
+}

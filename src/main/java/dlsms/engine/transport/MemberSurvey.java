@@ -1,0 +1,120 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.raft.MembershipAt;
+import dlsms.engine.raft.NodeId;
+import dlsms.net.tls.SecurePorts;
+import dlsms.wire.raft.HelloRequest;
+import dlsms.wire.raft.RaftServiceGrpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Asks running nodes for the members of their cluster, on behalf of a node that doesn't run. Changes nothing on them.
+ *
+ * @param self the node that doesn't run
+ * @param cluster id of its cluster; empty if unknown
+ */
+public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
+
+    /** The limit for connection and answer, long enough for busy machines. An attempt that is refused ends sooner. */
+    private static final Duration PATIENCE = Duration.ofSeconds(20);
+
+    /** The name of the asking tool. Founders record the disk of each node that sends a Hello, and the tool has none. */
+    private static final String NAME = "survey";
+
+    private static final int ATTEMPTS_MAX = 4;
+    private static final Duration PAUSE = Duration.ofMillis(300);
+
+    /**
+     * The answer of a running node.
+     *
+     * @param cluster id of its cluster
+     * @param succeeds whether its cluster was recovered from the asking node's cluster without that node
+     */
+    public record Answer(MembershipAt members, String cluster, boolean succeeds) {}
+
+    /** Asks all nodes at once. Nodes that don't answer within seconds, or have no data yet, are left out. */
+    public SortedMap<NodeId, Answer> ask(Map<NodeId, InetSocketAddress> nodes) {
+        SortedMap<NodeId, Answer> answers = new ConcurrentSkipListMap<>();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            nodes.forEach((id, address) ->
+                    threads.execute(() -> ask(id, address).ifPresent(answer -> answers.put(id, answer))));
+        }
+        return new TreeMap<>(answers);
+    }
+
+    private Optional<Answer> ask(NodeId id, InetSocketAddress address) {
+        Optional<SecurePorts.Peer> secure = io.secure(id.value(), address);
+        ManagedChannel channel = io.connect(
+                        NettyChannelBuilder.forAddress(address.getHostString(), address.getPort()),
+                        attempt -> secure.map(each -> each.secure(attempt)).orElse(attempt))
+                .usePlaintext() // plain text for gRPC, because TLS is applied below it
+                .proxyDetector(target -> null)
+                .build();
+        try {
+            Hello hello = patiently(channel, id);
+            return hello.clusterId().filter(any -> hello.knowsMembers()).map(theirs -> {
+                boolean same = cluster.isEmpty() || cluster.get().equals(theirs);
+                return new Answer(hello.membership(), theirs, !same && succeeds(channel, id));
+            });
+        } catch (StatusRuntimeException | IllegalArgumentException e) {
+            return Optional.empty();
+        } finally {
+            channel.shutdownNow();
+        }
+    }
+
+    // If both TLS and plain text are allowed, the next attempt uses the other one.
+    private Hello patiently(ManagedChannel channel, NodeId id) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return hello(channel, id, Optional.empty());
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || attempt == ATTEMPTS_MAX) {
+                    throw e;
+                }
+                LockSupport.parkNanos(PAUSE.toNanos());
+                channel.resetConnectBackoff();
+            }
+        }
+    }
+
+    // A node reports this only when it refuses a call from the cluster from which its own was recovered.
+    private boolean succeeds(ManagedChannel channel, NodeId id) {
+        try {
+            hello(channel, id, cluster);
+            return false;
+        } catch (StatusRuntimeException e) {
+            return Optional.ofNullable(e.getTrailers())
+                    .filter(trailers -> trailers.containsKey(PeerIdentity.SUCCEEDED_CLUSTER_ID))
+                    .isPresent();
+        }
+    }
+
+    private Hello hello(ManagedChannel channel, NodeId id, Optional<String> shown) {
+        var headers = new Metadata();
+        headers.put(PeerIdentity.NODE_ID, self.value());
+        headers.put(PeerIdentity.TARGET_ID, id.value());
+        shown.ifPresent(text -> headers.put(PeerIdentity.CLUSTER_ID, text));
+        var request = HelloRequest.newBuilder().setNodeId(NAME).setDisk(1);
+        return Hello.of(RaftServiceGrpc.newBlockingStub(channel)
+                .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                .withDeadlineAfter(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .hello(request.build()));
+    }
+}

@@ -1,0 +1,225 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.raft.NodeId;
+import dlsms.wire.raft.RaftServiceGrpc;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds to the metadata of each call between nodes who calls, which node is meant, and the caller's cluster. A call for
+ * another node or from another cluster is refused. So a wrong address in the options can't make one node's vote count
+ * twice.
+ *
+ * <p>A caller that this node doesn't know as a member may still be one: this node may be behind, and the caller its new
+ * leader. So Raft's messages are accepted from all nodes of the same cluster, and Raft decides about them. A Hello is
+ * accepted from everybody.
+ */
+final class PeerIdentity implements ServerInterceptor {
+
+    static final Metadata.Key<String> NODE_ID = key("x-dlsms-node-id");
+    static final Metadata.Key<String> TARGET_ID = key("x-dlsms-target-id");
+    static final Metadata.Key<String> CLUSTER_ID = key("x-dlsms-cluster-id");
+
+    /**
+     * In the trailers of a call that was refused because of the caller's cluster: the cluster of the node that refused.
+     */
+    static final Metadata.Key<String> OTHER_CLUSTER_ID = key("x-dlsms-other-cluster-id");
+
+    /** Sent in addition if the refusing node's cluster was recovered from the caller's cluster without the caller. */
+    static final Metadata.Key<String> SUCCEEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
+
+    /** The caller's own address according to its options. */
+    static final Metadata.Key<String> ADDRESS = key("x-dlsms-peer-address");
+
+    /** The {@link PeerMetadata} in the headers of calls and answers. */
+    static final Metadata.Key<String> PEER_METADATA = key("x-dlsms-token-secrets");
+
+    private static final Context.Key<NodeId> CALLER = Context.key("dlsms-peer");
+    private static final Logger LOG = LoggerFactory.getLogger(PeerIdentity.class);
+
+    /** Methods that only members may call. */
+    private static final Set<String> FOR_MEMBERS = Set.of(
+            RaftServiceGrpc.getForwardMethod().getFullMethodName(),
+            RaftServiceGrpc.getReportMethod().getFullMethodName());
+
+    private static final String HELLO = RaftServiceGrpc.getHelloMethod().getFullMethodName();
+
+    private final TransportSettings settings;
+    private final MemberAddresses memberAddresses;
+    private final OncePerMinute once = new OncePerMinute();
+
+    PeerIdentity(TransportSettings settings, MemberAddresses memberAddresses) {
+        this.settings = settings;
+        this.memberAddresses = memberAddresses;
+    }
+
+    /** Returns the caller, inside a call that passed {@link #interceptCall}. */
+    static NodeId caller() {
+        return CALLER.get();
+    }
+
+    /**
+     * Adds this node's identity to all calls to {@code target}.
+     *
+     * @param others receives the cluster of a node that refuses a call
+     * @param stranger called if another node than {@code target} answers
+     */
+    static ClientInterceptor toward(
+            NodeId target, TransportSettings settings, OtherClusters others, Runnable stranger) {
+        Optional<String> address = MemberAddresses.text(settings.members().get(settings.self()));
+        return new ClientInterceptor() {
+            @Override
+            public <A, B> ClientCall<A, B> interceptCall(
+                    MethodDescriptor<A, B> method, CallOptions options, Channel next) {
+                return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                    @Override
+                    public void start(Listener<B> listener, Metadata headers) {
+                        headers.put(NODE_ID, settings.self().value());
+                        headers.put(TARGET_ID, target.value());
+                        settings.clusterId().get().ifPresent(id -> headers.put(CLUSTER_ID, id));
+                        address.ifPresent(text -> headers.put(ADDRESS, text));
+                        say(settings.peerMetadata(), headers);
+                        super.start(watched(listener, target, others, stranger, settings.peerMetadata()), headers);
+                    }
+                };
+            }
+        };
+    }
+
+    private static void say(PeerMetadata peerMetadata, Metadata headers) {
+        String own = peerMetadata.own().get();
+        if (!own.isEmpty()) {
+            headers.put(PEER_METADATA, own);
+        }
+    }
+
+    private static void hear(PeerMetadata peerMetadata, NodeId peer, Metadata headers) {
+        Optional.ofNullable(headers.get(PEER_METADATA))
+                .ifPresent(text -> peerMetadata.heard().accept(peer, text));
+    }
+
+    private static <B> ClientCall.Listener<B> watched(
+            ClientCall.Listener<B> listener,
+            NodeId target,
+            OtherClusters others,
+            Runnable stranger,
+            PeerMetadata peerMetadata) {
+        return new SimpleForwardingClientCallListener<>(listener) {
+            @Override
+            public void onHeaders(Metadata headers) {
+                hear(peerMetadata, target, headers);
+                super.onHeaders(headers);
+            }
+
+            @Override
+            public void onClose(Status status, Metadata trailers) {
+                Optional.ofNullable(trailers.get(OTHER_CLUSTER_ID)).ifPresent(id -> others.refusedBy(target, id));
+                Optional.ofNullable(trailers.get(SUCCEEDED_CLUSTER_ID)).ifPresent(others::succeeded);
+                if (status.getCode() == Status.Code.FAILED_PRECONDITION) {
+                    stranger.run();
+                }
+                super.onClose(status, trailers);
+            }
+        };
+    }
+
+    @Override
+    public <A, B> ServerCall.Listener<A> interceptCall(
+            ServerCall<A, B> call, Metadata headers, ServerCallHandler<A, B> next) {
+        Optional<NodeId> caller = name(headers.get(NODE_ID));
+        var trailers = new Metadata();
+        String method = call.getMethodDescriptor().getFullMethodName();
+        Optional<Status> refusal =
+                refusal(caller, headers, trailers).or(() -> stranger(caller.orElseThrow(), method, headers));
+        if (refusal.isPresent()) {
+            Status status = refusal.get();
+            once.run(
+                    headers.get(NODE_ID) + status.getCode(),
+                    () -> LOG.warn(
+                            "event=peer-refused node={} method={} why=\"{}\"",
+                            settings.self(),
+                            call.getMethodDescriptor().getBareMethodName(),
+                            status.getDescription()));
+            call.close(status, trailers);
+            return new ServerCall.Listener<>() {};
+        }
+        memberAddresses.heard(caller.orElseThrow(), headers.get(ADDRESS), call.getAuthority());
+        hear(settings.peerMetadata(), caller.orElseThrow(), headers);
+        Context context = Context.current().withValue(CALLER, caller.orElseThrow());
+        return Contexts.interceptCall(context, answering(call), headers, next);
+    }
+
+    private <A, B> ServerCall<A, B> answering(ServerCall<A, B> call) {
+        return new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void sendHeaders(Metadata headers) {
+                say(settings.peerMetadata(), headers);
+                super.sendHeaders(headers);
+            }
+        };
+    }
+
+    private Optional<Status> refusal(Optional<NodeId> caller, Metadata headers, Metadata trailers) {
+        if (caller.isEmpty() || caller.get().equals(settings.self())) {
+            return Optional.of(
+                    Status.PERMISSION_DENIED.withDescription("this port serves the other nodes of the cluster only"));
+        }
+        if (!settings.self().value().equals(headers.get(TARGET_ID))) {
+            return Optional.of(Status.FAILED_PRECONDITION.withDescription(
+                    caller.get() + " means another node; this is " + settings.self() + ": check the peer addresses"));
+        }
+        Optional<String> ours = settings.clusterId().get();
+        Optional<String> theirs = Optional.ofNullable(headers.get(CLUSTER_ID));
+        if (ours.isPresent() && theirs.isPresent() && !ours.equals(theirs)) {
+            trailers.put(OTHER_CLUSTER_ID, ours.get());
+            if (settings.formerClusterIds().get().contains(theirs.get())) {
+                trailers.put(SUCCEEDED_CLUSTER_ID, theirs.get());
+            }
+            return Optional.of(Status.FAILED_PRECONDITION.withDescription(
+                    caller.get() + " belongs to another cluster than " + settings.self()));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Status> stranger(NodeId caller, String method, Metadata headers) {
+        if (memberAddresses.contains(caller) || method.equals(HELLO)) {
+            return Optional.empty();
+        }
+        Optional<String> ours = settings.clusterId().get();
+        boolean sameCluster = ours.isEmpty() || ours.get().equals(headers.get(CLUSTER_ID));
+        if (sameCluster && !FOR_MEMBERS.contains(method)) {
+            return Optional.empty();
+        }
+        return Optional.of(Status.PERMISSION_DENIED.withDescription(
+                caller + " is no member of the cluster that " + settings.self() + " belongs to"));
+    }
+
+    private static Optional<NodeId> name(String value) {
+        try {
+            return Optional.ofNullable(value).map(NodeId::new);
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Metadata.Key<String> key(String name) {
+        return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
+    }
+}

@@ -1,0 +1,293 @@
+package dlsms.engine.transport;
+
+import com.google.protobuf.MessageLite;
+import dlsms.engine.node.Peers;
+import dlsms.engine.raft.Message;
+import dlsms.engine.raft.NodeId;
+import dlsms.wire.raft.AppendEntriesRequest;
+import dlsms.wire.raft.AppendEntriesResponse;
+import dlsms.wire.raft.CountAttemptRequest;
+import dlsms.wire.raft.CountAttemptResponse;
+import dlsms.wire.raft.RaftServiceGrpc;
+import dlsms.wire.raft.ReadClockRequest;
+import dlsms.wire.raft.ReadClockResponse;
+import dlsms.wire.raft.TimeoutNowRequest;
+import dlsms.wire.raft.VoteRequest;
+import dlsms.wire.raft.VoteResponse;
+import io.grpc.Status;
+import io.grpc.stub.ClientCallStreamObserver;
+import io.grpc.stub.ClientResponseObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends this node's requests to one peer: vote requests and, if this node leads, the stream of AppendEntries. The
+ * stream is opened when it is first needed, and again after it broke. Requests are sent and answers received on the I/O
+ * thread.
+ */
+final class PeerLink {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLink.class);
+    private static final int READY_BYTES = 1 << 20;
+
+    private final TransportSettings settings;
+    private final NodeId peer;
+    private final PeerChannel channel;
+    private final BiConsumer<NodeId, Message> received;
+    private final RaftServiceGrpc.RaftServiceStub stub;
+    private final Backoff backoff;
+    private final OncePerMinute once = new OncePerMinute();
+    private volatile Optional<AppendStream> appends = Optional.empty();
+    private volatile long openAfterNanos = System.nanoTime();
+    private volatile boolean closed;
+
+    PeerLink(TransportSettings settings, NodeId peer, PeerChannel channel, BiConsumer<NodeId, Message> received) {
+        this.settings = settings;
+        this.peer = peer;
+        this.channel = channel;
+        this.received = received;
+        this.stub = RaftServiceGrpc.newStub(channel.channel()).withOnReadyThreshold(READY_BYTES);
+        this.backoff = new Backoff(settings.limits().waits(), new SplittableRandom());
+    }
+
+    void append(AppendEntriesRequest request) {
+        if (!channel.isReady()) {
+            return;
+        }
+        if (appends.isEmpty() && System.nanoTime() - openAfterNanos >= 0) {
+            var stream = new AppendStream();
+            appends = Optional.of(stream);
+            stub.appendEntries(stream);
+        }
+        appends.ifPresent(stream -> stream.send(request));
+    }
+
+    void requestVote(VoteRequest request) {
+        if (channel.isReady()) {
+            long millis = settings.limits().waits().vote().toMillis();
+            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).requestVote(request, new VoteAnswer());
+        }
+    }
+
+    void timeoutNow(TimeoutNowRequest request) {
+        if (channel.isReady()) {
+            long millis = settings.limits().waits().vote().toMillis();
+            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).timeoutNow(request, new Ignored<>());
+        }
+    }
+
+    /** The result is empty if the peer's release lacks this method. */
+    CompletableFuture<Optional<Peers.ClockTold>> readClock() {
+        var answer = new CompletableFuture<Optional<Peers.ClockTold>>();
+        if (channel.isReady()) {
+            long millis = settings.limits().waits().vote().toMillis();
+            stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS)
+                    .readClock(ReadClockRequest.getDefaultInstance(), new ClockAnswer(answer));
+        } else {
+            answer.completeExceptionally(new IllegalStateException("there is no connection to " + peer));
+        }
+        return answer;
+    }
+
+    /** Fails if the peer doesn't answer, or its release lacks this method. */
+    CompletableFuture<CountAttemptResponse> countAttempt(CountAttemptRequest request) {
+        var answer = new CompletableFuture<CountAttemptResponse>();
+        long millis = settings.limits().waits().vote().toMillis();
+        stub.withDeadlineAfter(millis, TimeUnit.MILLISECONDS).countAttempt(request, new OneAnswer<>(answer));
+        return answer;
+    }
+
+    /**
+     * Ends a stream without answers together with its connection, because TCP may take minutes to detect a dead one.
+     * Also ends a stream that was opened before this node knew its cluster, so that the peer can compare the clusters.
+     */
+    void check() {
+        long silenceNanos = settings.limits().waits().silence().toNanos();
+        appends.filter(stream -> stream.isSilent(silenceNanos)).ifPresent(stream -> {
+            warn("peer-silent", new IllegalStateException("it answers nothing, connecting anew"));
+            stream.cancel("the peer answers nothing");
+            channel.renew();
+        });
+        appends.filter(stream -> !stream.openedAs.equals(settings.clusterId().get()))
+                .ifPresent(AppendStream::complete);
+    }
+
+    /** Suppresses log lines about everything that breaks from now on. */
+    void close() {
+        closed = true;
+    }
+
+    private void broke(AppendStream stream, Throwable why) {
+        if (appends.filter(current -> current == stream).isPresent()) {
+            openAfterNanos = System.nanoTime() + backoff.next().toNanos();
+            appends = Optional.empty();
+            told(why);
+        }
+    }
+
+    /** The end of a stream together with its connection is not worth a warning. */
+    private void told(Throwable why) {
+        Status.Code code = Status.fromThrowable(why).getCode();
+        if (code == Status.Code.UNAVAILABLE || code == Status.Code.CANCELLED) {
+            LOG.debug("event=append-stream-broke node={} peer={} why=\"{}\"", settings.self(), peer, why.toString());
+        } else {
+            warn("append-stream-broke", why);
+        }
+    }
+
+    private void warn(String what, Throwable why) {
+        if (closed) {
+            return;
+        }
+        once.run(
+                what,
+                () -> LOG.warn("event={} node={} peer={} why=\"{}\"", what, settings.self(), peer, why.toString()));
+    }
+
+    private void deliver(Message message) {
+        backoff.reset();
+        channel.answered();
+        received.accept(peer, message);
+    }
+
+    /** A stream of entries to the peer, with the peer's answers. */
+    private final class AppendStream implements ClientResponseObserver<AppendEntriesRequest, AppendEntriesResponse> {
+
+        private final Optional<String> openedAs = settings.clusterId().get();
+        private ClientCallStreamObserver<AppendEntriesRequest> call;
+        private StreamSender<AppendEntriesRequest> sender;
+        // 0 if there is no unanswered request, as far as this node knows.
+        private volatile long unansweredSinceNanos;
+
+        @Override
+        public void beforeStart(ClientCallStreamObserver<AppendEntriesRequest> started) {
+            call = started;
+            sender = new StreamSender<>(started, settings.limits());
+        }
+
+        void send(AppendEntriesRequest request) {
+            if (unansweredSinceNanos == 0) {
+                unansweredSinceNanos = Math.max(1, System.nanoTime());
+            }
+            sender.offer(request);
+        }
+
+        boolean isSilent(long nanos) {
+            long since = unansweredSinceNanos;
+            return since != 0 && System.nanoTime() - since > nanos;
+        }
+
+        /** Ends the stream normally, so that the peer doesn't think that this node is dead. */
+        void complete() {
+            sender.complete();
+            appends = Optional.empty();
+        }
+
+        void cancel(String why) {
+            sender.drop();
+            call.cancel(why, null);
+        }
+
+        @Override
+        public void onNext(AppendEntriesResponse response) {
+            unansweredSinceNanos = 0;
+            try {
+                deliver(WireMessages.answered(response));
+            } catch (IllegalArgumentException e) {
+                cancel("an answer that can't be: " + e.getMessage());
+            }
+        }
+
+        @Override
+        public void onError(Throwable why) {
+            sender.drop();
+            broke(this, why);
+        }
+
+        @Override
+        public void onCompleted() {
+            sender.complete();
+            broke(this, new IllegalStateException("the peer ended it"));
+        }
+    }
+
+    private final class VoteAnswer implements StreamObserver<VoteResponse> {
+
+        @Override
+        public void onNext(VoteResponse response) {
+            try {
+                deliver(WireMessages.voted(response));
+            } catch (IllegalArgumentException e) {
+                warn("vote-unreadable", e);
+            }
+        }
+
+        @Override
+        public void onError(Throwable why) {
+            // The vote was not granted or got lost. The candidate will ask again.
+            LOG.debug("event=no-vote node={} peer={} why=\"{}\"", settings.self(), peer, why.toString());
+        }
+
+        @Override
+        public void onCompleted() {}
+    }
+
+    private record OneAnswer<T>(CompletableFuture<T> answer) implements StreamObserver<T> {
+
+        @Override
+        public void onNext(T response) {
+            answer.complete(response);
+        }
+
+        @Override
+        public void onError(Throwable why) {
+            answer.completeExceptionally(why);
+        }
+
+        @Override
+        public void onCompleted() {}
+    }
+
+    private record ClockAnswer(CompletableFuture<Optional<Peers.ClockTold>> answer)
+            implements StreamObserver<ReadClockResponse> {
+
+        @Override
+        public void onNext(ReadClockResponse response) {
+            try {
+                answer.complete(Optional.of(WireMessages.clock(response)));
+            } catch (IllegalArgumentException e) {
+                answer.completeExceptionally(e);
+            }
+        }
+
+        @Override
+        public void onError(Throwable why) {
+            if (Status.fromThrowable(why).getCode() == Status.Code.UNIMPLEMENTED) {
+                answer.complete(Optional.empty());
+            } else {
+                answer.completeExceptionally(why);
+            }
+        }
+
+        @Override
+        public void onCompleted() {}
+    }
+
+    private static final class Ignored<T extends MessageLite> implements StreamObserver<T> {
+
+        @Override
+        public void onNext(T response) {}
+
+        @Override
+        public void onError(Throwable why) {}
+
+        @Override
+        public void onCompleted() {}
+    }
+}

@@ -1,0 +1,346 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.node.Deadline;
+import dlsms.engine.node.Peers;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.node.Snapshots;
+import dlsms.engine.node.StateReport;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.Message;
+import dlsms.engine.raft.NodeId;
+import dlsms.wire.raft.CountAttemptRequest;
+import dlsms.wire.raft.TimeoutNowRequest;
+import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The connections to the other nodes over gRPC. Each node has its own connection with a bounded queue, so a slow one
+ * doesn't delay the others. Create it before the node, {@link #start} it with the node, and close it after the node.
+ */
+public final class PeerLinks implements Peers, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
+    private static final long CHECK_MILLIS = 100;
+
+    /** How long a peer is tried at one address before the next one is tried. */
+    private static final Duration ELSEWHERE_AFTER = Duration.ofSeconds(1);
+
+    private final TransportSettings settings;
+    private final IoLoop io;
+    private final OtherClusters others;
+    private final MemberAddresses memberAddresses;
+    private final ConcurrentSkipListMap<NodeId, Link> links = new ConcurrentSkipListMap<>();
+    private final InboundCalls inbound = new InboundCalls();
+    private final Optional<OutboundSnapshots> outboundSnapshots;
+    private final Optional<InboundSnapshots> inboundSnapshots;
+    private final PeerLossDetector losses =
+            new PeerLossDetector(this::isConnected, peer -> events().lost().accept(peer));
+    private final StateReports reports = new StateReports(
+            () -> events().report().get(), report -> events().reported().accept(report));
+    private final AttemptCounts attempts = new AttemptCounts(System::nanoTime);
+    private volatile PeerEvents events = PeerEvents.UNHEARD;
+    private volatile boolean started;
+    private volatile boolean closing;
+    private Optional<ScheduledFuture<?>> checks = Optional.empty();
+    private final OncePerMinute once = new OncePerMinute();
+    private final AtomicInteger handedOver = new AtomicInteger(); // lists of messages that wait for the I/O thread
+
+    private record Link(InetSocketAddress address, PeerChannel channel, PeerLink peer, ForwardLink forward) {
+
+        Future<?> close() {
+            peer.close();
+            Future<?> answered = forward.close();
+            channel.close();
+            return answered;
+        }
+    }
+
+    /** For a node that neither sends nor receives snapshots. */
+    public PeerLinks(TransportSettings settings, IoLoop io) {
+        this(settings, io, Optional.empty());
+    }
+
+    /** @param snapshots source and destination of snapshots */
+    public PeerLinks(TransportSettings settings, IoLoop io, Snapshots snapshots) {
+        this(settings, io, Optional.of(snapshots));
+    }
+
+    private PeerLinks(TransportSettings settings, IoLoop io, Optional<Snapshots> snapshots) {
+        this.outboundSnapshots = snapshots.map(each -> new OutboundSnapshots(settings, io, each, this::snapshotSent));
+        this.inboundSnapshots = snapshots.map(each -> new InboundSnapshots(settings, each, this::events));
+        this.settings = settings;
+        this.io = io;
+        this.memberAddresses = new MemberAddresses(settings);
+        this.others = new OtherClusters(memberAddresses, settings.formerClusterIds());
+        settings.members().forEach((id, address) -> {
+            if (!id.equals(settings.self())) {
+                links.put(id, link(id, address));
+            }
+        });
+    }
+
+    /** Starts to connect and to report events. */
+    public void start(PeerEvents events) {
+        this.events = events;
+        started = true;
+        links.values().forEach(link -> link.channel.start());
+        checks = Optional.of(
+                io.loop().scheduleWithFixedDelay(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    /**
+     * Hands the list to the I/O thread as one task. Messages above the limit are dropped, because Raft repeats them.
+     */
+    @Override
+    public void send(List<Envelope> messages) {
+        if (handedOver.incrementAndGet() > settings.limits().sendQueueMessagesMax()) {
+            handedOver.decrementAndGet();
+            once.run(
+                    "io-behind",
+                    () -> LOG.warn("event=messages-dropped node={} why=\"the I/O thread is behind\"", settings.self()));
+            return;
+        }
+        io.execute(() -> {
+            handedOver.decrementAndGet();
+            sendNow(messages);
+        });
+    }
+
+    private void sendNow(List<Envelope> messages) {
+        var appends = new AppendRequests(settings.self().value());
+        for (Envelope envelope : messages) {
+            NodeId to = envelope.to();
+            Optional.ofNullable(links.get(to)).ifPresent(link -> send(to, link, envelope.message(), appends));
+        }
+    }
+
+    @Override
+    public CompletableFuture<ProposalOutcome> forward(NodeId leader, byte[] command, Deadline deadline) {
+        return Optional.ofNullable(links.get(leader))
+                .map(link -> link.forward.forward(command, deadline))
+                .orElseGet(
+                        () -> CompletableFuture.completedFuture(new ProposalOutcome.Refused(leader + " is no member")));
+    }
+
+    @Override
+    public CompletableFuture<Optional<ClockTold>> readClock(NodeId peer) {
+        return Optional.ofNullable(links.get(peer))
+                .map(link -> link.peer.readClock())
+                .orElseGet(() -> CompletableFuture.failedFuture(new IllegalStateException(peer + " is no member")));
+    }
+
+    /**
+     * Counts an attempt for the whole cluster. The leader does that; if it can't, this node counts those that came to
+     * it. Never fails.
+     */
+    public CompletableFuture<Duration> countAttempt(Optional<NodeId> leader, AttemptCounts.Attempt attempt) {
+        CountAttemptRequest request = attempt.request();
+        return leader.map(links::get)
+                .map(link -> link.peer.countAttempt(request))
+                .orElseGet(() -> CompletableFuture.completedFuture(attempts.count(request)))
+                .exceptionally(error -> attempts.count(request))
+                .thenApply(answer -> Duration.ofMillis(answer.getWaitMillis()));
+    }
+
+    AttemptCounts attempts() {
+        return attempts;
+    }
+
+    @Override
+    public boolean isConnected(NodeId peer) {
+        return Optional.ofNullable(links.get(peer))
+                .filter(link -> link.channel.isReady())
+                .isPresent();
+    }
+
+    /**
+     * Completes with the id of another cluster if a majority of the members turn out to belong to it. Then this node
+     * has the wrong data and must stop.
+     */
+    public CompletableFuture<String> outvoted() {
+        return others.outvoted();
+    }
+
+    /** The current reports of the other nodes' state, by name. Nodes that don't report are left out. Any thread. */
+    public SortedMap<String, StateReport> reports() {
+        return reports.fresh();
+    }
+
+    /**
+     * Completes with the id of this node's cluster if other nodes turn out to have been told to continue it without
+     * this node.
+     */
+    public CompletableFuture<String> succeeded() {
+        return others.succeeded();
+    }
+
+    /**
+     * Returns the address at which {@code member}, possibly this node, is reached now; empty if it isn't reached or the
+     * address is unknown.
+     */
+    public Optional<String> reachedAt(NodeId member) {
+        return member.equals(settings.self())
+                ? memberAddresses.calledAs()
+                : Optional.ofNullable(links.get(member))
+                        .filter(link -> link.channel.isReady() && !link.channel.isAstray(Duration.ZERO))
+                        .flatMap(link -> MemberAddresses.text(link.address));
+    }
+
+    /** Closes all connections and answers all forwarded proposals that are still open. */
+    @Override
+    public void close() {
+        closing = true;
+        checks.ifPresent(check -> check.cancel(false));
+        outboundSnapshots.ifPresent(OutboundSnapshots::close);
+        inboundSnapshots.ifPresent(InboundSnapshots::close);
+        links.values().forEach(link -> link.close().awaitUninterruptibly(1, TimeUnit.SECONDS));
+    }
+
+    /** Called when a node connects to the peer port. A peer that was down may be back. Any thread. */
+    public void somebodyConnected() {
+        links.values().forEach(link -> link.channel.tryNow());
+    }
+
+    /** Delivers a message. Any thread. */
+    void received(NodeId from, Message message) {
+        losses.heard(from);
+        events.received().accept(from, message);
+    }
+
+    /** Reports that a connection to or from a peer broke without this node's doing. Any thread. */
+    void broke(NodeId peer) {
+        if (!closing) {
+            settings.peerMetadata().heard().accept(peer, "");
+            losses.broke(peer);
+        }
+    }
+
+    private PeerEvents events() {
+        return events;
+    }
+
+    MemberAddresses memberAddresses() {
+        return memberAddresses;
+    }
+
+    StateReports stateReports() {
+        return reports;
+    }
+
+    Optional<InboundSnapshots> inboundSnapshots() {
+        return inboundSnapshots;
+    }
+
+    InboundCalls inbound() {
+        return inbound;
+    }
+
+    private Link link(NodeId id, InetSocketAddress address) {
+        var channel = new PeerChannel(settings, new PeerChannel.Peer(id, address), io, others, this::broke);
+        return new Link(
+                address,
+                channel,
+                new PeerLink(settings, id, channel, this::received),
+                new ForwardLink(settings.limits(), id, channel, io.loop(), this::received));
+    }
+
+    private void send(NodeId to, Link link, Message message, AppendRequests appends) {
+        switch (message) {
+            case Message.Append append -> link.peer.append(appends.of(append));
+            case Message.RequestVote vote ->
+                link.peer.requestVote(WireMessages.vote(vote, settings.self().value()));
+            case Message.TimeoutNow(long term) ->
+                link.peer.timeoutNow(
+                        TimeoutNowRequest.newBuilder().setTerm(term).build());
+            case Message.ReadRequest read -> link.forward.read(WireMessages.read(read));
+            case Message.Appended appended -> inbound.answer(to, WireMessages.appended(appended));
+            case Message.AppendRejected rejected -> inbound.answer(to, WireMessages.rejected(rejected));
+            case Message.Vote vote -> inbound.answer(to, vote);
+            case Message.ReadGranted granted -> inbound.answer(to, granted);
+        }
+    }
+
+    private void check() {
+        links.forEach((id, link) -> {
+            link.peer.check();
+            link.forward.expire();
+            reports.ask(id, link.channel);
+            if (link.channel.isAstray(ELSEWHERE_AFTER) && memberAddresses.contains(id)) {
+                memberAddresses.elsewhere(id, link.address).ifPresent(address -> connect(id, address));
+            }
+        });
+        outboundSnapshots.ifPresent(OutboundSnapshots::expire);
+    }
+
+    @Override
+    public void sendSnapshot(NodeId to) {
+        Optional<Link> link = Optional.ofNullable(links.get(to));
+        if (link.isPresent() && outboundSnapshots.isPresent()) {
+            outboundSnapshots.get().send(new PeerChannel.Peer(to, link.get().address));
+        } else {
+            snapshotSent(to, false);
+        }
+    }
+
+    /** Statistics of sent and received snapshots. Any thread. */
+    public SnapshotTraffic snapshotTraffic() {
+        List<SnapshotTraffic.Transfer> running = new ArrayList<>();
+        outboundSnapshots.ifPresent(each -> running.addAll(each.running()));
+        inboundSnapshots.ifPresent(each -> running.addAll(each.running()));
+        return new SnapshotTraffic(
+                outboundSnapshots.map(OutboundSnapshots::bytes).orElse(0L),
+                inboundSnapshots.map(InboundSnapshots::bytes).orElse(0L),
+                List.copyOf(running));
+    }
+
+    private void snapshotSent(NodeId to, boolean arrived) {
+        events.snapshotSent().accept(to, arrived);
+    }
+
+    @Override
+    public void members(Membership membership) {
+        memberAddresses.changed(membership).forEach(this::connect);
+        links.forEach((id, link) -> {
+            if (!memberAddresses.contains(id)) {
+                long millis = settings.limits().waits().farewell().toMillis();
+                io.loop().schedule(() -> leave(id, link), millis, TimeUnit.MILLISECONDS);
+            }
+        });
+    }
+
+    /** If the address is unchanged, the link stays with everything that is being sent. */
+    private synchronized void connect(NodeId id, InetSocketAddress address) {
+        Link before = links.get(id);
+        if (before != null && before.address.equals(address)) {
+            return;
+        }
+        Link link = link(id, address);
+        links.put(id, link);
+        if (before != null) {
+            before.close();
+        }
+        if (started) {
+            link.channel.start();
+        }
+    }
+
+    /** Closes the link to a removed node after a delay, so that the node can be told of its removal. */
+    private void leave(NodeId id, Link link) {
+        if (!memberAddresses.contains(id) && links.remove(id, link)) {
+            link.close();
+        }
+    }
+}

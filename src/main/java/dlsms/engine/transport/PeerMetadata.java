@@ -1,0 +1,18 @@
+package dlsms.engine.transport;
+
+import dlsms.engine.raft.NodeId;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Metadata that nodes attach to their calls and answers. Unknown keys are ignored. Called by any thread.
+ *
+ * @param own returns this node's metadata in ASCII; an empty text is not sent
+ * @param heard receives a peer and its metadata; an empty text means that the connection broke, so the metadata may be
+ *     outdated
+ */
+public record PeerMetadata(Supplier<String> own, BiConsumer<NodeId, String> heard) {
+
+    /** Sends nothing and ignores what others send. */
+    public static final PeerMetadata NONE = new PeerMetadata(() -> "", (peer, text) -> {});
+}

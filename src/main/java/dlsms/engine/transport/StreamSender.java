@@ -1,0 +1,77 @@
+package dlsms.engine.transport;
+
+import com.google.protobuf.MessageLite;
+import io.grpc.stub.CallStreamObserver;
+import java.util.ArrayDeque;
+
+/**
+ * The sending side of a stream. Sends what the peer accepts and queues the rest in order, up to a limit. Messages above
+ * the limit are dropped, because Raft repeats them. So a peer that doesn't read loses only its own messages and delays
+ * nobody. Thread-safe.
+ */
+final class StreamSender<T extends MessageLite> {
+
+    private final CallStreamObserver<T> stream;
+    private final TransportSettings.Limits limits;
+    private final ArrayDeque<T> waiting = new ArrayDeque<>();
+    private long waitingBytes;
+    private boolean closed;
+
+    /** Must be created before the stream starts, so that the stream reports when it accepts more. */
+    StreamSender(CallStreamObserver<T> stream, TransportSettings.Limits limits) {
+        this.stream = stream;
+        this.limits = limits;
+        stream.setOnReadyHandler(this::sendWaiting);
+    }
+
+    /** Returns false if the message was dropped. */
+    synchronized boolean offer(T message) {
+        if (closed) {
+            return false;
+        }
+        if (waiting.isEmpty() && stream.isReady()) {
+            stream.onNext(message);
+            return true;
+        }
+        int bytes = message.getSerializedSize();
+        boolean full = waiting.size() >= limits.sendQueueMessagesMax()
+                || !waiting.isEmpty() && waitingBytes + bytes > limits.sendQueueBytesMax();
+        if (full) {
+            return false;
+        }
+        waiting.add(message);
+        waitingBytes += bytes;
+        return true;
+    }
+
+    /** Ends the stream normally. */
+    synchronized void complete() {
+        if (!closed) {
+            drop();
+            stream.onCompleted();
+        }
+    }
+
+    /** Ends the stream with an error. */
+    synchronized void fail(Throwable error) {
+        if (!closed) {
+            drop();
+            stream.onError(error);
+        }
+    }
+
+    /** Drops all waiting messages because the stream has ended. */
+    synchronized void drop() {
+        closed = true;
+        waiting.clear();
+        waitingBytes = 0;
+    }
+
+    private synchronized void sendWaiting() {
+        while (!closed && !waiting.isEmpty() && stream.isReady()) {
+            T message = waiting.poll();
+            waitingBytes -= message.getSerializedSize();
+            stream.onNext(message);
+        }
+    }
+}

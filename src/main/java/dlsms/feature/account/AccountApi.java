@@ -1,0 +1,287 @@
+package dlsms.feature.account;
+
+import com.google.protobuf.Empty;
+import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.TokenStatus;
+import dlsms.service.Result;
+import dlsms.service.grpc.CallContext;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Masks;
+import dlsms.service.grpc.Page;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AccountServiceGrpc;
+import dlsms.wire.v1.ApiKey;
+import dlsms.wire.v1.CreateApiKeyRequest;
+import dlsms.wire.v1.CreateCodeRequest;
+import dlsms.wire.v1.CreateSessionRequest;
+import dlsms.wire.v1.CreateUserRequest;
+import dlsms.wire.v1.DeleteSessionRequest;
+import dlsms.wire.v1.EraseUserRequest;
+import dlsms.wire.v1.GetSessionRequest;
+import dlsms.wire.v1.GetSignInWaysRequest;
+import dlsms.wire.v1.GetUserRequest;
+import dlsms.wire.v1.ListUsersRequest;
+import dlsms.wire.v1.ListUsersResponse;
+import dlsms.wire.v1.OneTimeCode;
+import dlsms.wire.v1.RedeemCodeRequest;
+import dlsms.wire.v1.RegisterRequest;
+import dlsms.wire.v1.Session;
+import dlsms.wire.v1.SetPasswordRequest;
+import dlsms.wire.v1.SignInWays;
+import dlsms.wire.v1.SignOutEverywhereRequest;
+import dlsms.wire.v1.UpdateUserRequest;
+import dlsms.wire.v1.User;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** dlsms.v1.AccountService. */
+public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
+
+    private static final int PAGE_USUAL = 100;
+    private static final int PAGE_MAX = 1_000;
+
+    private final LogIns logIns;
+    private final Accounts accounts;
+    private final ApiKeys keys;
+
+    public AccountApi(Access access) {
+        this.keys = new ApiKeys(access);
+        this.logIns = access.logIns();
+        this.accounts = access.accounts();
+    }
+
+    @Override
+    public void createSession(CreateSessionRequest request, StreamObserver<Session> to) {
+        Replies.send(
+                to,
+                incoming -> request.getIdToken().isEmpty()
+                        ? logIns.logIn(
+                                incoming.read(), incoming.origin(), request.getStudentId(), request.getPassword())
+                        : logIns.logInAtUniversity(
+                                incoming.read(), incoming.origin(), request.getIdToken(), request.getPassword()),
+                this::session);
+    }
+
+    @Override
+    public void getSignInWays(GetSignInWaysRequest request, StreamObserver<SignInWays> to) {
+        PasswordUse passwords = logIns.ways().passwords();
+        List<String> universityPages = logIns.ways().universityPages();
+        to.onNext(SignInWays.newBuilder()
+                .setUniversity(!universityPages.isEmpty())
+                .addAllUniversityPages(universityPages)
+                .setDirectory(logIns.ways().directory().isPresent())
+                .setPasswords(passwords != PasswordUse.NOBODY)
+                .setRegistration(passwords == PasswordUse.EVERYBODY)
+                .build());
+        to.onCompleted();
+    }
+
+    @Override
+    public void register(RegisterRequest request, StreamObserver<Session> to) {
+        var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
+        Replies.send(
+                to, incoming -> logIns.register(incoming.call(""), incoming.origin(), registration), this::session);
+    }
+
+    private Session session(LogIns.LoggedIn known) {
+        var session = Session.newBuilder().setUser(user(known.user())).setToken(known.token());
+        logIns.verify(known.token())
+                .map(TokenStatus.Valid::expires)
+                .map(Convert::timestamp)
+                .ifPresent(session::setExpireTime);
+        return session.build();
+    }
+
+    @Override
+    public void getSession(GetSessionRequest request, StreamObserver<Session> to) {
+        Replies.send(to, this::current, session -> session);
+    }
+
+    private CompletableFuture<Result<Session>> current(CallContext incoming) {
+        UserId self = incoming.actor().user();
+        return self.value() == 0
+                ? CompletableFuture.completedFuture(Result.ok(Session.getDefaultInstance()))
+                : accounts.get(incoming.read(), self)
+                        .thenApply(result -> result.map(
+                                user -> Session.newBuilder().setUser(user(user)).build()));
+    }
+
+    // A token is good until it expires: what a browser forgets is its cookie, and that is the HTTP port's.
+    @Override
+    public void deleteSession(DeleteSessionRequest request, StreamObserver<Empty> to) {
+        to.onNext(Empty.getDefaultInstance());
+        to.onCompleted();
+    }
+
+    @Override
+    public void createUser(CreateUserRequest request, StreamObserver<User> to) {
+        var registration = new Accounts.Registration(request.getStudentId(), request.getName(), request.getPassword());
+        Replies.send(to, incoming -> accounts.addStaff(incoming.call(""), registration), AccountApi::user);
+    }
+
+    @Override
+    public void getUser(GetUserRequest request, StreamObserver<User> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(id -> accounts.get(incoming.read(), id))),
+                AccountApi::user);
+    }
+
+    @Override
+    public void updateUser(UpdateUserRequest request, StreamObserver<User> to) {
+        Replies.send(
+                to,
+                incoming -> Masks.applied(request)
+                        .then(changed -> accounts.resolve(incoming.read(), request.getUser())
+                                .thenCompose(result -> result.then(user -> accounts.change(
+                                        incoming.call("").because(request.getReason()), user, change(changed))))),
+                AccountApi::user);
+    }
+
+    private static UserChange change(UpdateUserRequest request) {
+        return new UserChange(
+                Optional.of(request.getName()).filter(any -> request.hasName()),
+                role(request.getRole()),
+                NamedFieldCodec.read(ProfileField.values(), request),
+                NamedFieldCodec.flags(request),
+                request.getForgiveNoShows(),
+                Optional.<List<String>>of(request.getStaffOf().getBranchesList())
+                        .filter(any -> request.hasStaffOf()),
+                Optional.of(request.getStudentId()).filter(any -> request.hasStudentId()),
+                request.getUnlink());
+    }
+
+    @Override
+    public void setPassword(SetPasswordRequest request, StreamObserver<User> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> logIns.setPassword(
+                                incoming.call(""),
+                                incoming.origin(),
+                                user,
+                                request.getOldPassword(),
+                                request.getPassword()))),
+                AccountApi::user);
+    }
+
+    @Override
+    public void eraseUser(EraseUserRequest request, StreamObserver<User> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(
+                                user -> accounts.erase(incoming.call("").because(request.getReason()), user))),
+                AccountApi::user);
+    }
+
+    @Override
+    public void signOutEverywhere(SignOutEverywhereRequest request, StreamObserver<User> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> accounts.signOut(incoming.call(""), user))),
+                AccountApi::user);
+    }
+
+    @Override
+    public void createCode(CreateCodeRequest request, StreamObserver<OneTimeCode> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> accounts.createCode(incoming.call(""), user))),
+                made -> OneTimeCode.newBuilder()
+                        .setCode(made.code())
+                        .setExpireTime(Convert.timestamp(made.until()))
+                        .build());
+    }
+
+    @Override
+    public void createApiKey(CreateApiKeyRequest request, StreamObserver<ApiKey> to) {
+        Role role = role(request.getRole()).orElse(Role.STUDENT);
+        Replies.send(
+                to,
+                incoming -> keys.create(incoming.call(""), request.getName(), role, request.getDays()),
+                made -> ApiKey.newBuilder()
+                        .setUser(user(made.user()))
+                        .setToken(made.token())
+                        .setExpireTime(Convert.timestamp(made.until()))
+                        .build());
+    }
+
+    @Override
+    public void redeemCode(RedeemCodeRequest request, StreamObserver<Session> to) {
+        Replies.send(
+                to,
+                incoming -> logIns.redeem(
+                        incoming.call(""),
+                        incoming.origin(),
+                        request.getStudentId(),
+                        request.getCode(),
+                        request.getPassword()),
+                this::session);
+    }
+
+    @Override
+    public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                        .then(page -> page.afterNumber()
+                                .then(after -> accounts.find(
+                                                incoming.read(), request.getQuery(), new UserId(after), page.size() + 1)
+                                        .thenApply(result -> result.map(found -> users(page, found))))),
+                response -> response);
+    }
+
+    private static ListUsersResponse users(Page page, List<dlsms.core.seat.User> found) {
+        return ListUsersResponse.newBuilder()
+                .addAllUsers(page.of(found).stream().map(AccountApi::user).toList())
+                .setNextPageToken(page.next(found, dlsms.core.seat.User::id))
+                .build();
+    }
+
+    public static User user(dlsms.core.seat.User user) {
+        var message = User.newBuilder()
+                .setId(user.id().value())
+                .setStudentId(user.studentId())
+                .setName(user.name())
+                .setRole(role(user.role()))
+                .setCreateTime(Convert.timestamp(user.created()))
+                .addAllStaffBranches(user.standing().branches())
+                .addAllNoShowTimes(user.standing().noShows().stream()
+                        .map(Convert::timestamp)
+                        .toList());
+        user.standing().identities().forEach(identity -> message.addLinkedServices(identity.issuer()));
+        NamedFieldCodec.write(user.standing(), message);
+        user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
+        user.life().ends().map(Convert::timestamp).ifPresent(message::setEndTime);
+        user.standing().pausedUntil().map(Convert::timestamp).ifPresent(message::setPausedUntilTime);
+        return message.build();
+    }
+
+    private static User.Role role(Role role) {
+        return switch (role) {
+            case STUDENT, BRANCH_STAFF -> User.Role.STUDENT;
+            case OPERATOR -> User.Role.OPERATOR;
+            case STAFF -> User.Role.STAFF;
+        };
+    }
+
+    private static Optional<Role> role(User.Role role) {
+        return switch (role) {
+            case STUDENT -> Optional.of(Role.STUDENT);
+            case OPERATOR -> Optional.of(Role.OPERATOR);
+            case STAFF -> Optional.of(Role.STAFF);
+            case ROLE_UNSPECIFIED, UNRECOGNIZED -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,106 @@
+package dlsms.feature.account;
+
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.Capacity;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.imports.MissingPeople;
+import dlsms.service.Gateway;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AccountEndServiceGrpc;
+import dlsms.wire.v1.EndUsersRequest;
+import dlsms.wire.v1.FindMissingUsersRequest;
+import dlsms.wire.v1.GetAccountEndsRequest;
+import dlsms.wire.v1.KeepUsersRequest;
+import dlsms.wire.v1.ListEndingUsersRequest;
+import dlsms.wire.v1.UpdateAccountEndsRequest;
+import dlsms.wire.v1.UserList;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Optional;
+
+/** dlsms.v1.AccountEndService. */
+public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndServiceImplBase {
+
+    private final AccountEnds ends;
+    private final MissingPeople missing;
+
+    public AccountEndApi(Gateway gateway) {
+        this.ends = new AccountEnds(gateway);
+        this.missing = new MissingPeople(gateway);
+    }
+
+    @Override
+    public void getAccountEnds(GetAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
+        Replies.send(to, incoming -> ends.overview(incoming.read()), AccountEndApi::overview);
+    }
+
+    @Override
+    public void updateAccountEnds(UpdateAccountEndsRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
+        Optional<Integer> months = Optional.of(request.getUnusedMonths()).filter(any -> request.hasUnusedMonths());
+        Replies.send(to, incoming -> ends.setUnusedMonths(incoming.call(""), months), AccountEndApi::overview);
+    }
+
+    @Override
+    public void findMissingUsers(FindMissingUsersRequest request, StreamObserver<UserList> to) {
+        Replies.sendList(
+                to,
+                incoming -> missing.find(incoming.read(), request.getFile().toByteArray(), request.getEncoding()),
+                AccountEndApi::list);
+    }
+
+    @Override
+    public void endUsers(EndUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
+        Replies.send(
+                to,
+                incoming -> ends.end(incoming.call(""), ids(request.getUserIdsList()), request.getDays()),
+                AccountEndApi::overview);
+    }
+
+    @Override
+    public void listEndingUsers(ListEndingUsersRequest request, StreamObserver<UserList> to) {
+        Replies.sendList(to, incoming -> ends.ending(incoming.read()), AccountEndApi::list);
+    }
+
+    @Override
+    public void keepUsers(KeepUsersRequest request, StreamObserver<dlsms.wire.v1.AccountEnds> to) {
+        Replies.send(
+                to, incoming -> ends.keep(incoming.call(""), ids(request.getUserIdsList())), AccountEndApi::overview);
+    }
+
+    private static List<UserId> ids(List<Integer> numbers) {
+        return numbers.stream().map(UserId::new).toList();
+    }
+
+    private static UserList list(List<User> users) {
+        var list = UserList.newBuilder().setTotalCount(users.size());
+        for (User user : users.subList(0, Math.min(users.size(), AccountEnds.LISTED_MAX))) {
+            var added = list.addUsersBuilder()
+                    .setId(user.number())
+                    .setStudentId(user.studentId())
+                    .setName(user.name())
+                    .setRole(dlsms.wire.v1.User.Role.STUDENT)
+                    .setCreateTime(Convert.timestamp(user.created()))
+                    .setGroup(user.standing().group())
+                    .setEmail(user.standing().profile().get(ProfileField.EMAIL));
+            user.life().ends().map(Convert::timestamp).ifPresent(added::setEndTime);
+        }
+        return list.build();
+    }
+
+    private static dlsms.wire.v1.AccountEnds overview(AccountEnds.Overview overview) {
+        Capacity capacity = overview.capacity();
+        return dlsms.wire.v1.AccountEnds.newBuilder()
+                .setUnusedMonths(overview.unusedMonths())
+                .setEndingCount(overview.ending())
+                .setUserCount(capacity.users())
+                .setUsersMax(capacity.usersMax())
+                .setExpectedCount(capacity.usersExpected())
+                .setUsersNearlyFull(capacity.areUsersNearlyFull())
+                .setSeatCount(capacity.seats())
+                .setSeatsMax(capacity.seatsMax())
+                .setSeatsNearlyFull(capacity.areSeatsNearlyFull())
+                .build();
+    }
+}

@@ -1,0 +1,70 @@
+package dlsms.feature.account;
+
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.TextRule;
+import dlsms.integration.auth.Tokens;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Tokens for programs. Each program has an account, so it has rights like a person, stands in the log by its name, and
+ * is signed out like one. Any thread.
+ */
+public final class ApiKeys {
+
+    private static final int DAYS_USUAL = 365;
+    private static final int DAYS_MAX = 1_000;
+
+    private final Accounts accounts;
+    private final Tokens tokens;
+
+    public ApiKeys(Access access) {
+
+        this.accounts = access.accounts();
+        this.tokens = access.tokens();
+    }
+
+    /** Nobody can look it up later. */
+    public record ApiKey(User user, String token, Instant until) {
+
+        @Override
+        public String toString() {
+            return "ApiKey(" + user.studentId() + ")";
+        }
+    }
+
+    /** @param days for which it is good; 0: a year */
+    public CompletableFuture<Result<ApiKey>> create(Call call, String name, Role role, int days) {
+        return account(call, name, Optional.of(role), days)
+                .thenApply(result -> result.flatMap(user -> tokens.issue(user, lifetime(days))
+                        .map(key -> Result.ok(new ApiKey(user, key.text(), key.until())))
+                        .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET))));
+    }
+
+    /** @param days 0: a year */
+    public static Duration lifetime(int days) {
+        return Duration.ofDays(days == 0 ? DAYS_USUAL : days);
+    }
+
+    /** Finds or makes the account of a program that gets a key for so many days. @param role absent: it stays */
+    public CompletableFuture<Result<User>> account(Call call, String name, Optional<Role> role, int days) {
+        var change = UserChange.described(Optional.of(name), role, Optional.empty());
+        return Inputs.check(
+                        Inputs.required(TextRule.NAME, name),
+                        Inputs.required(TextRule.STUDENT_ID, OwnIds.PROGRAM + name),
+                        days < 0 || days > DAYS_MAX
+                                ? Optional.of(Failure.Invalid.of(
+                                        Failure.Flaw.BAD_VALUE, "days", "days must be 1 to " + DAYS_MAX))
+                                : Optional.empty())
+                .then(fine -> accounts.put(call, OwnIds.PROGRAM + name, change));
+    }
+}

@@ -1,0 +1,126 @@
+package dlsms.feature.account;
+
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.TypedText;
+import dlsms.integration.auth.Person;
+import dlsms.service.Call;
+import dlsms.service.CallOrigin;
+import dlsms.service.Failure;
+import dlsms.service.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Accounts of people whom the university knows by a permanent identity. Each account is linked to one person, and only
+ * this person opens it through the university. The rules decide which account it is. Any thread.
+ */
+final class LinkedPeople {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkedPeople.class);
+
+    private final Accounts accounts;
+
+    LinkedPeople(Accounts accounts) {
+        this.accounts = accounts;
+    }
+
+    /** Checks what a person has typed to show that an account is theirs. */
+    interface Proof {
+
+        /** Nothing was typed. */
+        Proof NONE = account -> CompletableFuture.completedFuture(Result.ok(""));
+
+        /** Returns the hash of the account's password or code if that was typed, for {@link SeatCommand.LinkPerson}. */
+        CompletableFuture<Result<String>> hash(User account);
+    }
+
+    /** Finds, links or makes the person's account. */
+    CompletableFuture<Result<User>> account(
+            Call call, CallOrigin from, Person person, ExternalIdentity identity, Proof proof) {
+        return accounts.byIdentity(call, identity)
+                .thenCompose(result -> result.then(linked -> linked.isPresent()
+                        ? followed(call, person, identity, linked.get())
+                        : link(call, person, identity, proof)))
+                .whenComplete((result, error) -> {
+                    if (result instanceof Result.Failed<User>(Failure.Rejected(var why), var basis)) {
+                        LogIns.refused(hint(person, identity, why.refusal()), from);
+                    }
+                });
+    }
+
+    /** Most sign-ins change nothing, so they need no entry in the log. */
+    private CompletableFuture<Result<User>> followed(Call call, Person person, ExternalIdentity identity, User user) {
+        boolean isAsTold = TypedText.same(user.studentId(), person.studentId())
+                && person.role().filter(role -> role != user.role()).isEmpty()
+                && person.group()
+                        .filter(group -> !group.equals(user.standing().group()))
+                        .isEmpty()
+                && ConfirmedPeople.newEmail(person, Optional.of(user)).isEmpty();
+        return isAsTold
+                ? CompletableFuture.completedFuture(Result.ok(user))
+                : accounts.link(call, command(person, identity, Optional.of(user), ""))
+                        .thenApply(result -> result.map(after -> told(person, after)));
+    }
+
+    private CompletableFuture<Result<User>> link(Call call, Person person, ExternalIdentity identity, Proof proof) {
+        return accounts.byStudentId(call, person.studentId())
+                .thenCompose(result -> result.then(known -> known.map(proof::hash)
+                        .orElseGet(() -> Proof.NONE.hash(null))
+                        .thenCompose(typed ->
+                                typed.then(hash -> accounts.link(call, command(person, identity, known, hash))))))
+                .thenApply(result -> result.map(user -> {
+                    LOG.info(
+                            "event=account-linked user={} studentId={} issuer={}",
+                            user.number(),
+                            user.studentId(),
+                            identity.issuer());
+                    return told(person, user);
+                }));
+    }
+
+    private static SeatCommand.LinkPerson command(
+            Person person, ExternalIdentity identity, Optional<User> known, String proof) {
+        var told = UserChange.described(Optional.empty(), person.role(), person.group())
+                .with(ProfileField.EMAIL, ConfirmedPeople.newEmail(person, known));
+        return new SeatCommand.LinkPerson(identity, person.studentId(), person.name(), told, proof);
+    }
+
+    /** Logs where the account differs from what the university says. */
+    private static User told(Person person, User user) {
+        if (person.role().filter(role -> role != user.role()).isPresent()) {
+            ConfirmedPeople.roleKept(
+                    user,
+                    user.passwordHash().isEmpty() ? ConfirmedPeople.LAST_ADMINISTRATOR : ConfirmedPeople.HAS_PASSWORD);
+        }
+        if (!TypedText.same(user.studentId(), person.studentId())) {
+            LOG.warn(
+                    "event=student-id-kept user={} studentId={} why=\"another account has {}, the new one\"",
+                    user.number(),
+                    user.studentId(),
+                    person.studentId());
+        }
+        return user;
+    }
+
+    /** What an administrator can do. */
+    private static String hint(Person person, ExternalIdentity identity, Refusal why) {
+        String account = "the account " + person.studentId();
+        return switch (why) {
+            case LINKED_TO_ANOTHER ->
+                account + " is linked to another person at " + identity.issuer()
+                        + ". If the ID was given again, erase the account or give it another ID;"
+                        + " if it is the same person: bin/dlsms user change " + person.studentId() + " --unlink";
+            case LINK_NEEDS_PASSWORD ->
+                account + " has a password, or rights of staff that the university doesn't confirm:"
+                        + " its owner types the password once, or a code from staff";
+            default -> account + " can't be made: " + why.text();
+        };
+    }
+}

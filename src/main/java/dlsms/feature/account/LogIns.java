@@ -1,0 +1,350 @@
+package dlsms.feature.account;
+
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.UserId;
+import dlsms.engine.node.Clock;
+import dlsms.engine.node.Deadline;
+import dlsms.integration.auth.AccountFault;
+import dlsms.integration.auth.AttemptLimiter;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.Passwords;
+import dlsms.integration.auth.Person;
+import dlsms.integration.auth.TokenStatus;
+import dlsms.integration.auth.Tokens;
+import dlsms.integration.ldap.DirectoryAnswer;
+import dlsms.integration.ldap.UniversityDirectory;
+import dlsms.service.Call;
+import dlsms.service.CallOrigin;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Tokens for people: who logs in or registers gets one. Slows down who tries many passwords. Any thread. */
+public final class LogIns {
+
+    private static final Logger LOG = LoggerFactory.getLogger(LogIns.class);
+
+    private final Clock clock;
+    private final Access.SignIn signIn;
+    private final Accounts accounts;
+    private final ConfirmedPeople people;
+    private final Passwords passwords;
+    private final AttemptLimiter attempts;
+    private final Tokens tokens;
+
+    LogIns(Accounts accounts, Passwords passwords, AttemptLimiter attempts, Tokens tokens, Access.SignIn signIn) {
+        this.clock = accounts.clock();
+        this.signIn = signIn;
+        this.accounts = accounts;
+        this.people = new ConfirmedPeople(accounts);
+        this.passwords = passwords;
+        this.attempts = attempts;
+        this.tokens = tokens;
+    }
+
+    /** Somebody, and the token that says so. */
+    public record LoggedIn(User user, String token) {}
+
+    /** Somebody who is who they say. @param byUniversity its word was enough */
+    private record Known(User user, boolean byUniversity) {}
+
+    /** How people sign in here. */
+    public Access.SignIn ways() {
+        return signIn;
+    }
+
+    /**
+     * Signs in a person whom the university has confirmed. The first sign-in creates the account, or links the one that
+     * has the person's ID.
+     *
+     * @param idToken of the university's account service, or a statement of {@code ConfirmationTokens}
+     * @param typed the password of that account or a code from staff, which some accounts need to be linked; else empty
+     */
+    public CompletableFuture<Result<LoggedIn>> logInAtUniversity(
+            Call call, CallOrigin from, String idToken, String typed) {
+        return tokens.confirmations()
+                .read(idToken)
+                .map(person -> described(from, person))
+                .orElseGet(() -> confirmed(from, idToken))
+                .thenCompose(result -> result.then(
+                        person -> people.account(call, from, person, account -> proof(call, from, account, typed))))
+                .thenApply(result -> result.flatMap(user -> loggedIn(new Known(user, true))));
+    }
+
+    /**
+     * Asks the university's directory about a person whom a service knows only by name, as Kerberos does. Without a
+     * permanent identity they couldn't use an account that is linked to theirs in the directory.
+     */
+    private CompletableFuture<Result<Person>> described(CallOrigin from, Person person) {
+        var asTold = CompletableFuture.completedFuture(Result.ok(person));
+        if (person.identity().isPresent() || signIn.directory().isEmpty()) {
+            return asTold;
+        }
+        return signIn.directory()
+                .get()
+                .find(person.studentId())
+                .thenCompose(answer -> answer instanceof DirectoryAnswer.Wrong
+                        ? asTold
+                        : CompletableFuture.completedFuture(
+                                confirmed(answer, from).map(person::with)));
+    }
+
+    private CompletableFuture<Result<Person>> confirmed(CallOrigin from, String idToken) {
+        return signIn.university()
+                .map(service -> service.person(idToken)
+                        .handle((person, error) -> error == null ? Result.ok(person) : notConfirmed(error, from)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Result.failed(Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE, "id_token", "there is no account service of the university here"))));
+    }
+
+    /** Checks a password or a code as slowly as at the log-in. Returns its hash. */
+    private CompletableFuture<Result<String>> proof(Call call, CallOrigin from, User account, String typed) {
+        if (typed.isEmpty()) {
+            return LinkedPeople.Proof.NONE.hash(account);
+        }
+        return switch (attempts.logIn(account.studentId(), from.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));
+            case AttemptLimiter.Try attempt ->
+                (attempt.look() && accounts.isCode(account, typed)
+                                ? CompletableFuture.completedFuture(Result.ok(
+                                        account.standing().code().orElseThrow().hash()))
+                                : checked(Optional.of(account), typed, attempt, call.deadline(clock))
+                                        .thenApply(right -> right.map(User::passwordHash)))
+                        .whenComplete((result, error) -> attempt.close())
+                        .whenComplete((result, error) -> log(Optional.of(account), result, from))
+                        .thenCompose(result -> answered(attempt, result));
+        };
+    }
+
+    /** Says in the log why the university's account service let somebody not in. @param why in anybody's words */
+    public static void refused(String why, CallOrigin from) {
+        LOG.info("event=login-refused why=\"{}\" {}", String.valueOf(why).replace('"', '\''), from);
+    }
+
+    private static Result<Person> notConfirmed(Throwable error, CallOrigin from) {
+        refused(error.getMessage(), from);
+        return Result.failed(new Failure.Unauthenticated(Failure.Credentials.ID_TOKEN_INVALID));
+    }
+
+    /** Asked when the password was right: nobody else learns whose account it is. */
+    private Result<User> mayUsePassword(User user) {
+        boolean may = OwnIds.isScreen(user.studentId())
+                || switch (signIn.passwords()) {
+                    case EVERYBODY, KNOWN -> true;
+                    case STAFF ->
+                        user.role() != Role.STUDENT
+                                || !user.standing().branches().isEmpty();
+                    case NOBODY -> false;
+                };
+        return may ? Result.ok(user) : Result.failed(new Failure.SwitchedOff(Failure.Way.PASSWORDS));
+    }
+
+    public CompletableFuture<Result<LoggedIn>> logIn(Call call, CallOrigin from, String studentId, String password) {
+        return switch (attempts.logIn(studentId, from.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));
+            case AttemptLimiter.Try attempt -> {
+                Deadline deadline = call.deadline(clock);
+                yield accounts.byStudentId(call, studentId)
+                        .thenCompose(result -> result.then(user -> (keepsPassword(user)
+                                        ? checked(user, password, attempt, deadline)
+                                                .thenApply(right -> right.map(each -> new Known(each, false)))
+                                        : inDirectory(call, from, new Typed(studentId, password), attempt))
+                                .whenComplete((checked, error) -> log(user, checked, from))))
+                        .whenComplete((result, error) -> attempt.close())
+                        .thenCompose(result -> answered(attempt, result))
+                        .thenApply(result -> result.flatMap(known -> known.byUniversity()
+                                        ? Result.ok(known)
+                                        : mayUsePassword(known.user()).map(user -> known))
+                                .flatMap(this::loggedIn));
+            }
+        };
+    }
+
+    /** Makes a student's account, and logs in. Screens in the hall always may: they can only read. */
+    public CompletableFuture<Result<LoggedIn>> register(
+            Call call, CallOrigin from, Accounts.Registration registration) {
+        if (OwnIds.isProgram(registration.studentId())) { // whoever made it would have the program's rights later
+            return CompletableFuture.completedFuture(Result.failed(Failure.Invalid.of(
+                    Failure.Flaw.BAD_VALUE,
+                    "student_id",
+                    "only programs have an ID that begins with " + OwnIds.PROGRAM)));
+        }
+        if (signIn.passwords() != PasswordUse.EVERYBODY && !OwnIds.isScreen(registration.studentId())) {
+            return CompletableFuture.completedFuture(Result.failed(new Failure.SwitchedOff(Failure.Way.REGISTRATION)));
+        }
+        return accounts.check(call, registration).then(fine -> switch (attempts.register(from.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));
+            case AttemptLimiter.Try attempt ->
+                accounts.add(call, registration, Role.STUDENT)
+                        .whenComplete((result, error) -> attempt.close())
+                        .thenApply(result -> result.flatMap(user -> {
+                            attempts.uses(user.studentId(), from.address());
+                            return loggedIn(new Known(user, false));
+                        }));
+        });
+    }
+
+    /** Sets a password with a code from the staff, and logs in. Guessing is as slow as at the log-in. */
+    public CompletableFuture<Result<LoggedIn>> redeem(
+            Call call, CallOrigin from, String studentId, String code, String password) {
+        return Inputs.check(Inputs.required(TextRule.PASSWORD, password)).then(fine -> switch (attempts.logIn(
+                studentId, from.address())) {
+            case AttemptLimiter.Refused refused -> CompletableFuture.completedFuture(refused(refused));
+            case AttemptLimiter.Try attempt ->
+                accounts.byStudentId(call, studentId)
+                        .thenCompose(result -> result.then(user -> attempt.look()
+                                        && user.filter(each -> accounts.isCode(each, code))
+                                                .isPresent()
+                                ? CompletableFuture.completedFuture(Result.ok(user.orElseThrow()))
+                                : accounts.isSetBy(call, user, password)
+                                        .thenApply(done -> done.flatMap(same -> verdict(user, same, attempt)))))
+                        .whenComplete((result, error) -> attempt.close())
+                        .thenCompose(result -> answered(attempt, result))
+                        .thenApply(result -> result.flatMap(this::mayUsePassword))
+                        .thenCompose(
+                                result -> result.then(user -> accounts.setPassword(call.by(user), user.id(), password)))
+                        .thenApply(result -> result.flatMap(user -> loggedIn(new Known(user, false))));
+        });
+    }
+
+    /** Sets a password. Who is not of the staff has to know the old one, and guessing is as slow as at the log-in. */
+    public CompletableFuture<Result<User>> setPassword(
+            Call call, CallOrigin from, UserId user, String oldPassword, String password) {
+        if (call.actor().staff() && !call.actor().user().equals(user)) {
+            return accounts.setPassword(call, user, password);
+        }
+        return accounts.get(call, user)
+                .thenCompose(result -> result.then(known -> logIn(call, from, known.studentId(), oldPassword)
+                        .thenCompose(checked -> isWrong(checked)
+                                ? accounts.isSetBy(call, Optional.of(known), password)
+                                        .thenApply(done -> done.flatMap(
+                                                same -> same ? Result.ok(known) : checked.map(LoggedIn::user)))
+                                : CompletableFuture.completedFuture(checked.map(LoggedIn::user)))))
+                .thenCompose(result -> result.then(known -> accounts.setPassword(call, user, password)));
+    }
+
+    /** The owner of the token; absent if the token isn't valid. */
+    public Optional<TokenStatus.Valid> verify(String token) {
+        return tokens.verify(token) instanceof TokenStatus.Valid valid ? Optional.of(valid) : Optional.empty();
+    }
+
+    /** Whether it is the library that knows the password, or nobody does. */
+    private boolean keepsPassword(Optional<User> user) {
+        return signIn.directory().isEmpty()
+                || user.filter(known -> !known.passwordHash().isEmpty()).isPresent();
+    }
+
+    /** What somebody has typed to sign in. */
+    private record Typed(String studentId, String password) {
+
+        @Override
+        public String toString() {
+            return "Typed()";
+        }
+    }
+
+    /** Signs in through the university's directory. The first sign-in creates the account. */
+    private CompletableFuture<Result<Known>> inDirectory(
+            Call call, CallOrigin from, Typed typed, AttemptLimiter.Try attempt) {
+        if (!attempt.look()) {
+            return CompletableFuture.completedFuture(Result.failed(Failure.PASSWORDS_WAIT));
+        }
+        return signIn.directory()
+                .orElseThrow()
+                .ask(new UniversityDirectory.Attempt(typed.studentId(), typed.password(), attempt.isFirst()))
+                .thenApply(answer -> confirmed(answer, from))
+                .thenCompose(result -> result.then(person -> people.account(call, from, person)))
+                .thenApply(result -> result.map(user -> new Known(user, true)));
+    }
+
+    private static Result<Person> confirmed(DirectoryAnswer answer, CallOrigin from) {
+        return switch (answer) {
+            case DirectoryAnswer.Confirmed(Person person) -> Result.ok(person);
+            case DirectoryAnswer.Wrong wrong -> Result.failed(new Failure.Unauthenticated(Failure.Credentials.WRONG));
+            case DirectoryAnswer.Closed(AccountFault fault, String why) -> {
+                refused(why, from);
+                yield Result.failed(new Failure.UniversityAccount(fault));
+            }
+            case DirectoryAnswer.Unclear(String why) -> {
+                LOG.warn("event=directory-unclear why=\"{}\"", why);
+                yield Result.failed(new Failure.Unauthenticated(Failure.Credentials.ID_TOKEN_INVALID));
+            }
+            case DirectoryAnswer.Silent(String why) -> {
+                LOG.warn("event=directory-silent why=\"{}\"", why);
+                yield Result.failed(new Failure.NotNow("the university's directory does not answer"));
+            }
+            case DirectoryAnswer.TooManyWrong(Duration pause) -> {
+                refused("more wrong passwords could lock the university account", from);
+                yield Result.failed(new Failure.Busy("directoryFailuresMax", pause.toMillis()));
+            }
+            case DirectoryAnswer.Busy busy -> Result.failed(Failure.PASSWORDS_WAIT);
+        };
+    }
+
+    private CompletableFuture<Result<User>> checked(
+            Optional<User> user, String password, AttemptLimiter.Try attempt, Deadline deadline) {
+        var lane = attempt.isFirst() ? Passwords.Lane.FIRST : Passwords.Lane.ANYBODY;
+        return passwords
+                .matches(
+                        lane,
+                        password,
+                        user.map(User::passwordHash).filter(hash -> !hash.isEmpty()),
+                        () -> !deadline.over(clock) && attempt.look())
+                .map(matching -> matching.thenApply(matches -> verdict(user, matches, attempt)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Result.failed(Failure.PASSWORDS_WAIT)));
+    }
+
+    private static Result<User> verdict(Optional<User> user, boolean matches, AttemptLimiter.Try attempt) {
+        if (matches) {
+            return Result.ok(user.orElseThrow());
+        }
+        return Result.failed(
+                attempt.isLookedAt() ? new Failure.Unauthenticated(Failure.Credentials.WRONG) : Failure.PASSWORDS_WAIT);
+    }
+
+    private static <T> CompletableFuture<Result<T>> answered(AttemptLimiter.Try attempt, Result<T> result) {
+        var now = CompletableFuture.completedFuture(result);
+        if (result instanceof Result.Ok<T>) {
+            attempt.succeeded();
+            return now;
+        }
+        if (!isWrong(result) || !attempt.failed()) {
+            return now;
+        }
+        return new CompletableFuture<Result<T>>()
+                .completeOnTimeout(result, AttemptLimiter.LATE.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    // What somebody typed for their id may be their password, so only the ids of users are shown.
+    private static void log(Optional<User> user, Result<?> checked, CallOrigin from) {
+        if (isWrong(checked)) {
+            int id = user.map(each -> each.id().value()).orElse(0);
+            LOG.info("event=login-refused user={} {}", id, from);
+        }
+    }
+
+    private static <T> boolean isWrong(Result<T> checked) {
+        return checked instanceof Result.Failed<T>(Failure.Unauthenticated why, var ignored);
+    }
+
+    private static <T> Result<T> refused(AttemptLimiter.Refused refused) {
+        return Result.failed(new Failure.Busy(refused.limit().text(), refused.retryMillis()));
+    }
+
+    private Result<LoggedIn> loggedIn(Known known) {
+        User user = known.user();
+        accounts.noteUse(user);
+        return (known.byUniversity() ? tokens.issueByUniversity(user) : tokens.issue(user))
+                .map(token -> Result.ok(new LoggedIn(user, token)))
+                .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET));
+    }
+}

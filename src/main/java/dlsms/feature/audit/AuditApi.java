@@ -1,0 +1,106 @@
+package dlsms.feature.audit;
+
+import com.google.protobuf.Timestamp;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.account.Accounts;
+import dlsms.integration.projection.AuditEntry;
+import dlsms.integration.projection.AuditQuery;
+import dlsms.integration.projection.AuditQuery.LogPosition;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Page;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AuditServiceGrpc;
+import dlsms.wire.v1.ListAuditEntriesRequest;
+import dlsms.wire.v1.ListAuditEntriesResponse;
+import dlsms.wire.v1.ListSeatStaysRequest;
+import dlsms.wire.v1.ListSeatStaysResponse;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** dlsms.v1.AuditService. */
+public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
+
+    private static final int PAGE_USUAL = 100;
+    private static final int PAGE_MAX = 1_000;
+
+    /** To look through years takes PostgreSQL long: whoever wants that says so. */
+    private static final Duration TIME_USUAL = Duration.ofDays(7);
+
+    private final AuditLog log;
+    private final SeatStays stays;
+    private final Accounts accounts;
+    private final Supplier<Instant> now;
+
+    public AuditApi(AuditLog log, SeatStays stays, Accounts accounts, Supplier<Instant> now) {
+        this.log = log;
+        this.stays = stays;
+        this.accounts = accounts;
+        this.now = now;
+    }
+
+    @Override
+    public void listAuditEntries(ListAuditEntriesRequest request, StreamObserver<ListAuditEntriesResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                        .then(page -> user(request.getUser(), reference -> accounts.resolve(incoming.read(), reference))
+                                .thenCompose(result -> result.then(user -> query(request, page, user)
+                                        .then(query -> log.search(incoming.read(), query))
+                                        .thenApply(found -> found.map(entries -> answer(page, entries)))))),
+                response -> response);
+    }
+
+    @Override
+    public void listSeatStays(ListSeatStaysRequest request, StreamObserver<ListSeatStaysResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Convert.ordered(request.getStartTime(), request.getEndTime())
+                        .then(period -> stays.of(incoming.read(), new SeatId(request.getSeatId()), period)),
+                AuditMessages::stays);
+    }
+
+    private interface Resolver {
+        CompletableFuture<Result<UserId>> resolve(String reference);
+    }
+
+    private static CompletableFuture<Result<Optional<Integer>>> user(String reference, Resolver resolver) {
+        return reference.isEmpty()
+                ? CompletableFuture.completedFuture(Result.ok(Optional.empty()))
+                : resolver.resolve(reference)
+                        .thenApply(result -> result.map(UserId::value).map(Optional::of));
+    }
+
+    /** One row more than the page has: it says whether there is a next page. */
+    private Result<AuditQuery> query(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
+        List<String> words = Stream.of(request.getQuery().strip().split("\\s+")).toList();
+        Optional<LogPosition> before = LogPosition.parse(page.after());
+        Optional<Integer> seat = Optional.of(request.getSeatId()).filter(id -> id != 0);
+        if (before.isEmpty() && !page.after().isEmpty()) {
+            return Page.badToken();
+        }
+        return moment("end_time", request.hasEndTime(), request.getEndTime(), now.get())
+                .flatMap(until -> moment(
+                                "start_time", request.hasStartTime(), request.getStartTime(), until.minus(TIME_USUAL))
+                        .map(from -> new AuditQuery(from, until, user, seat, words, before, page.size() + 1)));
+    }
+
+    private static Result<Instant> moment(String field, boolean isGiven, Timestamp time, Instant usual) {
+        return isGiven ? Convert.instant(field, time) : Result.ok(usual);
+    }
+
+    private static ListAuditEntriesResponse answer(Page page, AuditLog.Found found) {
+        var response =
+                ListAuditEntriesResponse.newBuilder().setNextPageToken(page.next(found.entries(), AuditEntry::place));
+        page.of(found.entries()).forEach(entry -> response.addEntries(AuditMessages.entry(entry, found)));
+        found.keptSince().map(Convert::timestamp).ifPresent(response::setKeptSince);
+        return response.build();
+    }
+}

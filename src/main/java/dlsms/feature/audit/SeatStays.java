@@ -1,0 +1,161 @@
+package dlsms.feature.audit;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.feature.reservations.Reservations;
+import dlsms.integration.projection.AuditEntry;
+import dlsms.integration.projection.AuditQuery;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/**
+ * Tells who sat at a seat. The reservations say who came and when; the audit log adds breaks and how each stay ended,
+ * as far as it has them. Any thread.
+ */
+public final class SeatStays {
+
+    private static final int EVENTS_MAX = 10_000;
+
+    /** The events that end a stay, by their names in the audit log. */
+    private static final Map<String, Ending> ENDINGS = Map.of(
+            Cause.ENDED.label(), Ending.LEFT_EARLY,
+            Cause.CANCELLED.label(), Ending.LEFT_EARLY,
+            Cause.MOVED.label(), Ending.MOVED,
+            Cause.STAYED_AWAY.label(), Ending.STAYED_AWAY);
+
+    private final SeatVisitors visitors;
+    private final AuditLog log;
+
+    public SeatStays(SeatVisitors visitors, AuditLog log) {
+        this.visitors = visitors;
+        this.log = log;
+    }
+
+    /** How a stay ended. The names stand in the API. */
+    public enum Ending {
+        STILL_THERE,
+        TIME_OVER,
+        LEFT_EARLY,
+        MOVED,
+        STAYED_AWAY,
+        UNKNOWN
+    }
+
+    /** @param time ends at the latest possible moment where the real one is not known */
+    public record Stay(
+            Reservations.Detail reservation,
+            Slot time,
+            Ending ending,
+            Optional<Seat> previousSeat,
+            Optional<Seat> nextSeat,
+            List<Slot> breaks) {}
+
+    /** @param stays in order of arrival @param isIncomplete a limit was reached, so some may be missing */
+    public record Stays(List<Stay> stays, boolean isIncomplete) {}
+
+    public CompletableFuture<Result<Stays>> of(Call call, SeatId seat, Slot period) {
+        return visitors.of(call, seat, period)
+                .thenCompose(result -> result.then(found -> history(call, seat, found.reservations())
+                        .thenApply(history -> result.map(same ->
+                                new Stays(stays(found.reservations(), history, period), found.isIncomplete())))));
+    }
+
+    /** The reservations alone still say who was there, so a failure of PostgreSQL is no failure here. */
+    private CompletableFuture<AuditLog.Found> history(Call call, SeatId seat, List<Reservations.Detail> all) {
+        if (all.isEmpty()) {
+            return CompletableFuture.completedFuture(AuditLog.Found.NOTHING);
+        }
+        Instant last = Collections.max(
+                all.stream().map(each -> each.reservation().slot().end()).toList());
+        var query = new AuditQuery(
+                arrival(all.getFirst()),
+                last.plus(Duration.ofHours(1)),
+                Optional.empty(),
+                Optional.of(seat.value()),
+                List.of(),
+                Optional.empty(),
+                EVENTS_MAX);
+        return log.search(call, query)
+                .thenApply(
+                        result -> result instanceof Result.Ok<AuditLog.Found> ok ? ok.value() : AuditLog.Found.NOTHING);
+    }
+
+    private static Instant arrival(Reservations.Detail detail) {
+        return detail.reservation().checkedIn().orElseThrow();
+    }
+
+    private static List<Stay> stays(List<Reservations.Detail> all, AuditLog.Found history, Slot period) {
+        Map<Integer, List<AuditEntry>> byRecord = history.entries().reversed().stream()
+                .collect(Collectors.groupingBy(entry -> entry.record().orElse(0)));
+        var stays = new ArrayList<Stay>();
+        for (int at = 0; at < all.size(); at++) {
+            Reservations.Detail detail = all.get(at);
+            Instant next = at + 1 < all.size() ? arrival(all.get(at + 1)) : Instant.MAX;
+            stays.add(stay(detail, byRecord.getOrDefault(detail.reservation().number(), List.of()), history, next));
+        }
+        return stays.stream()
+                .filter(stay -> stay.time().end().isAfter(period.start()))
+                .toList();
+    }
+
+    /** @param events of records with the reservation's number, oldest first @param next when the next person came */
+    private static Stay stay(
+            Reservations.Detail detail, List<AuditEntry> events, AuditLog.Found history, Instant next) {
+        Reservation reservation = detail.reservation();
+        Optional<AuditEntry> last = events.stream()
+                .filter(entry -> entry.before().isPresent() && ENDINGS.containsKey(entry.event()))
+                .findFirst();
+        Ending ending = last.map(entry -> ENDINGS.get(entry.event())).orElseGet(() -> ending(reservation.status()));
+        Instant latest = last.map(AuditEntry::at).orElse(ending == Ending.UNKNOWN ? next : Instant.MAX);
+        Instant end = Collections.min(List.of(latest, reservation.slot().end()));
+        return new Stay(
+                detail,
+                new Slot(arrival(detail), end),
+                ending,
+                events.stream()
+                        .filter(entry -> entry.before().isEmpty())
+                        .flatMap(entry -> entry.previousSeat().stream())
+                        .findFirst()
+                        .map(history.seats()::get),
+                last.filter(any -> ending == Ending.MOVED)
+                        .flatMap(AuditEntry::seat)
+                        .map(history.seats()::get),
+                breaks(events, end));
+    }
+
+    /** A cancelled reservation keeps its whole slot, so it doesn't say when the person left. */
+    private static Ending ending(Reservation.Status status) {
+        return switch (status) {
+            case CONFIRMED, CHECKED_IN -> Ending.STILL_THERE;
+            case COMPLETED -> Ending.TIME_OVER;
+            case CANCELLED, NO_SHOW -> Ending.UNKNOWN;
+        };
+    }
+
+    private static List<Slot> breaks(List<AuditEntry> events, Instant end) {
+        var breaks = new ArrayList<Slot>();
+        Optional<Instant> left = Optional.empty();
+        for (AuditEntry entry : events) {
+            if (entry.event().equals(Cause.WENT_AWAY.label())) {
+                left = Optional.of(entry.at());
+            } else if (entry.event().equals(Cause.CAME_BACK.label())) {
+                left.ifPresent(start -> breaks.add(new Slot(start, entry.at())));
+                left = Optional.empty();
+            }
+        }
+        left.ifPresent(start -> breaks.add(new Slot(start, end)));
+        return breaks;
+    }
+}

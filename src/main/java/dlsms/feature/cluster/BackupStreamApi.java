@@ -1,0 +1,131 @@
+package dlsms.feature.cluster;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import dlsms.service.Result;
+import dlsms.service.grpc.CallContext;
+import dlsms.service.grpc.Errors;
+import io.grpc.Status;
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Streams a backup to a caller. It reads only as fast as the caller receives, so that at most a few pieces are in
+ * memory. It reads on a thread of its own, because handlers of the port must not wait for a disk.
+ */
+public final class BackupStreamApi<M> {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BackupStreamApi.class);
+
+    private final ServerCallStreamObserver<M> to;
+    private final Function<ByteString, M> message;
+    private final CallContext asked;
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(Thread.ofVirtual().name("backup").factory());
+    // Confined to the thread.
+    private Optional<Backups.Source> source = Optional.empty();
+    private long bytes;
+
+    private BackupStreamApi(ServerCallStreamObserver<M> to, Function<ByteString, M> message, CallContext asked) {
+        this.to = to;
+        this.message = message;
+        this.asked = asked;
+    }
+
+    /**
+     * Sends a backup. Call this in the call's handler, because gRPC accepts the callbacks only there.
+     *
+     * @param message converts a piece of the backup to a message
+     */
+    public static <M> void send(StreamObserver<M> observer, Function<ByteString, M> message, Backups backups) {
+        var to = (ServerCallStreamObserver<M>) observer;
+        var stream = new BackupStreamApi<>(to, message, CallContext.current());
+        to.setOnReadyHandler(() -> stream.run(stream::pump));
+        to.setOnCancelHandler(() -> stream.run(stream::end));
+        backups.open().whenComplete((result, error) -> stream.opened(result, Optional.ofNullable(error)));
+    }
+
+    // If the caller has left in the meantime, the thread has ended, and this method must close the backup.
+    private void opened(Result<Backups.Source> result, Optional<Throwable> error) {
+        if (!run(() -> begin(result, error)) && result instanceof Result.Ok<Backups.Source>(var opened, var ignored)) {
+            opened.close();
+        }
+    }
+
+    private boolean run(Runnable step) {
+        try {
+            thread.execute(step);
+            return true;
+        } catch (RejectedExecutionException e) {
+            LOG.debug("event=backup-is-over");
+            return false;
+        }
+    }
+
+    private void begin(Result<Backups.Source> result, Optional<Throwable> error) {
+        if (error.isPresent()) {
+            fail(error.get());
+            return;
+        }
+        switch (result) {
+            case Result.Ok<Backups.Source>(var opened, var ignored) -> {
+                source = Optional.of(opened);
+                if (to.isCancelled()) {
+                    end();
+                } else {
+                    pump();
+                }
+            }
+            case Result.Failed<Backups.Source>(var failure, var ignored) -> {
+                to.onError(Errors.of(failure));
+                end();
+            }
+        }
+    }
+
+    private void pump() {
+        try {
+            while (source.isPresent() && to.isReady() && !to.isCancelled()) {
+                Optional<byte[]> piece = source.get().next();
+                if (piece.isEmpty()) {
+                    to.onCompleted();
+                    LOG.info(
+                            "event=backup-sent bytes={} user={} by=\"{}\" {}",
+                            bytes,
+                            asked.actor().user().value(),
+                            asked.actor().name(),
+                            asked.origin());
+                    end();
+                    return;
+                }
+                bytes += piece.get().length;
+                // The array isn't changed any more, so it need not be copied.
+                ByteString data = UnsafeByteOperations.unsafeWrap(piece.get());
+                to.onNext(message.apply(data));
+            }
+        } catch (RuntimeException e) {
+            fail(e);
+        }
+    }
+
+    private void fail(Throwable error) {
+        if (!to.isCancelled()) {
+            LOG.error("event=backup-failed bytes={}", bytes, error);
+            to.onError(Status.INTERNAL.withDescription("The backup broke off").asRuntimeException());
+        }
+        end();
+    }
+
+    private void end() {
+        source.ifPresent(Backups.Source::close);
+        source = Optional.empty();
+        thread.shutdown();
+    }
+}

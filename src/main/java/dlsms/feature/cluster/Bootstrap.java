@@ -1,0 +1,255 @@
+package dlsms.feature.cluster;
+
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Role;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Readiness;
+import dlsms.service.Result;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Initializes a cluster: its id and secret, sample data if it is empty, and the first staff account. Each command has
+ * its own request id, so the leader may change meanwhile. A follower adds what the leader's options don't ask for. Has
+ * one thread.
+ */
+public final class Bootstrap implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Bootstrap.class);
+
+    private static final long AFTER_FAILURE_MILLIS = 500;
+
+    /** The leader adds something in this time, if it was asked to. */
+    private static final long FOR_LEADER_MILLIS = 2_000;
+
+    private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
+    private static final int SECRET_BYTES = 32;
+    private static final int CLUSTER_ID_BYTES = 8;
+    private static final int REQUEST_ID_BYTES = 16;
+
+    private final Gateway gateway;
+    private final Supplier<InitialData> wants;
+    private final boolean isFirstStart;
+    private volatile InitialData wanted = new InitialData(false, Optional.empty()); // until it has started
+
+    /** How much was missing when this node looked last and did not lead. */
+    private volatile int missedBefore;
+
+    /** The names of the records that the rules have refused. They are not proposed again. */
+    private final Set<String> refused = ConcurrentHashMap.newKeySet();
+
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().name("bootstrap").daemon().factory());
+
+    /** Keeps the node unready until the initial data exist. @param wants called once, on this class's thread */
+    public Bootstrap(Gateway gateway, Supplier<InitialData> wants) {
+        this.gateway = gateway;
+        this.wants = wants;
+        this.isFirstStart = gateway.machine().cluster().isEmpty();
+        gateway.readiness().watch(Readiness.Lack.ACCOUNTS, () -> !done.isDone());
+    }
+
+    /** The records that a new cluster gets. @param sampleHash the password hash of the sample's users */
+    public record InitialData(boolean sampleData, Optional<FirstStaff> staff, String sampleHash) {
+
+        public InitialData(boolean sampleData, Optional<FirstStaff> staff) {
+            this(sampleData, staff, SampleData.PASSWORD_HASH);
+        }
+    }
+
+    /** The first account, which can create others. */
+    public record FirstStaff(String studentId, String name, String passwordHash) {
+
+        @Override
+        public String toString() {
+            return "FirstStaff(" + studentId + ")";
+        }
+    }
+
+    /** Whether this node began without a cluster. */
+    public boolean isFirstStart() {
+        return isFirstStart;
+    }
+
+    /** Begins to look whether something is missing, and goes on until nothing is. */
+    public void start() {
+        done.thenRunAsync(() -> wanted.staff().ifPresent(this::warnUnlessStaff), thread);
+        thread.execute(this::begin);
+    }
+
+    private void begin() {
+        try {
+            wanted = wants.get();
+            gateway.machine().whenChanged(this::lookHere);
+            look();
+        } catch (RuntimeException e) {
+            LOG.warn("event=bootstrap-cannot-begin", e);
+            thread.schedule(this::begin, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Completes when this node's state holds all that is wanted. */
+    public CompletableFuture<Void> done() {
+        return done.copy();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+
+    /** Detects that another node has added the initial data. Runs on the main loop. */
+    private void lookHere() {
+        SeatState state = gateway.machine().state();
+        if (!done.isDone() && state.cluster().isPresent() && missing(state).isEmpty()) {
+            done.complete(null);
+        }
+    }
+
+    // The read is linearizable, because a new leader may not have applied its predecessor's entries yet.
+    private void look() {
+        CompletableFuture<Void> nextLeader = gateway.node().nextLeader(); // asked for first, so that none is missed
+        gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::missing)
+                .whenComplete((result, error) -> next(error == null ? result : unknown(error), nextLeader));
+    }
+
+    private void next(Result<List<SampleData.Missing>> result, CompletableFuture<Void> nextLeader) {
+        switch (result) {
+            case Result.Ok<List<SampleData.Missing>>(var missing, var ignored)
+            when missing.isEmpty() -> done.complete(null);
+            case Result.Ok<List<SampleData.Missing>>(var missing, var ignored)
+            when gateway.node().leads() || missing.size() == missedBefore -> propose(missing, 0);
+            // The leader's options may ask for less initial data.
+            case Result.Ok<List<SampleData.Missing>>(var missing, var ignored) -> {
+                missedBefore = missing.size();
+                nextLeader
+                        .completeOnTimeout(null, FOR_LEADER_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenRunAsync(this::look, thread);
+            }
+            // Most often there was no leader.
+            case Result.Failed<List<SampleData.Missing>> failed ->
+                nextLeader
+                        .completeOnTimeout(null, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS)
+                        .thenRunAsync(this::look, thread);
+        }
+    }
+
+    private void warnUnlessStaff(FirstStaff staff) {
+        gateway.read(
+                        Call.bySystem("", COMMAND_TIMEOUT),
+                        state -> state.userByStudentId(staff.studentId()).filter(user -> !user.staff()))
+                .thenAccept(result -> {
+                    if (result instanceof Result.Ok<Optional<User>>(Optional<User> student, var ignored)
+                            && student.isPresent()) {
+                        LOG.warn("event=first-staff-is-student studentId={}", staff.studentId());
+                    }
+                });
+    }
+
+    private void propose(List<SampleData.Missing> missing, int number) {
+        if (number == missing.size()) {
+            look();
+            return;
+        }
+        SampleData.Missing next = missing.get(number);
+        gateway.propose(Call.bySystem(requestId(next), COMMAND_TIMEOUT), next.command(), SeatAnswer::outcome)
+                .whenComplete((result, error) -> {
+                    if (error == null && result instanceof Result.Ok<Outcome>(Outcome outcome, var ignored)) {
+                        if (outcome instanceof Outcome.Rejected why) {
+                            LOG.warn("event=not-added what=\"{}\" why=\"{}\"", next.name(), why.text());
+                            refused.add(next.name());
+                        }
+                        propose(missing, number + 1);
+                    } else {
+                        LOG.info("event=not-added-yet what={} result={}", next.name(), result, error);
+                        again();
+                    }
+                });
+    }
+
+    // The id derives from the cluster's secret, so all nodes agree on it and callers can't guess it. Founding needs no
+    // id, because a repetition changes nothing.
+    private String requestId(SampleData.Missing missing) {
+        return gateway.machine()
+                .cluster()
+                .map(cluster -> hash(cluster.tokenSecret(), missing.name()))
+                .orElse("");
+    }
+
+    private static String hash(byte[] secret, String name) {
+        try {
+            var sha256 = MessageDigest.getInstance("SHA-256");
+            sha256.update(secret);
+            sha256.update(name.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(sha256.digest(), 0, REQUEST_ID_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is in every JDK", e);
+        }
+    }
+
+    private List<SampleData.Missing> missing(SeatState state) {
+        if (state.cluster().isEmpty()) {
+            return List.of(new SampleData.Missing("found", new SeatCommand.InitializeCluster(newCluster())));
+        }
+        var missing = new ArrayList<SampleData.Missing>();
+        if (wanted.sampleData()) {
+            missing.addAll(SampleData.missing(state, wanted.sampleHash()));
+        }
+        wanted.staff()
+                .filter(staff -> state.userByStudentId(staff.studentId()).isEmpty())
+                .map(staff ->
+                        new SeatCommand.Register(staff.studentId(), staff.name(), staff.passwordHash(), Role.STAFF))
+                // An account with this ID may have been there, and been erased: then this is another request.
+                .ifPresent(command -> missing.add(new SampleData.Missing(
+                        "staff " + command.studentId() + " " + state.lastIds().user(), command)));
+        missing.removeIf(each -> refused.contains(each.name()));
+        return missing;
+    }
+
+    private static Cluster newCluster() {
+        var dice = new SecureRandom();
+        byte[] id = new byte[CLUSTER_ID_BYTES];
+        byte[] secret = new byte[SECRET_BYTES];
+        dice.nextBytes(id);
+        dice.nextBytes(secret);
+        return new Cluster(HexFormat.of().formatHex(id), secret);
+    }
+
+    private void again() {
+        if (!thread.isShutdown()) {
+            thread.schedule(this::look, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private Result<List<SampleData.Missing>> unknown(Throwable error) {
+        // A closing node fails all reads, which needs no warning.
+        if (!thread.isShutdown()) {
+            LOG.warn("event=bootstrap-cannot-look", error);
+        }
+        return Result.failed(new Failure.Unavailable(Failure.Reason.NOT_CONFIRMED, "the node is closing"));
+    }
+}

@@ -1,0 +1,78 @@
+package dlsms.feature.cluster;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Problem;
+import dlsms.service.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The operator's probe: a text that goes the way of every write and changes nothing. Any thread. */
+public final class Operations {
+
+    private static final String NOTHING = "noop";
+
+    private final Gateway gateway;
+
+    public Operations(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** A text that stands in the log. @param leader the node that leads now, as far as this one knows; empty: none */
+    public record Executed(String text, long index, long term, String leader) {}
+
+    /**
+     * What became of a text, in words.
+     *
+     * @param leader empty: none is known
+     * @param problem what another use case would have failed with; absent: it was done
+     */
+    public record Answer(String result, String leader, Optional<Problem> problem) {}
+
+    /** Puts the text into the log. That no leader took it is an answer here, not a failure. */
+    public CompletableFuture<Result<Answer>> probe(Call call, String text, String sourceId) {
+        return submit(call, text, sourceId).thenApply(this::answer);
+    }
+
+    public CompletableFuture<Result<Executed>> submit(Call call, String text, String sourceId) {
+        String operation = text.isEmpty() ? NOTHING : text;
+        return Inputs.check(Inputs.text(TextRule.OPERATION, operation), Inputs.text(TextRule.SOURCE_ID, sourceId))
+                .then(fine -> gateway.propose(call, new SeatCommand.Operation(operation, sourceId), this::executed));
+    }
+
+    private Executed executed(SeatAnswer answer) {
+        String text = ((Outcome.Executed) answer.outcome()).text();
+        return new Executed(text, answer.index(), answer.term(), leader());
+    }
+
+    private Result<Answer> answer(Result<Executed> result) {
+        return switch (result) {
+            case Result.Ok<Executed>(var executed, var basis) ->
+                new Result.Ok<>(new Answer(text(executed), executed.leader(), Optional.empty()), basis);
+            case Result.Failed<Executed>(Failure.Unavailable why, var basis) ->
+                new Result.Ok<>(notDone(why, why.reason() != Failure.Reason.NO_LEADER), basis);
+            case Result.Failed<Executed>(Failure.NoMajority why, var basis) ->
+                new Result.Ok<>(notDone(why, why.maybeDone()), basis);
+            case Result.Failed<Executed>(Failure failure, var basis) -> new Result.Failed<>(failure, basis);
+        };
+    }
+
+    private static String text(Executed executed) {
+        return "Executed " + executed.text() + " at index " + executed.index() + " (term " + executed.term() + ")";
+    }
+
+    private Answer notDone(Failure why, boolean maybeDone) {
+        String text = maybeDone ? "Commit timeout" : "No known leader";
+        return new Answer(text, leader(), Optional.of(Problem.of(why)));
+    }
+
+    private String leader() {
+        return gateway.node().leader().orElse("");
+    }
+}

@@ -1,0 +1,210 @@
+package dlsms.feature.cluster;
+
+import com.google.api.HttpBody;
+import com.google.protobuf.Empty;
+import com.google.protobuf.util.Durations;
+import dlsms.core.seat.state.Retention;
+import dlsms.integration.auth.TokenKeyFingerprints;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Masks;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.BackupRequest;
+import dlsms.wire.v1.CreateMemberRequest;
+import dlsms.wire.v1.DeleteMemberRequest;
+import dlsms.wire.v1.GetNodeRequest;
+import dlsms.wire.v1.GetSettingsRequest;
+import dlsms.wire.v1.ListLogEntriesRequest;
+import dlsms.wire.v1.ListLogEntriesResponse;
+import dlsms.wire.v1.ListMembersRequest;
+import dlsms.wire.v1.ListMembersResponse;
+import dlsms.wire.v1.Member;
+import dlsms.wire.v1.Node;
+import dlsms.wire.v1.OperatorServiceGrpc;
+import dlsms.wire.v1.PromoteMemberRequest;
+import dlsms.wire.v1.RebuildProjectionRequest;
+import dlsms.wire.v1.SetTimeBackRequest;
+import dlsms.wire.v1.SetTimeBackResponse;
+import dlsms.wire.v1.Settings;
+import dlsms.wire.v1.TransferLeadershipRequest;
+import dlsms.wire.v1.TransferLeadershipResponse;
+import dlsms.wire.v1.UpdateSettingsRequest;
+import dlsms.wire.v1.VerifyProjectionRequest;
+import dlsms.wire.v1.VerifyProjectionResponse;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** dlsms.v1.OperatorService. */
+public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBase {
+
+    private static final String RETENTION_DAYS = "retention_days";
+    private static final String KEEP_NAMES_DAYS = "keep_names_days";
+
+    private final Upkeep upkeep;
+    private final Backups backups;
+    private final TokenKeyFingerprints tokenSecrets;
+
+    public OperatorApi(Upkeep upkeep, Backups backups, TokenKeyFingerprints tokenSecrets) {
+        this.tokenSecrets = tokenSecrets;
+        this.upkeep = upkeep;
+        this.backups = backups;
+    }
+
+    @Override
+    public void getNode(GetNodeRequest request, StreamObserver<Node> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.cluster().status(incoming.read(), request.getStateHash()),
+                status -> OperatorMessages.node(status, tokenSecrets));
+    }
+
+    @Override
+    public void listLogEntries(ListLogEntriesRequest request, StreamObserver<ListLogEntriesResponse> to) {
+        Replies.sendList(
+                to,
+                incoming -> upkeep.cluster().tail(request.getPageSize()),
+                lines -> ListLogEntriesResponse.newBuilder()
+                        .addAllEntries(
+                                lines.stream().map(OperatorMessages::entry).toList())
+                        .build());
+    }
+
+    @Override
+    public void backup(BackupRequest request, StreamObserver<HttpBody> to) {
+        BackupStreamApi.send(
+                to,
+                data -> HttpBody.newBuilder()
+                        .setContentType("application/octet-stream")
+                        .setData(data)
+                        .build(),
+                backups);
+    }
+
+    @Override
+    public void listMembers(ListMembersRequest request, StreamObserver<ListMembersResponse> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.members().list(),
+                view -> ListMembersResponse.newBuilder()
+                        .addAllMembers(view.members().stream()
+                                .map(OperatorMessages::member)
+                                .toList())
+                        .setLeader(view.leader())
+                        .build());
+    }
+
+    @Override
+    public void createMember(CreateMemberRequest request, StreamObserver<Member> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.members().add(incoming.read(), request.getId(), request.getAddress()),
+                view -> member(view, request.getId()));
+    }
+
+    @Override
+    public void promoteMember(PromoteMemberRequest request, StreamObserver<Member> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.members().promote(incoming.read(), request.getMember()),
+                view -> member(view, request.getMember()));
+    }
+
+    @Override
+    public void deleteMember(DeleteMemberRequest request, StreamObserver<Empty> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.members().remove(incoming.read(), request.getMember()),
+                view -> Empty.getDefaultInstance());
+    }
+
+    private static Member member(Members.View view, String id) {
+        return view.members().stream()
+                .filter(member -> member.id().equals(id))
+                .findFirst()
+                .map(OperatorMessages::member)
+                .orElseGet(Member::getDefaultInstance);
+    }
+
+    @Override
+    public void transferLeadership(TransferLeadershipRequest request, StreamObserver<TransferLeadershipResponse> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.cluster().transfer(incoming.read(), request.getMember()),
+                leader -> TransferLeadershipResponse.newBuilder()
+                        .setLeader(leader)
+                        .build());
+    }
+
+    @Override
+    public void setTimeBack(SetTimeBackRequest request, StreamObserver<SetTimeBackResponse> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.time().setBack(incoming.call("")),
+                back -> SetTimeBackResponse.newBuilder()
+                        .setTime(Convert.timestamp(back.now()))
+                        .setAhead(Durations.fromMillis(back.ahead().toMillis()))
+                        .build());
+    }
+
+    @Override
+    public void getSettings(GetSettingsRequest request, StreamObserver<Settings> to) {
+        Replies.send(to, incoming -> upkeep.retentions().all(incoming.read()), OperatorApi::settings);
+    }
+
+    @Override
+    public void updateSettings(UpdateSettingsRequest request, StreamObserver<Settings> to) {
+        Replies.send(
+                to,
+                incoming -> {
+                    Call call = incoming.call("");
+                    Call read = incoming.read();
+                    return Masks.some(
+                                    List.of(KEEP_NAMES_DAYS, RETENTION_DAYS),
+                                    request.getUpdateMask(),
+                                    request.getSettings())
+                            .then(fields -> update(call, fields, request.getSettings()))
+                            .thenCompose(
+                                    done -> done.then(any -> upkeep.retentions().all(read)));
+                },
+                OperatorApi::settings);
+    }
+
+    // Only the first command can have the request id. It does no harm if the others are repeated.
+    private CompletableFuture<Result<Integer>> update(Call call, List<String> fields, Settings settings) {
+        CompletableFuture<Result<Integer>> first = fields.getFirst().equals(RETENTION_DAYS)
+                ? upkeep.retentions().set(call, settings.getRetentionDays())
+                : upkeep.retentions().keepNames(call, settings.getKeepNamesDays());
+        return fields.size() == 1
+                ? first
+                : first.thenCompose(done ->
+                        done.then(any -> update(call.as(""), fields.subList(1, fields.size()), settings)));
+    }
+
+    private static Settings settings(Retention retention) {
+        return Settings.newBuilder()
+                .setRetentionDays(retention.days())
+                .setKeepNamesDays(retention.names().days())
+                .build();
+    }
+
+    @Override
+    public void rebuildProjection(RebuildProjectionRequest request, StreamObserver<Empty> to) {
+        Replies.send(
+                to, incoming -> upkeep.projections().rebuild(request.getAdopt()), done -> Empty.getDefaultInstance());
+    }
+
+    @Override
+    public void verifyProjection(VerifyProjectionRequest request, StreamObserver<VerifyProjectionResponse> to) {
+        Replies.send(
+                to,
+                incoming -> upkeep.projections().verify(request.getWholeHistory()),
+                report -> VerifyProjectionResponse.newBuilder()
+                        .setIndex(report.index())
+                        .setRows(report.rows())
+                        .addAllDifferences(report.differences())
+                        .setMore(report.more())
+                        .build());
+    }
+}

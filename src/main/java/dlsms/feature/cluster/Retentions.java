@@ -1,0 +1,64 @@
+package dlsms.feature.cluster;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.Retention;
+import dlsms.core.seat.state.SeatState;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** How long the cluster keeps history that is over. Any thread. */
+public final class Retentions {
+
+    /** Longest that can be set, but for ever. */
+    public static final int DAYS_MAX = 36_500;
+
+    private final Gateway gateway;
+
+    public Retentions(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Days; 0: for ever. */
+    public CompletableFuture<Result<Integer>> get(Call call) {
+        return gateway.read(call, state -> state.retention().days());
+    }
+
+    /** @param days 1 to {@link #DAYS_MAX}; 0: for ever */
+    public CompletableFuture<Result<Integer>> set(Call call, int days) {
+        return Inputs.check(days("days", days))
+                .then(fine -> gateway.propose(
+                        call,
+                        new SeatCommand.SetRetention(days),
+                        Outcome.RetentionSet.class,
+                        Outcome.RetentionSet::days));
+    }
+
+    /** Returns both settings. */
+    public CompletableFuture<Result<Retention>> all(Call call) {
+        return gateway.read(call, SeatState::retention);
+    }
+
+    /** Sets {@code keep_names_days}. @param days 1 to {@link #DAYS_MAX}, or 0 for ever */
+    public CompletableFuture<Result<Integer>> keepNames(Call call, int days) {
+        return Inputs.check(days("keep_names_days", days))
+                .then(fine -> gateway.propose(
+                        call,
+                        new NamesCommand.KeepNames(days),
+                        Outcome.RetentionSet.class,
+                        Outcome.RetentionSet::days));
+    }
+
+    private static Optional<Failure> days(String field, int days) {
+        return days >= 0 && days <= DAYS_MAX
+                ? Optional.empty()
+                : Optional.of(
+                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, field + " is 1 to " + DAYS_MAX + ", or 0"));
+    }
+}

@@ -1,0 +1,119 @@
+package dlsms.feature.cluster;
+
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Ten users and fifty seats to try things with. */
+final class SampleData {
+
+    // password123
+    static final String PASSWORD_HASH = "$2b$12$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
+
+    private static final int FIRST_NUMBER = 2_021_001;
+    static final String FIRST_STUDENT_ID = "S" + FIRST_NUMBER;
+
+    private static final List<String> NAMES = List.of(
+            "Alice Johnson",
+            "Bob Smith",
+            "Charlie Brown",
+            "Diana Prince",
+            "Eve Adams",
+            "Frank Miller",
+            "Grace Hopper",
+            "Henry Ford",
+            "Ivy Chen",
+            "Jack Wilson");
+
+    private static final List<Area> AREAS = List.of(
+            new Area("Main Library", "Silent Study Zone", 15, 11, 4),
+            new Area("Main Library", "Group Study Zone", 10, 8, 4),
+            new Area("Science Library", "Research Zone", 5, 5, 4),
+            new Area("Science Library", "Reading Room", 5, 3, 1),
+            new Area("Science Library", "Quiet Zone", 2, 2, 0),
+            new Area("Engineering Library", "Computer Lab", 6, 6, 6),
+            new Area("Engineering Library", "Study Desks", 4, 3, 0),
+            new Area("Engineering Library", "Collaborative Space", 3, 3, 2));
+
+    private SampleData() {}
+
+    private record Area(String branch, String area, int seats, int withPower, int withMonitor) {
+
+        /** The first ones have what not all of them have. */
+        Stream<SeatCommand.AddSeat> commands() {
+            return Stream.iterate(0, number -> number < seats, number -> number + 1)
+                    .map(number ->
+                            new SeatCommand.AddSeat(branch, area, number < withPower, number < withMonitor, false));
+        }
+    }
+
+    static Set<String> branches() {
+        return AREAS.stream().map(Area::branch).collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** A command that is still to be applied. @param name the same for it each time */
+    record Missing(String name, SeatCommand command) {}
+
+    /**
+     * Lists the records to add, in order: all of them to a cluster that never had a seat or an account, and the rest
+     * where another leader has begun. Records that people delete or change later are not added again.
+     */
+    static List<Missing> missing(SeatState state, String passwordHash) {
+        int accounts = state.lastIds().user(); // erased ones count, too
+        if (accounts >= NAMES.size() || !isBegunOrEmpty(state, passwordHash)) {
+            return List.of();
+        }
+        var missing = new ArrayList<Missing>();
+        List<SeatCommand.AddSeat> seats = seats();
+        for (int number = state.seats().size(); number < seats.size(); number++) {
+            missing.add(new Missing("sample-seat-" + (number + 1), seats.get(number)));
+        }
+        // The first of the staff may have been added meanwhile.
+        int students =
+                (int) state.users().stream().filter(user -> !user.staff()).count();
+        for (int number = students; number < NAMES.size(); number++) {
+            String studentId = "S" + (FIRST_NUMBER + number);
+            missing.add(new Missing(
+                    "sample-user-" + studentId,
+                    new SeatCommand.Register(studentId, NAMES.get(number), passwordHash, Role.STUDENT)));
+        }
+        return missing;
+    }
+
+    private static boolean isBegunOrEmpty(SeatState state, String passwordHash) {
+        if (state.seats().isEmpty()) {
+            return state.lastIds().user() == 0;
+        }
+        return hasOnlySampleSeats(state)
+                && state.users().stream()
+                        .allMatch(user -> user.staff()
+                                || user.isErased()
+                                || user.passwordHash().equals(passwordHash));
+    }
+
+    private static List<SeatCommand.AddSeat> seats() {
+        return AREAS.stream().flatMap(Area::commands).toList();
+    }
+
+    /** Whether the first seats are those of the sample, as many as there are. */
+    static boolean hasOnlySampleSeats(SeatState state) {
+        List<Seat> there = List.copyOf(state.seats());
+        List<SeatCommand.AddSeat> sample = seats();
+        for (int number = 0; number < Math.min(there.size(), sample.size()); number++) {
+            Seat seat = there.get(number);
+            var command = new SeatCommand.AddSeat(
+                    seat.branch(), seat.area(), seat.power(), seat.monitor(), seat.maintenance());
+            if (!command.equals(sample.get(number))) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

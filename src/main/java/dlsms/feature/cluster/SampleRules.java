@@ -1,0 +1,107 @@
+package dlsms.feature.cluster;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.feature.settings.TimeZones;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Rules for booking, labels and plans to try things with: they come with the sample data, as soon as the new cluster's
+ * level allows them.
+ * A cluster that had its sample data before, and was upgraded, gets none. One thread looks.
+ */
+public final class SampleRules {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration NEW = Duration.ofHours(1);
+
+    private static final Map<BookingRule, Integer> EVERYWHERE = Map.of(
+            BookingRule.MINUTES_MIN, 15,
+            BookingRule.OPEN_RESERVATIONS_MAX, 20,
+            BookingRule.SEATS_AT_A_TIME_MAX, 1,
+            BookingRule.CHECK_IN_LATE_MINUTES, 15,
+            BookingRule.AWAY_MINUTES, 30,
+            BookingRule.OFFER_MINUTES, 10);
+
+    /** In the sample libraries clients of the original system find what they know. */
+    private static final Map<BookingRule, Integer> AS_EVER = Map.of(
+            BookingRule.MINUTES_MIN,
+            0,
+            BookingRule.OPEN_RESERVATIONS_MAX,
+            BookingRule.OPEN_RESERVATIONS_MAX.max(),
+            BookingRule.SEATS_AT_A_TIME_MAX,
+            BookingRule.SEATS_AT_A_TIME_MAX.max(),
+            BookingRule.CHECK_IN_LATE_MINUTES,
+            0);
+
+    /** Where the sample university lies: its days have 23 to 25 hours. */
+    private static final String ZONE = "Europe/Berlin";
+
+    private final Gateway gateway;
+    private volatile boolean done;
+
+    public SampleRules(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** To be called again and again. */
+    public void look() {
+        if (done || !gateway.node().leads() || gateway.machine().level() == Level.ZERO) {
+            return;
+        }
+        gateway.read(Call.bySystem("", TIMEOUT), this::missing).thenAccept(result -> {
+            // Absent: the sample data are still being made.
+            if (result instanceof Result.Ok<Optional<List<SeatCommand>>>(Optional<List<SeatCommand>> missing, var any)
+                    && missing.isPresent()) {
+                done = missing.get().isEmpty(); // once: who takes them back is left alone
+                missing.get()
+                        .forEach(command -> gateway.propose(
+                                Call.bySystem("", TIMEOUT), command, Outcome.class, outcome -> outcome));
+            }
+        });
+    }
+
+    private Optional<List<SeatCommand>> missing(SeatState state) {
+        return state.userByStudentId(SampleData.FIRST_STUDENT_ID)
+                .map(first -> first.created().plus(NEW).isAfter(gateway.now()) && !isDone(state)
+                        ? missingRules(state)
+                        : List.of());
+    }
+
+    /** The time zone comes last, and stays. What staff have changed since then is left alone, as are other seats. */
+    private static boolean isDone(SeatState state) {
+        return state.calendars().get(Scope.ALL).isPresent() || !SampleData.hasOnlySampleSeats(state);
+    }
+
+    private List<SeatCommand> missingRules(SeatState state) {
+        var wanted = new TreeMap<String, Map<BookingRule, Integer>>(Comparator.reverseOrder()); // the wider place last
+        wanted.put("", EVERYWHERE);
+        SampleData.branches().stream().filter(state.places()::hasBranch).forEach(branch -> wanted.put(branch, AS_EVER));
+        state.rules().all().forEach(set -> wanted.remove(set.scope().branch()));
+        List<SeatCommand> missing = new ArrayList<>(SamplePlaces.missing(state));
+        wanted.forEach((branch, rules) ->
+                missing.add(new SeatCommand.SetBookingRules(new Scope(branch, ""), new TreeMap<>(rules))));
+        TimeZones.table(ZONE, gateway.now()).ifPresent(zone -> missing.add(inTimeZone(zone)));
+        return missing;
+    }
+
+    private static SeatCommand inTimeZone(ZoneOffsets zone) {
+        var usual = new SeatCommand.UsualHours(Optional.of(zone), new TreeMap<>());
+        return new SeatCommand.SetOpeningHours(Scope.ALL, Optional.of(usual), new TreeMap<>(), new TreeSet<>(), false);
+    }
+}

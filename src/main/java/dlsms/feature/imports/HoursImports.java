@@ -1,0 +1,180 @@
+package dlsms.feature.imports;
+
+import dlsms.core.rules.SeatRules;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.state.SeatState;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.SheetWriter;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/** Tables of opening hours and closures: looked at as a whole, and then set, place by place. Any thread. */
+public final class HoursImports {
+
+    private final Gateway gateway;
+
+    public HoursImports(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /**
+     * What to do with a table.
+     *
+     * @param onlyLook nothing is set
+     * @param cancelReservations of times that would be closed; else they are in the way
+     * @param columns names of columns by their titles in this table, where somebody has said it
+     */
+    public record How(boolean onlyLook, boolean cancelReservations, Map<String, String> columns) {
+
+        How(boolean onlyLook, boolean cancelReservations) {
+            this(onlyLook, cancelReservations, Map.of());
+        }
+    }
+
+    /** Sets what the file says, where nothing in it is wrong. */
+    public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, How how) {
+        SheetReader reader = HoursTable.READER.with(how.columns());
+        return Inputs.check(unknown(how.columns().values(), reader.names()))
+                .flatMap(fine -> Imports.encoding(encoding))
+                .then(known -> gateway.aside(() -> reader.read(file, known))
+                        .thenCompose(read -> take(call, read, how)
+                                .thenApply(result ->
+                                        result.map(report -> report.with(ImportReport.Columns.of(read, reader))))));
+    }
+
+    private static Optional<Failure> unknown(Collection<String> said, List<String> names) {
+        return said.stream()
+                .filter(name -> !name.isEmpty() && !names.contains(name))
+                .findFirst()
+                .map(name -> Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE,
+                        "columns",
+                        "there is no column '" + name + "'. Names are " + String.join(", ", names)));
+    }
+
+    private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile read, How how) {
+        return switch (read) {
+            case SheetFile.Unreadable(String why, List<String> titles) ->
+                CompletableFuture.completedFuture(Result.ok(ImportReport.unreadable(why)));
+            case SheetFile.Table table -> take(call, table, how);
+        };
+    }
+
+    private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile.Table table, How how) {
+        var cells = new TableRows(Calendars.NONE);
+        List<PlaceHours> places = HoursTable.places(table, cells);
+        var understood = new Understood(table, places, cells.problems());
+        return gateway.read(call, state -> look(call, state, understood, how))
+                .thenCompose(result -> result.then(looked -> {
+                    ImportReport report = looked.report(table);
+                    return how.onlyLook() || report.counts().problems() > 0
+                            ? CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis()))
+                            : set(call, looked.commands()).thenApply(done -> done.map(all -> report.done(List.of())));
+                }));
+    }
+
+    private record Understood(SheetFile.Table table, List<PlaceHours> places, List<ImportReport.Problem> problems) {}
+
+    /** What would come of it. @param commands of places that would be another way */
+    private record Looked(
+            List<SeatCommand.SetOpeningHours> commands,
+            List<ImportReport.Change> changes,
+            int unchanged,
+            List<ImportReport.Problem> problems) {
+
+        ImportReport report(SheetFile.Table table) {
+            int added = (int) changes.stream()
+                    .filter(each -> each.kind() == ImportReport.Kind.ADDED)
+                    .count();
+            var counts = new ImportReport.Counts(added, changes.size() - added, unchanged, 0, problems.size());
+            return new ImportReport(
+                    table.format(),
+                    table.ignored(),
+                    changes,
+                    counts,
+                    problems.stream().limit(ImportReport.SHOWN_MAX).toList(),
+                    false,
+                    List.of(),
+                    ImportReport.Columns.NONE);
+        }
+    }
+
+    private Looked look(Call call, SeatState state, Understood table, How how) {
+        var rules = new SeatRules(gateway.machine().policy());
+        List<SeatCommand.SetOpeningHours> commands = new ArrayList<>();
+        List<ImportReport.Change> changes = new ArrayList<>();
+        List<ImportReport.Problem> problems = new ArrayList<>(table.problems());
+        HoursTable.untitledPlace(table.table(), state).ifPresent(problems::add);
+        int before = problems.size();
+        for (PlaceHours place : table.places()) {
+            Optional<OpeningHours> set = state.places().find(place.scope()).flatMap(state.calendars()::get);
+            SeatCommand.SetOpeningHours command = place.command(set, how.cancelReservations());
+            Outcome outcome =
+                    rules.decide(state, call.actor(), gateway.now(), command).outcome();
+            if (place.closesByEmptyCells(set)) {
+                problems.add(new ImportReport.Problem(
+                        place.row(),
+                        "opens",
+                        "it would be closed on all days of the week: write closed, if that is meant"));
+            } else if (outcome instanceof Outcome.Rejected rejected) {
+                boolean isUnknown = state.places().find(place.scope()).isEmpty();
+                problems.add(new ImportReport.Problem(
+                        place.row(),
+                        "",
+                        rejected.text() + (isUnknown ? ": '" + place.scope().branch() + "'" : "")));
+            } else if (outcome instanceof Outcome.Changed changed && !set.equals(Optional.of(changed.record()))) {
+                commands.add(command);
+                changes.add(new ImportReport.Change(
+                        place.row(),
+                        set.isEmpty() ? ImportReport.Kind.ADDED : ImportReport.Kind.CHANGED,
+                        title(place),
+                        place.text()));
+            }
+        }
+        int refused = problems.size() - before;
+        return new Looked(commands, changes, table.places().size() - commands.size() - refused, problems);
+    }
+
+    private static String title(PlaceHours place) {
+        String area = place.scope().area();
+        return place.scope().branch().isEmpty()
+                ? "all seats"
+                : place.scope().branch() + (area.isEmpty() ? "" : ", " + area);
+    }
+
+    /** One after the other. What a failure leaves undone is done when the same file comes again. */
+    private CompletableFuture<Result<Integer>> set(Call call, List<SeatCommand.SetOpeningHours> commands) {
+        if (commands.isEmpty()) {
+            return CompletableFuture.completedFuture(Result.ok(0));
+        }
+        SeatCommand.SetOpeningHours next = commands.getFirst();
+        String request = call.requestId().isEmpty()
+                ? UUID.randomUUID().toString()
+                : UUID.nameUUIDFromBytes((call.requestId() + next).getBytes(StandardCharsets.UTF_8))
+                        .toString();
+        return gateway.propose(call.as(request), next, Outcome.Changed.class, Outcome.Changed::record)
+                .thenCompose(result -> result.then(set -> set(call, commands.subList(1, commands.size()))));
+    }
+
+    /** All that is set, for a spreadsheet. @param excel else CSV */
+    public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
+        return gateway.read(call, state -> List.copyOf(state.calendars().all()))
+                .thenCompose(result -> result.then(all -> gateway.aside(
+                        () -> new Result.Ok<>(SheetWriter.file(HoursTable.rows(all), excel), result.basis()))));
+    }
+}

@@ -1,0 +1,293 @@
+package dlsms.feature.imports;
+
+import static dlsms.feature.imports.HoursColumns.CLOSES;
+import static dlsms.feature.imports.HoursColumns.DATE;
+import static dlsms.feature.imports.HoursColumns.DAY;
+import static dlsms.feature.imports.HoursColumns.LAST_DAY;
+import static dlsms.feature.imports.HoursColumns.OPENS;
+import static dlsms.feature.imports.HoursColumns.REASON;
+import static dlsms.feature.imports.HoursColumns.WEEKDAY;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
+import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.OpenCells;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.integration.sheet.TimeCells;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A table of opening hours: each row is a time on a weekday or on a date. */
+final class HoursTable {
+
+    static final SheetReader READER = new SheetReader(
+            List.of(SeatTable.BRANCH, SeatTable.AREA, DATE, LAST_DAY, DAY, WEEKDAY, OPENS, CLOSES, REASON),
+            DAY,
+            DATE,
+            WEEKDAY);
+
+    private static final Pattern MAYBE_TIME =
+            Pattern.compile("[0-9]|\\b(?:open|offen|geöffnet)\\b|开放|开馆", Pattern.CASE_INSENSITIVE);
+
+    /** Days of one row. */
+    private static final int PERIOD_DAYS_MAX = 366;
+
+    private final SheetFile.Table table;
+    private final TableRows cells;
+    private final DateCells.Order order;
+    private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
+    private final Map<Integer, PlaceHours> before = new HashMap<>(); // that of the row above a place's first one
+    private Optional<PlaceHours> above = Optional.empty();
+
+    private HoursTable(SheetFile.Table table, TableRows cells) {
+        this.table = table;
+        this.cells = cells;
+        this.order = DateCells.order(table.lines().stream()
+                .flatMap(line -> Stream.of(DATE, DAY, WEEKDAY, LAST_DAY).map(line::cell))
+                .toList());
+    }
+
+    /** By place. What is wrong is said to {@code cells}. */
+    static List<PlaceHours> places(SheetFile.Table table, TableRows cells) {
+        var read = new HoursTable(table, cells);
+        Optional<String> noTimes = read.noTimes();
+        if (noTimes.isPresent()) {
+            cells.problem(noTimes.get());
+            return List.of();
+        }
+        table.lines().forEach(read::take);
+        read.goesOn()
+                .ifPresent(place -> cells.problem(
+                        new SheetFile.Line(place.row(), Map.of(), Map.of()),
+                        SeatTable.BRANCH,
+                        "is this the library of the row above? Write it in each row:"
+                                + " without one, a row is for all libraries"));
+        return List.copyOf(read.places.values());
+    }
+
+    /** Rows without a library that go on with the week of the row above, as those of merged cells do. */
+    private Optional<PlaceHours> goesOn() {
+        return Optional.ofNullable(places.get(Scope.ALL))
+                .filter(all -> !all.week().isEmpty())
+                .filter(all -> before.containsKey(all.row()))
+                .filter(all -> !before.get(all.row()).week().isEmpty()
+                        && Collections.disjoint(
+                                before.get(all.row()).week().keySet(),
+                                all.week().keySet()));
+    }
+
+    private boolean hasTimes() {
+        return table.columns().contains(OPENS.name()) || table.columns().contains(CLOSES.name());
+    }
+
+    /** Without times all days would be closed: that is meant where there are only dates, with reasons. */
+    private Optional<String> noTimes() {
+        if (hasTimes()) {
+            return Optional.empty();
+        }
+        Optional<String> unknown = table.lines().stream()
+                .flatMap(line -> line.others().entrySet().stream())
+                .filter(other -> MAYBE_TIME.matcher(other.getValue()).find())
+                .map(Map.Entry::getKey)
+                .findFirst();
+        boolean hasWeekdays = table.lines().stream().anyMatch(line -> days(line).isEmpty());
+        return unknown.isEmpty() && !hasWeekdays
+                ? Optional.empty()
+                : Optional.of("no column has a title for times of opening, such as opens and closes"
+                        + unknown.map(title -> ". What is '" + title + "'?").orElse(""));
+    }
+
+    /** Of its dates. Empty: it has none. */
+    private static List<String> days(SheetFile.Line line) {
+        return Stream.of(DATE, DAY, WEEKDAY)
+                .map(line::cell)
+                .filter(cell -> !cell.isEmpty() && TimeCells.weekdays(cell).isEmpty())
+                .toList();
+    }
+
+    /** A place that stands in a column that nobody knows: the row would be taken for a wider place. */
+    static Optional<ImportReport.Problem> untitledPlace(SheetFile.Table table, SeatState state) {
+        Set<String> areas = table.columns().contains(SeatTable.AREA.name())
+                ? Set.of()
+                : state.seats().stream().map(seat -> TypedText.key(seat.area())).collect(Collectors.toSet());
+        return table.lines().stream()
+                .flatMap(line -> line.others().entrySet().stream()
+                        .filter(other -> line.cell(SeatTable.BRANCH).isEmpty()
+                                ? state.places().hasBranch(other.getValue())
+                                : areas.contains(TypedText.key(other.getValue())))
+                        .map(other -> new ImportReport.Problem(
+                                line.row(),
+                                other.getKey(),
+                                "'" + other.getValue() + "' is a place, but nobody knows the column '" + other.getKey()
+                                        + "': is it branch or area?")))
+                .findFirst();
+    }
+
+    private void take(SheetFile.Line line) {
+        var scope = new Scope(
+                cells.text(line, SeatTable.BRANCH, TextRule.BRANCH).orElse(""),
+                cells.text(line, SeatTable.AREA, TextRule.AREA).orElse(""));
+        if (scope.branch().isEmpty() && !scope.area().isEmpty()) {
+            cells.problem(line, SeatTable.BRANCH, "an area needs its branch");
+        }
+        Optional<OpenCells.Open> open = open(line);
+        Set<DayOfWeek> weekdays = weekdays(line);
+        Optional<DateCells.Period> period = period(line);
+        String reason = cells.text(line, REASON, TextRule.REASON).orElse("");
+        var key = new Scope(TypedText.key(scope.branch()), TypedText.key(scope.area()));
+        PlaceHours place =
+                places.computeIfAbsent(key, any -> new PlaceHours(line.row(), scope, new TreeMap<>(), new TreeMap<>()));
+        if (place.row() == line.row()) {
+            above.ifPresent(other -> before.put(line.row(), other));
+        }
+        above = Optional.of(place);
+        if (open.isEmpty()) {
+            return;
+        }
+        if (period.isPresent()) {
+            List<LocalDate> dates =
+                    dates(line, period.get(), weekdays, open.get().spans().isEmpty());
+            dates.forEach(date -> add(line, place.special(), date, row(line, dates.size(), open.get(), reason)));
+        } else {
+            weekdays.forEach(day -> add(line, place.week(), day, row(line, weekdays.size(), open.get(), "")));
+        }
+    }
+
+    private static DayRows.Row row(SheetFile.Line line, int days, OpenCells.Open open, String reason) {
+        return new DayRows.Row(line.row(), days, open.spans(), open.isSaid(), reason);
+    }
+
+    private <D> void add(SheetFile.Line line, SortedMap<D, DayRows> days, D day, DayRows.Row row) {
+        DayRows rows = days.computeIfAbsent(day, any -> new DayRows());
+        rows.add(row);
+        rows.contradiction().ifPresent(text -> cells.problem(line, OPENS, text));
+    }
+
+    private Set<DayOfWeek> weekdays(SheetFile.Line line) {
+        return Stream.of(DAY, WEEKDAY, DATE)
+                .flatMap(column -> TimeCells.weekdays(line.cell(column)).stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Empty: the row is for weekdays, or something is wrong. */
+    private Optional<DateCells.Period> period(SheetFile.Line line) {
+        List<String> typed = days(line);
+        if (typed.isEmpty()) {
+            if (weekdays(line).isEmpty() || !line.cell(LAST_DAY).isEmpty()) {
+                cells.problem(line, DAY, "there is no weekday and no date, such as 2026-12-24");
+            }
+            return Optional.empty();
+        }
+        String last = line.cell(LAST_DAY);
+        String text = last.isEmpty() ? typed.getFirst() : typed.getFirst() + " - " + last;
+        Optional<DateCells.Period> period = typed.size() > 1 ? Optional.empty() : DateCells.period(text, order);
+        if (period.isEmpty()) {
+            String wrong = typed.stream()
+                    .filter(cell -> DateCells.period(cell, order).isEmpty())
+                    .findFirst()
+                    .orElse(text);
+            cells.problem(line, DAY, DateCells.problem(wrong));
+        }
+        return period;
+    }
+
+    private List<LocalDate> dates(
+            SheetFile.Line line, DateCells.Period period, Set<DayOfWeek> weekdays, boolean isClosed) {
+        LocalDate first = period.first();
+        if (first.plusDays(PERIOD_DAYS_MAX).isBefore(period.last())) {
+            cells.problem(line, DAY, "a period has at most " + PERIOD_DAYS_MAX + " days");
+            return List.of();
+        }
+        boolean isOneDay = first.equals(period.last());
+        boolean beginsThen = weekdays.contains(first.getDayOfWeek());
+        if (!weekdays.isEmpty() && (isOneDay ? !beginsThen : beginsThen && isClosed && weekdays.size() == 1)) {
+            String name = first.getDayOfWeek().getDisplayName(TextStyle.FULL, Locale.ENGLISH);
+            cells.problem(
+                    line,
+                    DAY,
+                    isOneDay
+                            ? first + " is a " + name
+                            : "is it closed on each day, or on each " + name
+                                    + "? Leave the weekday out, or write the dates");
+            return List.of();
+        }
+        return first.datesUntil(period.last().plusDays(1))
+                .filter(date -> weekdays.isEmpty() || weekdays.contains(date.getDayOfWeek()))
+                .toList();
+    }
+
+    /** Empty: something is wrong. */
+    private Optional<OpenCells.Open> open(SheetFile.Line line) {
+        return switch (OpenCells.read(line.cell(OPENS), line.cell(CLOSES))) {
+            case OpenCells.Unclear(boolean isEnd, String why) -> {
+                cells.problem(line, isEnd ? CLOSES : OPENS, why);
+                yield Optional.empty();
+            }
+            case OpenCells.Open open -> {
+                Optional<String> problem = open.isSaid() ? Optional.empty() : OpenAllTheSame.problem(line);
+                problem.ifPresent(text -> cells.problem(line, OPENS, text));
+                yield problem.isPresent() ? Optional.empty() : Optional.of(open);
+            }
+        };
+    }
+
+    /** All that is set, as rows that can be imported again. */
+    static List<List<String>> rows(List<OpeningHours> all) {
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of(
+                SeatTable.BRANCH.name(),
+                SeatTable.AREA.name(),
+                DAY.name(),
+                OPENS.name(),
+                CLOSES.name(),
+                REASON.name()));
+        for (OpeningHours set : all) {
+            if (!set.hours().week().isEmpty()) {
+                for (DayOfWeek day : DayOfWeek.values()) {
+                    add(
+                            rows,
+                            set.scope(),
+                            day.name(),
+                            new SpecialDay(set.hours().week().getOrDefault(day, List.of()), ""));
+                }
+            }
+            set.hours().special().forEach((date, day) -> add(rows, set.scope(), date.toString(), day));
+        }
+        return rows;
+    }
+
+    private static void add(List<List<String>> rows, Scope scope, String day, SpecialDay open) {
+        if (open.open().isEmpty()) {
+            rows.add(List.of(scope.branch(), scope.area(), day, "closed", "", open.reason()));
+        }
+        open.open()
+                .forEach(span -> rows.add(List.of(
+                        scope.branch(),
+                        scope.area(),
+                        day,
+                        ClockTime.text(span.from()),
+                        ClockTime.text(span.until()),
+                        open.reason())));
+    }
+}

@@ -1,0 +1,149 @@
+package dlsms.feature.imports;
+
+import com.google.api.HttpBody;
+import com.google.protobuf.ByteString;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.ExportRequest;
+import dlsms.wire.v1.ImportProblem;
+import dlsms.wire.v1.ImportReport;
+import dlsms.wire.v1.ImportRequest;
+import dlsms.wire.v1.ImportServiceGrpc;
+import dlsms.wire.v1.ImportedRow;
+import dlsms.wire.v1.NewAccount;
+import dlsms.wire.v1.TableColumn;
+import io.grpc.stub.StreamObserver;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** dlsms.v1.ImportService. */
+public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
+
+    private static final String EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+    private static final String CSV = "text/csv; charset=utf-8";
+
+    private final Imports imports;
+    private final HoursImports hours;
+    private final ReservationImports reservations;
+
+    public ImportApi(Imports imports, HoursImports hours, ReservationImports reservations) {
+        this.imports = imports;
+        this.hours = hours;
+        this.reservations = reservations;
+    }
+
+    @Override
+    public void importUsers(ImportRequest request, StreamObserver<ImportReport> to) {
+        take(Imports.Kind.PEOPLE, request, to);
+    }
+
+    @Override
+    public void exportUsers(ExportRequest request, StreamObserver<HttpBody> to) {
+        export(Imports.Kind.PEOPLE, request, to);
+    }
+
+    @Override
+    public void importSeats(ImportRequest request, StreamObserver<ImportReport> to) {
+        take(Imports.Kind.SEATS, request, to);
+    }
+
+    @Override
+    public void exportSeats(ExportRequest request, StreamObserver<HttpBody> to) {
+        export(Imports.Kind.SEATS, request, to);
+    }
+
+    @Override
+    public void importOpeningHours(ImportRequest request, StreamObserver<ImportReport> to) {
+        Replies.send(
+                to,
+                incoming -> hours.take(
+                        incoming.call(""),
+                        request.getFile().toByteArray(),
+                        request.getEncoding(),
+                        new HoursImports.How(
+                                request.getValidateOnly(),
+                                request.getCancelReservations(),
+                                columns(request.getColumnsList()))),
+                ImportApi::message);
+    }
+
+    @Override
+    public void exportOpeningHours(ExportRequest request, StreamObserver<HttpBody> to) {
+        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        Replies.send(to, incoming -> hours.export(incoming.read(), excel), file -> file(file, excel));
+    }
+
+    @Override
+    public void importReservations(ImportRequest request, StreamObserver<ImportReport> to) {
+        Replies.send(
+                to,
+                incoming -> reservations.take(
+                        incoming.call(""),
+                        request.getFile().toByteArray(),
+                        request.getEncoding(),
+                        request.getValidateOnly()),
+                ImportApi::message);
+    }
+
+    private void take(Imports.Kind kind, ImportRequest request, StreamObserver<ImportReport> to) {
+        Replies.send(
+                to,
+                incoming -> imports.take(
+                        incoming.call(""),
+                        new Imports.Upload(kind, request.getFile().toByteArray(), request.getEncoding()),
+                        request.getValidateOnly()),
+                ImportApi::message);
+    }
+
+    private void export(Imports.Kind kind, ExportRequest request, StreamObserver<HttpBody> to) {
+        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        Replies.send(to, incoming -> imports.export(incoming.read(), kind, excel), file -> file(file, excel));
+    }
+
+    /** A table for a spreadsheet. */
+    public static HttpBody file(byte[] table, boolean excel) {
+        return HttpBody.newBuilder()
+                .setContentType(excel ? EXCEL : CSV)
+                .setData(ByteString.copyFrom(table))
+                .build();
+    }
+
+    private static Map<String, String> columns(List<TableColumn> said) {
+        var columns = new LinkedHashMap<String, String>();
+        said.forEach(each -> columns.put(each.getTitle(), each.getName()));
+        return columns;
+    }
+
+    private static ImportReport message(dlsms.feature.imports.ImportReport report) {
+        var message = ImportReport.newBuilder()
+                .setFormat(report.format())
+                .addAllIgnoredColumns(report.ignored())
+                .setAdded(report.counts().added())
+                .setChanged(report.counts().changed())
+                .setUnchanged(report.counts().unchanged())
+                .setMissing(report.counts().missing())
+                .setProblemCount(report.counts().problems())
+                .setDone(report.done());
+        report.changes()
+                .forEach(each -> message.addRows(ImportedRow.newBuilder()
+                        .setRow(each.row())
+                        .setChange(ImportedRow.Change.valueOf(each.kind().name()))
+                        .setTitle(each.key())
+                        .setDetails(each.what())));
+        report.problems()
+                .forEach(each -> message.addProblems(ImportProblem.newBuilder()
+                        .setRow(each.row())
+                        .setColumn(each.column())
+                        .setText(each.text())));
+        report.codes()
+                .forEach(each -> message.addNewAccounts(NewAccount.newBuilder()
+                        .setStudentId(each.studentId())
+                        .setName(each.name())
+                        .setCode(each.code())));
+        report.columns()
+                .titles()
+                .forEach((title, name) -> message.addColumns(
+                        TableColumn.newBuilder().setTitle(title).setName(name)));
+        return message.addAllKnownColumns(report.columns().known()).build();
+    }
+}

@@ -1,0 +1,34 @@
+package dlsms.feature.imports;
+
+import dlsms.core.seat.value.TypedText;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Names of languages, as student systems write them. */
+final class Languages {
+
+    private static final Map<String, String> CODES = new HashMap<>();
+
+    static {
+        for (String code : Locale.getISOLanguages()) {
+            Locale language = Locale.of(code);
+            Stream.of(Locale.ENGLISH, Locale.GERMAN, Locale.CHINESE, language)
+                    .map(language::getDisplayLanguage)
+                    .forEach(name -> CODES.put(TypedText.key(name), code));
+            CODES.put(TypedText.key(language.getISO3Language()), code);
+        }
+        // What libraries call them: their usual codes, and the names of the written language.
+        Map.of("ger", "de", "chi", "zh", "fre", "fr", "dut", "nl", "Mandarin", "zh", "汉语", "zh", "英文", "en", "德文", "de")
+                .forEach((name, code) -> CODES.put(TypedText.key(name), code));
+    }
+
+    private Languages() {}
+
+    /** The code of a language, such as de for German, deu or de_AT; else the text as it is. */
+    static String code(String text) {
+        String known = CODES.get(TypedText.key(text));
+        return known != null ? known : text.replaceFirst("^([A-Za-z]{2})_.*", "$1");
+    }
+}

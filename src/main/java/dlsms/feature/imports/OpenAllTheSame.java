@@ -1,0 +1,58 @@
+package dlsms.feature.imports;
+
+import dlsms.integration.sheet.OpenCells;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.TimeCells;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds rows without times of opening that are open all the same, because another cell says so. */
+final class OpenAllTheSame {
+
+    private static final Pattern TIME = pattern("[0-9][:.h点][0-9]|[0-9]\\s*(?:uhr|[ap]\\.?m)");
+
+    /** A time of day in a sentence; 24.12. is none. */
+    private static final Pattern CLOCK = pattern("[0-9]:[0-9]{2}|[0-9]\\s*(?:uhr|[ap]\\.?m)\\b|[0-9]点");
+
+    private static final Pattern OPEN = pattern("(?<!not |nicht )\\b(?:open|offen|geöffnet)\\b|(?<!不|未)(?:开放|开馆)");
+
+    private static final Pattern OPEN_TITLE = pattern("open|offen|geöffnet|开放|开馆");
+    private static final Pattern CLOSED_TITLE = pattern("clos|geschlossen|schließ|schliess|闭馆|休馆|关闭");
+
+    private OpenAllTheSame() {}
+
+    private static Pattern pattern(String text) {
+        return Pattern.compile(text, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE | Pattern.UNICODE_CHARACTER_CLASS);
+    }
+
+    /** The problem of a row whose cells for times are empty. Absent: it is closed. */
+    static Optional<String> problem(SheetFile.Line line) {
+        String reason = line.cell(HoursColumns.REASON);
+        Optional<String> why = Optional.of(reason)
+                .filter(text -> OPEN.matcher(text).find() || CLOCK.matcher(text).find());
+        return Stream.concat(
+                        why.stream(),
+                        line.others().entrySet().stream()
+                                .filter(other -> isTime(other.getValue()) || saysOpen(other))
+                                .map(other -> other.getKey() + ": " + other.getValue()))
+                .findFirst()
+                .map(text -> "there is no time, but '" + text + "': write times of opening, or closed");
+    }
+
+    private static boolean isTime(String cell) {
+        return TIME.matcher(cell).find()
+                && (OpenCells.read(cell, "") instanceof OpenCells.Open
+                        || TimeCells.minutes(cell).isPresent());
+    }
+
+    private static boolean saysOpen(Map.Entry<String, String> other) {
+        Optional<Boolean> answer = TableRows.answer(other.getValue());
+        return OPEN.matcher(other.getValue()).find()
+                || answer.filter(yes -> (yes ? OPEN_TITLE : CLOSED_TITLE)
+                                .matcher(other.getKey())
+                                .find())
+                        .isPresent();
+    }
+}

@@ -1,0 +1,268 @@
+package dlsms.feature.imports;
+
+import static dlsms.feature.imports.PeopleColumns.CARD;
+import static dlsms.feature.imports.PeopleColumns.FIRST;
+import static dlsms.feature.imports.PeopleColumns.GROUP;
+import static dlsms.feature.imports.PeopleColumns.ID;
+import static dlsms.feature.imports.PeopleColumns.LAST;
+import static dlsms.feature.imports.PeopleColumns.NAME;
+import static dlsms.feature.imports.PeopleColumns.STATUS;
+
+import dlsms.core.seat.AccountFlag;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.OneTimeCode;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
+import dlsms.integration.auth.OneTimeCodes;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A university's list of people. */
+final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
+
+    private static final SheetReader READER = new SheetReader(PeopleColumns.ALL, ID);
+
+    /** For which codes of new accounts are good: a letter takes its time. */
+    private static final int CODE_DAYS = 120;
+
+    private static final Pattern CHINESE = Pattern.compile("\\p{IsHan}{2,}");
+
+    /** In a title of a column that has no names of people. */
+    private static final Pattern OTHER_NAMES = Pattern.compile(
+            "user|login|course|program|faculty|department|school|college|class|file"
+                    + "|benutzer|kurs|fach|studien|fakult|用户|课|专业|学院|班|院系",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern NAMES = Pattern.compile("name|姓名|名字", Pattern.CASE_INSENSITIVE);
+
+    /** Two words: no ID has a blank in the middle of its letters. */
+    private static final Pattern WORDS = Pattern.compile(".*\\p{L}{2,}[:.,]? .*");
+
+    private static final Pattern COLON = Pattern.compile("[:：=]");
+
+    @Override
+    public SheetReader reader() {
+        return READER;
+    }
+
+    /** Without names, people would be called by their numbers. */
+    @Override
+    public Optional<String> unclear(SheetFile.Table table) {
+        return table.ignored().stream()
+                .filter(title -> Stream.of(NAME, FIRST, LAST)
+                        .noneMatch(column -> table.columns().contains(column.name())))
+                .filter(title -> NAMES.matcher(title).find()
+                        && !OTHER_NAMES.matcher(title).find())
+                .findFirst()
+                .map(title -> "no column has the names of people. If '" + title
+                        + "' has them, title it 'name'; else delete that column");
+    }
+
+    @Override
+    public boolean isNote(SheetFile.Line line) {
+        return RemarkLines.isOne(line, ID)
+                || (WORDS.matcher(line.cell(ID)).matches() || line.cell(ID).isEmpty() && saysMore(line))
+                        && Stream.concat(line.cells().values().stream(), line.others().values().stream())
+                                        .filter(text -> !text.isEmpty())
+                                        .count()
+                                == 1;
+    }
+
+    /** No name has a colon, as in "Students: 2". */
+    private static boolean saysMore(SheetFile.Line line) {
+        return Stream.of(NAME, FIRST, LAST)
+                .anyMatch(column -> COLON.matcher(line.cell(column)).find());
+    }
+
+    @Override
+    public SheetFile.Line repaired(SheetFile.Line line) {
+        SheetFile.Line repaired = line.with(ID, Digits.repaired(line.cell(ID)));
+        for (ProfileField field : ProfileField.values()) {
+            Column column = PeopleColumns.of(field);
+            repaired = repaired.with(column, PeopleColumns.repaired(field, line.cell(column)));
+        }
+        return repaired;
+    }
+
+    @Override
+    public SeatCommand.UserRow row(SheetFile.Line line, TableRows rows) {
+        String id = rows.required(line, ID, TextRule.STUDENT_ID);
+        rows.once(line, ID, id);
+        var change = UserChange.described(name(line, rows), Optional.empty(), Optional.empty());
+        for (ProfileField field : ProfileField.values()) {
+            change = change.with(field, rows.text(line, PeopleColumns.of(field), field::problem));
+        }
+        rows.once(line, CARD, change.texts().getOrDefault(ProfileField.CARD, ""));
+        Optional<String> status = rows.text(line, STATUS, TextRule.GROUP);
+        if (!change.texts().containsKey(ProfileField.GROUP)) {
+            change = change.with(
+                    ProfileField.GROUP,
+                    status.filter(text -> StudentStatus.of(text).isEmpty()));
+        }
+        for (AccountFlag flag : AccountFlag.values()) {
+            change = change.with(flag, rows.answer(line, PeopleColumns.of(flag)));
+        }
+        Optional<Boolean> blocked = change.blocked()
+                .or(() -> status.flatMap(StudentStatus::of)
+                        .filter(StudentStatus.LEFT::equals)
+                        .map(left -> true));
+        return new SeatCommand.UserRow(id, change.blocked(blocked), "");
+    }
+
+    private static Optional<String> name(SheetFile.Line line, TableRows rows) {
+        Optional<String> whole = rows.text(line, NAME, TextRule.NAME);
+        Optional<String> last = rows.text(line, LAST, TextRule.NAME).or(() -> whole);
+        return rows.text(line, FIRST, TextRule.NAME)
+                .map(first -> joined(first, last.orElse("")))
+                .or(() -> last);
+    }
+
+    /** In Chinese the family name comes first, without a blank. */
+    private static String joined(String first, String last) {
+        return CHINESE.matcher(last + first).matches() ? last + first : (first + " " + last).strip();
+    }
+
+    @Override
+    public void compare(List<SheetFile.Line> lines, List<User> known, TableRows rows) {
+        compare(lines, ID, known.stream().map(User::studentId), rows);
+        compare(lines, CARD, known.stream().map(user -> user.standing().card()), rows);
+        List<SheetFile.Line> states = lines.stream()
+                .filter(line -> !line.cell(STATUS).isEmpty() && line.cell(GROUP).isEmpty())
+                .toList();
+        Map<Boolean, List<SheetFile.Line>> byMeaning = states.stream()
+                .collect(Collectors.partitioningBy(
+                        line -> StudentStatus.of(line.cell(STATUS)).isPresent()));
+        if (!byMeaning.get(true).isEmpty()) {
+            String other = byMeaning.get(true).getFirst().cell(STATUS);
+            byMeaning
+                    .get(false)
+                    .forEach(line -> rows.problem(
+                            line,
+                            STATUS,
+                            "'" + line.cell(STATUS) + "' is no group beside '" + other
+                                    + "': delete the column, or write active or withdrawn"));
+        }
+    }
+
+    /** Looks for IDs that a spreadsheet has changed. Those of known people are right, whatever they look like. */
+    private static void compare(List<SheetFile.Line> lines, Column column, Stream<String> known, TableRows rows) {
+        var digits = new Digits(known.filter(text -> !text.isEmpty()).map(TypedText::key));
+        List<SheetFile.Line> unknown = lines.stream()
+                .filter(line -> !line.cell(column).isEmpty() && !digits.isKnown(TypedText.key(line.cell(column))))
+                .toList();
+        boolean areCut =
+                Digits.areCut(unknown.stream().map(line -> line.cell(column)).toList());
+        unknown.forEach(line -> digits.problem(line.cell(column), areCut)
+                .ifPresent(text -> rows.problem(line, column, "'" + line.cell(column) + "' " + text)));
+    }
+
+    @Override
+    public Function<User, String> remarks(List<User> all) {
+        return added -> added.name().equals(added.studentId()) ? "without a name; " : "";
+    }
+
+    @Override
+    public SeatCommand command(List<SeatCommand.UserRow> rows) {
+        return new SeatCommand.ImportUsers(rows, CODE_DAYS);
+    }
+
+    @Override
+    public List<String> keysOf(SeatCommand.UserRow row) {
+        return List.of(TypedText.key(row.studentId()));
+    }
+
+    @Override
+    public List<String> keys(User user) {
+        return List.of(TypedText.key(user.studentId()));
+    }
+
+    @Override
+    public List<User> all(SeatState state) {
+        return List.copyOf(state.users());
+    }
+
+    /** New people get a code. When a request is repeated they get the same one again: its answer may have been lost. */
+    @Override
+    public Prepared<SeatCommand.UserRow> prepare(
+            List<SeatCommand.UserRow> rows, List<User> known, OneTimeCodes codes, String request) {
+        var users = known.stream()
+                .collect(Collectors.toMap(
+                        user -> TypedText.key(user.studentId()), Function.identity(), (one, other) -> one));
+        List<ImportReport.Code> made = new ArrayList<>();
+        List<SeatCommand.UserRow> coded = new ArrayList<>();
+        for (SeatCommand.UserRow row : rows) {
+            Optional<User> user = Optional.ofNullable(users.get(TypedText.key(row.studentId())));
+            String code = codes.code(request, row.studentId());
+            String hash = codes.hash(code, row.studentId());
+            boolean isNew = user.isEmpty();
+            if (isNew || user.get().standing().code().map(OneTimeCode::hash).equals(Optional.of(hash))) {
+                made.add(new ImportReport.Code(
+                        row.studentId(), row.change().name().orElse(row.studentId()), code));
+            }
+            coded.add(isNew ? new SeatCommand.UserRow(row.studentId(), row.change(), hash) : row);
+        }
+        return new Prepared<>(coded, made);
+    }
+
+    /** Staff stand in other lists. */
+    @Override
+    public boolean isMissing(User user) {
+        return !user.staff() && !user.standing().blocked();
+    }
+
+    @Override
+    public boolean counts(User user) {
+        return !user.isNobody();
+    }
+
+    @Override
+    public int max(Policy policy) {
+        return policy.usersMax();
+    }
+
+    @Override
+    public Class<User> type() {
+        return User.class;
+    }
+
+    @Override
+    public String title(User user) {
+        return user.studentId();
+    }
+
+    @Override
+    public List<Cell> cells(User user, Calendars calendars) {
+        AccountStanding standing = user.standing();
+        List<Cell> cells = new ArrayList<>(List.of(
+                new Cell(ID.name(), user.studentId()),
+                new Cell(NAME.name(), user.name()),
+                new Cell(GROUP.name(), standing.group()),
+                new Cell(CARD.name(), standing.card()),
+                cell(standing, AccountFlag.BLOCKED)));
+        ProfileField.ADDED.forEach(field -> cells.add(
+                new Cell(PeopleColumns.of(field).name(), standing.profile().get(field))));
+        AccountFlag.ADDED.forEach(flag -> cells.add(cell(standing, flag)));
+        return List.copyOf(cells);
+    }
+
+    private static Cell cell(AccountStanding standing, AccountFlag flag) {
+        return new Cell(PeopleColumns.of(flag).name(), standing.has(flag) ? "yes" : "no");
+    }
+}

@@ -1,0 +1,79 @@
+package dlsms.feature.imports;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.TextStyle;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** The opening hours of one place in a table. @param row its first one @param week empty: it stays as it is */
+record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, SortedMap<LocalDate, DayRows> special) {
+
+    /** Of one place, in a report. */
+    private static final int DAYS_SHOWN_MAX = 20;
+
+    SeatCommand.SetOpeningHours command(Optional<OpeningHours> before, boolean cancelReservations) {
+        var days = new TreeMap<LocalDate, SpecialDay>();
+        special.forEach((date, rows) -> days.put(date, new SpecialDay(rows.open(), rows.reason())));
+        return new SeatCommand.SetOpeningHours(
+                scope,
+                week.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new SeatCommand.UsualHours(before.flatMap(OpeningHours::zone), openDays())),
+                days,
+                new TreeSet<>(),
+                cancelReservations);
+    }
+
+    /** Days that are absent are closed, but without any the week would be as in the wider place. */
+    private SortedMap<DayOfWeek, List<OpenSpan>> openDays() {
+        var all = new TreeMap<DayOfWeek, List<OpenSpan>>();
+        week.forEach((day, rows) -> all.put(day, rows.open()));
+        var open = new TreeMap<>(all);
+        open.values().removeIf(List::isEmpty);
+        return open.isEmpty() ? all : open;
+    }
+
+    /** Whether it would be closed on all days of a week only because cells are empty. */
+    boolean closesByEmptyCells(Optional<OpeningHours> before) {
+        boolean isClosed = before.map(set -> set.hours().week())
+                .filter(days -> !days.isEmpty() && days.values().stream().allMatch(List::isEmpty))
+                .isPresent();
+        return !isClosed && !week.isEmpty() && week.values().stream().noneMatch(DayRows::isSaid);
+    }
+
+    /** The hours as they were understood, for staff to check. */
+    String text() {
+        List<String> days = new ArrayList<>();
+        if (!week.isEmpty()) {
+            for (DayOfWeek day : DayOfWeek.values()) { // those that the table lacks are closed too
+                List<OpenSpan> open = week.containsKey(day) ? week.get(day).open() : List.of();
+                days.add(day.getDisplayName(TextStyle.SHORT, Locale.ENGLISH) + " " + text(open));
+            }
+        }
+        special.forEach((date, rows) -> days.add(date + " " + text(rows.open())));
+        int more = days.size() - DAYS_SHOWN_MAX;
+        return days.stream().limit(DAYS_SHOWN_MAX).collect(Collectors.joining(", "))
+                + (more > 0 ? ", and " + more + " more" : "");
+    }
+
+    private static String text(List<OpenSpan> open) {
+        return open.isEmpty()
+                ? "closed"
+                : open.stream()
+                        .map(span -> ClockTime.text(span.from()) + "-" + ClockTime.text(span.until()))
+                        .collect(Collectors.joining(" "));
+    }
+}

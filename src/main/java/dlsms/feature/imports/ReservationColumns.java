@@ -1,0 +1,86 @@
+package dlsms.feature.imports;
+
+import dlsms.core.seat.Reservation.Status;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.SheetReader;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The columns of a table of past reservations, with the titles and words that booking systems use. */
+final class ReservationColumns {
+
+    static final Column DATE = column("date", "Day, Booking date, Reservation date, Datum, Tag, 日期, 预约日期");
+
+    static final Column START = column(
+            "start", "Start time, Starts, Starts at, From, From time, Begin, Beginn, Von, Startzeit, Anfang, 开始, 开始时间");
+
+    static final Column END =
+            column("end", "End time, Ends, Ends at, To, To time, Until, Ende, Bis, Endzeit, 结束, 结束时间");
+
+    static final Column STATUS =
+            column("status", "State, Outcome, Booking status, Reservation status, Buchungsstatus, Ergebnis, 状态, 预约状态");
+
+    static final Column CREATED = column(
+            "created",
+            "Created at, Create time, Booked, Booked at, Made, Erstellt, Erstellt am, Gebucht, Gebucht am, 创建时间, 提交时间");
+
+    static final Column CHECKED_IN = column(
+            "checked_in",
+            "Checked in at, Check-in, Check-in time, Arrived, Eingecheckt, Eingecheckt am, Ankunft, 签到时间");
+
+    static final SheetReader READER = new SheetReader(
+            List.of(
+                    PeopleColumns.ID,
+                    SeatTable.BRANCH,
+                    SeatTable.AREA,
+                    SeatTable.LABEL,
+                    SeatTable.NUMBER,
+                    DATE,
+                    START,
+                    END,
+                    STATUS,
+                    CREATED,
+                    CHECKED_IN),
+            START);
+
+    private static final Pattern MARKS = Pattern.compile("[^\\p{L}]");
+    private static final Map<String, Status> STATUSES = new HashMap<>();
+
+    static {
+        // A reservation that is over and still "checked in" was used. One that is still "confirmed" leaves it open.
+        words(Status.COMPLETED, "completed, complete, used, attended, finished, ended, done, checked in, checked out");
+        words(Status.COMPLETED, "abgeschlossen, beendet, genutzt, wahrgenommen, erschienen, eingecheckt, ausgecheckt");
+        words(Status.COMPLETED, "已完成, 完成, 已结束, 已使用, 已签到, 已签退, 已履约");
+        words(Status.NO_SHOW, "no-show, missed, absent, not attended, nicht erschienen, nicht wahrgenommen, verfallen");
+        words(Status.NO_SHOW, "未到, 未签到, 爽约, 违约, 已违约");
+        words(Status.CANCELLED, "cancelled, canceled, cancelled by user, cancelled by admin, cancelled by staff");
+        words(Status.CANCELLED, "storniert, abgesagt, 已取消, 取消");
+    }
+
+    private ReservationColumns() {}
+
+    private static Column column(String name, String titles) {
+        return Column.of(name, titles.split(", "));
+    }
+
+    private static void words(Status status, String words) {
+        Stream.of(words.split(", ")).forEach(word -> STATUSES.put(key(word), status));
+    }
+
+    /** Empty if the text names no status of a reservation that is over. */
+    static Optional<Status> status(String text) {
+        return Optional.ofNullable(STATUSES.get(key(text)));
+    }
+
+    private static String key(String word) {
+        return MARKS.matcher(Normalizer.normalize(word, Normalizer.Form.NFKC))
+                .replaceAll("")
+                .toLowerCase(Locale.ROOT);
+    }
+}

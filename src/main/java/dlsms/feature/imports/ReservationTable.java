@@ -1,0 +1,194 @@
+package dlsms.feature.imports;
+
+import static dlsms.feature.imports.ReservationColumns.CHECKED_IN;
+import static dlsms.feature.imports.ReservationColumns.CREATED;
+import static dlsms.feature.imports.ReservationColumns.DATE;
+import static dlsms.feature.imports.ReservationColumns.END;
+import static dlsms.feature.imports.ReservationColumns.START;
+import static dlsms.feature.imports.ReservationColumns.STATUS;
+
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.ImportReservations.Row;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.value.Slot;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.DateCells;
+import dlsms.integration.sheet.MomentCells;
+import dlsms.integration.sheet.MomentCells.Moment;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Reads the rows of a table of past reservations. One thread. */
+final class ReservationTable {
+
+    private static final int NOON_MINUTES = 720;
+    private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
+
+    /** Databases write these where a value is missing. */
+    private static final Set<String> NOTHING = Set.of("", "-", "–", "—", "null", "n/a", "na", "none", "\\n");
+
+    private final MomentCells moments;
+    private final KnownNames names;
+    private final Calendars calendars;
+    private final Instant now;
+    private final TableRows cells;
+
+    /** A row that has no problem of its own. @param row its number as in a spreadsheet */
+    record Entry(int row, Row wanted, User user, Seat seat, ZoneId zone) {
+
+        String title() {
+            return user.studentId() + " at " + new SeatTable().title(seat);
+        }
+
+        String details() {
+            return text(wanted.slot()) + ", "
+                    + wanted.status().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+
+        /** Writes a period in the seat's local time. */
+        String text(Slot slot) {
+            return (slot.start().atZone(zone).toLocalDateTime() + " to "
+                            + slot.end().atZone(zone).toLocalDateTime())
+                    .replace('T', ' ');
+        }
+    }
+
+    ReservationTable(SheetFile.Table table, KnownNames names, Calendars calendars, Instant now, TableRows cells) {
+        this.moments = new MomentCells(table.lines().stream()
+                .flatMap(
+                        line -> Stream.of(DATE, START, END, CREATED, CHECKED_IN).map(line::cell))
+                .toList());
+        this.names = names;
+        this.calendars = calendars;
+        this.now = now;
+        this.cells = cells;
+    }
+
+    /** Says which columns the table lacks. Empty if it has all that it needs. */
+    static Optional<String> lacking(SheetFile.Table table) {
+        Column seat = table.columns().contains(SeatTable.NUMBER.name()) ? SeatTable.NUMBER : SeatTable.LABEL;
+        List<String> lacking = Stream.of(PeopleColumns.ID, seat, END, STATUS)
+                .map(Column::name)
+                .filter(name -> !table.columns().contains(name))
+                .toList();
+        return Optional.of("no column has the title '" + String.join("' or '", lacking) + "'")
+                .filter(any -> !lacking.isEmpty());
+    }
+
+    /** Whether the line is about the table, such as a total. */
+    static boolean isNote(SheetFile.Line line) {
+        return line.cell(END).isEmpty() && RemarkLines.isOne(line, PeopleColumns.ID);
+    }
+
+    /** Empty if the row has a problem, which is reported. */
+    Optional<Entry> read(SheetFile.Line line) {
+        int problems = cells.problems().size();
+        Optional<User> user = names.user(line);
+        Optional<Seat> seat = names.seat(line);
+        Optional<Status> status = ReservationColumns.status(line.cell(STATUS));
+        if (status.isEmpty()) {
+            cells.problem(line, STATUS, "'" + line.cell(STATUS) + "' is none of completed, no-show and cancelled");
+        }
+        if (seat.isEmpty()) {
+            return Optional.empty(); // without the seat there is no time zone
+        }
+        // The state's table of the zone begins only last year.
+        ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
+        return slot(line, zone)
+                .flatMap(slot -> {
+                    Instant created = during(line, CREATED, slot, zone).orElse(slot.start());
+                    Optional<Instant> came = during(line, CHECKED_IN, slot, zone);
+                    if (came.isPresent() && status.equals(Optional.of(Status.NO_SHOW))) {
+                        cells.problem(line, CHECKED_IN, "a no-show can't have a check-in");
+                    }
+                    return user.flatMap(who -> status.map(how -> new Entry(
+                            line.row(),
+                            new Row(who.id(), seat.get().id(), slot, how, created, came),
+                            who,
+                            seat.get(),
+                            zone)));
+                })
+                .filter(any -> cells.problems().size() == problems);
+    }
+
+    private Optional<Slot> slot(SheetFile.Line line, ZoneId zone) {
+        Optional<Moment> start = moment(line, START);
+        Optional<Moment> end = moment(line, END);
+        Optional<LocalDate> day = start.flatMap(from -> from.date().or(() -> day(line)));
+        if (day.isEmpty() || end.isEmpty()) {
+            return Optional.empty();
+        }
+        // 22:00 to 02:00 goes through the night, but 9:00 to 5:00 may mean the afternoon.
+        int until = end.get().minutes();
+        boolean isNextDay =
+                until < start.get().minutes() && (until == 0 || start.get().minutes() >= NOON_MINUTES);
+        var slot =
+                new Slot(start.get().at(day.get(), zone), end.get().at(day.get().plusDays(isNextDay ? 1 : 0), zone));
+        Optional<String> problem = problem(slot);
+        problem.ifPresent(text -> cells.problem(line, END, "'" + line.cell(END) + "' " + text));
+        return problem.isEmpty() ? Optional.of(slot) : Optional.empty();
+    }
+
+    private Optional<String> problem(Slot slot) {
+        if (!slot.length().isPositive()) {
+            return Optional.of("is not after the start");
+        }
+        if (slot.length().compareTo(LONGEST) > 0) {
+            return Optional.of("is more than " + LONGEST.toHours() + " hours after the start");
+        }
+        if (slot.start().isBefore(Instant.EPOCH)) {
+            return Optional.of("lies before 1970");
+        }
+        return Optional.of("is not over yet: only past reservations can be imported")
+                .filter(any -> slot.end().isAfter(now));
+    }
+
+    private Optional<LocalDate> day(SheetFile.Line line) {
+        String cell = line.cell(DATE);
+        Optional<LocalDate> day = moments.date(cell);
+        if (cell.isEmpty()) {
+            cells.problem(line, START, "'" + line.cell(START) + "' has no date: write it like 2026-12-24 08:00");
+        } else if (day.isEmpty()) {
+            cells.problem(line, DATE, unreadable(cell, "date", "2026-12-24"));
+        }
+        return day;
+    }
+
+    /** Reads an optional moment that can't be after the end. A time of day alone belongs to the day of the start. */
+    private Optional<Instant> during(SheetFile.Line line, Column column, Slot slot, ZoneId zone) {
+        if (NOTHING.contains(line.cell(column).toLowerCase(Locale.ROOT))) {
+            return Optional.empty();
+        }
+        Optional<Instant> found = moment(line, column)
+                .map(moment -> moment.at(slot.start().atZone(zone).toLocalDate(), zone));
+        if (found.filter(slot.end()::isBefore).isPresent()) {
+            cells.problem(line, column, "'" + line.cell(column) + "' is after the end");
+        }
+        return found;
+    }
+
+    private Optional<Moment> moment(SheetFile.Line line, Column column) {
+        Optional<Moment> moment = moments.moment(line.cell(column));
+        if (moment.isEmpty()) {
+            cells.problem(line, column, unreadable(line.cell(column), "time", "2026-12-24 08:00"));
+        }
+        return moment;
+    }
+
+    private static String unreadable(String cell, String kind, String example) {
+        String why = DateCells.isAmbiguous(cell.split(" ")[0]) ? "can be two dates" : "is no " + kind;
+        return "'" + cell + "' " + why + ": write it like " + example;
+    }
+}

@@ -1,0 +1,371 @@
+package dlsms.feature.imports;
+
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.SeatText;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.RemarkLines;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A list of seats. */
+final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
+
+    static final Column BRANCH = Column.of(
+            "branch", "Library", "Location", "Bibliothek", "Zweigstelle", "Standort", "Zweigbibliothek", "图书馆", "分馆");
+    static final Column AREA = Column.of("area", "Zone", "Room", "Bereich", "Raum", "Lesesaal", "区域", "阅览室");
+    static final Column LABEL =
+            Column.of("label", "Seat", "Seat label", "Desk", "Platz", "Sitzplatz", "Beschriftung", "座位", "座位号");
+    static final Column NUMBER = Column.of("number", "Seat number", "Nummer", "Platznummer", "编号");
+    private static final Column POWER = Column.of("power", "Socket", "Strom", "Steckdose", "电源", "插座");
+    private static final Column MONITOR = Column.of("monitor", "Screen", "Bildschirm", "显示器");
+    private static final Column CLOSED = Column.of("closed", "Maintenance", "Gesperrt", "Geschlossen", "关闭");
+
+    private static final Column CLOSED_FROM =
+            Column.of("closed_from", "Closed from", "Gesperrt ab", "Gesperrt von", "关闭开始");
+    private static final Column CLOSED_UNTIL = Column.of("closed_until", "Closed until", "Gesperrt bis", "关闭结束");
+    private static final Column CLOSED_REASON =
+            Column.of("closed_reason", "Reason", "Reason for closing", "Grund", "Sperrgrund", "原因");
+    private static final Column RETIRED = Column.of("retired", "Removed", "Ausgemustert", "Entfernt", "停用");
+    private static final Column X = Column.of("plan_x", "x", "Plan x");
+    private static final Column Y = Column.of("plan_y", "y", "Plan y");
+    private static final SortedMap<SeatFeature, Column> FEATURES = new TreeMap<>(Map.of(
+            SeatFeature.WINDOW,
+            Column.of("window", "Fenster", "Fensterplatz", "靠窗"),
+            SeatFeature.QUIET,
+            Column.of("quiet", "Silent", "Ruhig", "Still", "安静"),
+            SeatFeature.ACCESSIBLE,
+            Column.of("accessible", "Wheelchair", "Barrierefrei", "Rollstuhl", "无障碍"),
+            SeatFeature.STANDING,
+            Column.of("standing", "Stehplatz", "Höhenverstellbar", "站立"),
+            SeatFeature.GROUP_ROOM,
+            Column.of("group_room", "Group room", "Gruppenraum", "研讨室")));
+
+    private static final SortedMap<SeatQuantity, Column> QUANTITIES = new TreeMap<>(
+            Map.of(SeatQuantity.PEOPLE, Column.of("people", "Places", "Persons", "Personen", "Plätze", "人数")));
+
+    private static final SortedMap<SeatText, Column> TEXTS =
+            new TreeMap<>(Map.of(SeatText.NOTE, Column.of("note", "Seat note", "Hinweis", "座位说明")));
+
+    private static final SheetReader READER = new SheetReader(
+            Stream.of(
+                            Stream.of(BRANCH, AREA, LABEL, NUMBER, POWER, MONITOR, CLOSED, RETIRED),
+                            QUANTITIES.values().stream(),
+                            Stream.of(X, Y, CLOSED_FROM, CLOSED_UNTIL, CLOSED_REASON),
+                            features(Level.ONE).values().stream(),
+                            TEXTS.values().stream(),
+                            features(Level.TWO).values().stream())
+                    .flatMap(columns -> columns)
+                    .toList(),
+            BRANCH);
+
+    private static final List<Column> NUMERIC =
+            Stream.concat(Stream.of(NUMBER, X, Y), QUANTITIES.values().stream()).toList();
+
+    private static final Pattern DIGITS = Pattern.compile("[1-9][0-9]{0,8}");
+
+    @Override
+    public SheetReader reader() {
+        return READER;
+    }
+
+    @Override
+    public boolean isNote(SheetFile.Line line) {
+        return RemarkLines.isOne(line, BRANCH);
+    }
+
+    @Override
+    public SheetFile.Line repaired(SheetFile.Line line) {
+        SheetFile.Line repaired = line;
+        for (Column column : NUMERIC) {
+            repaired = repaired.with(column, Digits.repairedNumber(line.cell(column)));
+        }
+        return repaired;
+    }
+
+    @Override
+    public SeatCommand.SeatRow row(SheetFile.Line line, TableRows rows) {
+        String branch = rows.required(line, BRANCH, TextRule.BRANCH);
+        String area = rows.required(line, AREA, TextRule.AREA);
+        Optional<String> label = rows.text(line, LABEL, TextRule.LABEL);
+        String number = line.cell(NUMBER);
+        boolean isNumber = DIGITS.matcher(number).matches();
+        if (!number.isEmpty() && !isNumber) {
+            rows.problem(line, NUMBER, "'" + number + "' is no seat's number");
+        }
+        if (number.isEmpty() && label.isEmpty()) {
+            rows.problem(line, LABEL, "a seat needs a label, for it is found by it the next time");
+        }
+        rows.once(line, NUMBER, number);
+        Optional<Boolean> retired = rows.answer(line, RETIRED);
+        if (!retired.orElse(false)) { // several that are gone may have had one label
+            rows.once(line, LABEL, label.map(text -> place(branch, area, text)).orElse(""));
+        }
+        var change = new SeatChange(
+                label,
+                rows.answer(line, POWER),
+                rows.answer(line, MONITOR),
+                rows.answer(line, CLOSED),
+                features(line, rows),
+                quantities(line, rows),
+                closing(line, new Scope(branch, area), rows),
+                position(line, rows),
+                retired,
+                Optional.empty(),
+                texts(line, rows));
+        return new SeatCommand.SeatRow(
+                Optional.of(number)
+                        .filter(any -> isNumber)
+                        .map(Integer::valueOf)
+                        .map(SeatId::new),
+                branch,
+                area,
+                change);
+    }
+
+    private static SortedMap<SeatFeature, Boolean> features(SheetFile.Line line, TableRows rows) {
+        SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
+        FEATURES.forEach(
+                (feature, column) -> rows.answer(line, column).ifPresent(answer -> features.put(feature, answer)));
+        return features;
+    }
+
+    private static SortedMap<SeatQuantity, Integer> quantities(SheetFile.Line line, TableRows rows) {
+        SortedMap<SeatQuantity, Integer> quantities = new TreeMap<>();
+        QUANTITIES.forEach((field, column) ->
+                whole(line, column, field.max(), rows).ifPresent(value -> quantities.put(field, value)));
+        return quantities;
+    }
+
+    private static SortedMap<SeatText, String> texts(SheetFile.Line line, TableRows rows) {
+        SortedMap<SeatText, String> texts = new TreeMap<>();
+        TEXTS.forEach(
+                (field, column) -> rows.text(line, column, field.rule()).ifPresent(text -> texts.put(field, text)));
+        return texts;
+    }
+
+    private static Optional<SeatDetails.Position> position(SheetFile.Line line, TableRows rows) {
+        Optional<Integer> x = whole(line, X, SeatDetails.Position.MAX, rows);
+        Optional<Integer> y = whole(line, Y, SeatDetails.Position.MAX, rows);
+        if (line.cell(X).isEmpty() != line.cell(Y).isEmpty()) {
+            rows.problem(
+                    line, x.isEmpty() ? X : Y, "a position on the plan needs both " + X.name() + " and " + Y.name());
+        }
+        return x.flatMap(left -> y.map(top -> new SeatDetails.Position(left, top)));
+    }
+
+    private static Optional<SeatDetails.Closing> closing(SheetFile.Line line, Scope place, TableRows rows) {
+        Optional<Instant> from = rows.moment(line, CLOSED_FROM, place, false);
+        Optional<Instant> until = rows.moment(line, CLOSED_UNTIL, place, true);
+        Optional<String> reason = rows.text(line, CLOSED_REASON, TextRule.REASON);
+        if (line.cell(CLOSED_FROM).isEmpty() != line.cell(CLOSED_UNTIL).isEmpty()) {
+            rows.problem(
+                    line,
+                    from.isEmpty() ? CLOSED_FROM : CLOSED_UNTIL,
+                    "closing for a time needs both " + CLOSED_FROM.name() + " and " + CLOSED_UNTIL.name());
+        }
+        Optional<Slot> slot = from.flatMap(begin -> until.map(end -> new Slot(begin, end)));
+        if (slot.filter(each -> !each.length().isPositive()).isPresent()) {
+            rows.problem(line, CLOSED_UNTIL, "'" + line.cell(CLOSED_UNTIL) + "' is not after the begin");
+        }
+        return slot.map(closed -> new SeatDetails.Closing(closed, reason.orElse("")));
+    }
+
+    private static Optional<Integer> whole(SheetFile.Line line, Column column, int max, TableRows rows) {
+        String cell = line.cell(column);
+        if (cell.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean fits = DIGITS.matcher(cell).matches() && Integer.parseInt(cell) <= max;
+        if (!fits) {
+            rows.problem(line, column, "'" + cell + "' is not 1 to " + max);
+        }
+        return fits ? Optional.of(Integer.valueOf(cell)) : Optional.empty();
+    }
+
+    private static String place(String branch, String area, String label) {
+        return String.join("\n", TypedText.key(branch), TypedText.key(area), TypedText.key(label));
+    }
+
+    /** Seats stay where they stand. */
+    @Override
+    public void compare(List<SheetFile.Line> lines, List<Seat> known, TableRows rows) {
+        var byNumber = known.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
+        Map<String, List<Seat>> byPlace =
+                known.stream().collect(Collectors.groupingBy(seat -> place(seat.branch(), seat.area(), "")));
+        Map<String, Digits> labels = new HashMap<>();
+        for (SheetFile.Line line : lines) {
+            String label = line.cell(LABEL);
+            Digits there = labels.computeIfAbsent(
+                    place(line.cell(BRANCH), line.cell(AREA), ""),
+                    place -> new Digits(
+                            byPlace.getOrDefault(place, List.of()).stream().map(seat -> TypedText.key(seat.label()))));
+            if (!there.isKnown(TypedText.key(label))) {
+                there.problem(label).ifPresent(text -> rows.problem(line, LABEL, "'" + label + "' " + text));
+            }
+            Seat seat = byNumber.get(line.cell(NUMBER));
+            if (seat != null
+                    && !(TypedText.same(seat.branch(), line.cell(BRANCH))
+                            && TypedText.same(seat.area(), line.cell(AREA)))) {
+                rows.problem(
+                        line, NUMBER, "seat " + seat.number() + " stands in " + seat.branch() + ", " + seat.area());
+            }
+        }
+    }
+
+    /** A list of one library says nothing of the others. */
+    @Override
+    public Predicate<Seat> speaksOf(List<SeatCommand.SeatRow> rows) {
+        Set<String> branches =
+                rows.stream().map(row -> TypedText.key(row.branch())).collect(Collectors.toSet());
+        return seat -> branches.contains(TypedText.key(seat.branch()));
+    }
+
+    /** Asks about new places, because a mistyped name would make one. */
+    @Override
+    public Function<Seat, String> remarks(List<Seat> all) {
+        Set<String> branches = all.stream().map(Seat::branch).collect(Collectors.toSet());
+        Set<String> areas =
+                all.stream().map(seat -> seat.branch() + "\n" + seat.area()).collect(Collectors.toSet());
+        return added -> !branches.contains(added.branch())
+                ? "a new library; "
+                : areas.contains(added.branch() + "\n" + added.area()) ? "" : "a new area; ";
+    }
+
+    @Override
+    public SeatCommand command(List<SeatCommand.SeatRow> rows) {
+        return new SeatCommand.ImportSeats(rows);
+    }
+
+    @Override
+    public List<String> keysOf(SeatCommand.SeatRow row) {
+        List<String> keys =
+                keys(row.seat(), row.branch(), row.area(), row.change().label().orElse(""));
+        return row.change().retired().orElse(false)
+                ? Stream.concat(keys.stream(), keys.stream().map(SeatTable::gone))
+                        .toList()
+                : keys;
+    }
+
+    @Override
+    public List<String> keys(Seat seat) {
+        List<String> keys = keys(Optional.of(seat.id()), seat.branch(), seat.area(), seat.label());
+        return seat.details().retired() ? keys.stream().map(SeatTable::gone).toList() : keys;
+    }
+
+    /** Another seat may have the label of one that is gone. */
+    private static String gone(String key) {
+        return DIGITS.matcher(key).matches() ? key : key + "\nretired";
+    }
+
+    private static List<String> keys(Optional<SeatId> number, String branch, String area, String label) {
+        return Stream.concat(
+                        number.map(SeatId::toString).stream(),
+                        Stream.of(label).filter(text -> !text.isEmpty()).map(text -> place(branch, area, text)))
+                .toList();
+    }
+
+    @Override
+    public List<Seat> all(SeatState state) {
+        return List.copyOf(state.seats());
+    }
+
+    @Override
+    public boolean isMissing(Seat seat) {
+        return !seat.maintenance();
+    }
+
+    @Override
+    public boolean counts(Seat seat) {
+        return !seat.details().retired();
+    }
+
+    @Override
+    public int max(Policy policy) {
+        return policy.seatsMax();
+    }
+
+    @Override
+    public Class<Seat> type() {
+        return Seat.class;
+    }
+
+    @Override
+    public String title(Seat seat) {
+        return seat.branch() + ", " + seat.area() + ", "
+                + (seat.label().isEmpty() ? "number " + seat.number() : seat.label());
+    }
+
+    @Override
+    public List<Cell> cells(Seat seat, Calendars calendars) {
+        var cells = new ArrayList<>(List.of(
+                new Cell(NUMBER.name(), Integer.toString(seat.number())),
+                new Cell(BRANCH.name(), seat.branch()),
+                new Cell(AREA.name(), seat.area()),
+                new Cell(LABEL.name(), seat.label()),
+                new Cell(POWER.name(), seat.power() ? "yes" : "no"),
+                new Cell(MONITOR.name(), seat.monitor() ? "yes" : "no"),
+                new Cell(CLOSED.name(), seat.maintenance() ? "yes" : "no"),
+                new Cell(RETIRED.name(), seat.details().retired() ? "yes" : "no")));
+        QUANTITIES.forEach((field, column) -> cells.add(
+                new Cell(column.name(), Integer.toString(seat.details().quantity(field)))));
+        Optional<SeatDetails.Position> position = seat.details().position();
+        cells.add(
+                new Cell(X.name(), position.map(at -> Integer.toString(at.x())).orElse("")));
+        cells.add(
+                new Cell(Y.name(), position.map(at -> Integer.toString(at.y())).orElse("")));
+        Optional<SeatDetails.Closing> closing = seat.details().closing();
+        Function<Instant, String> local =
+                moment -> calendars.at(seat).local(moment).toString().replace('T', ' ');
+        cells.add(new Cell(
+                CLOSED_FROM.name(),
+                closing.map(each -> local.apply(each.slot().start())).orElse("")));
+        cells.add(new Cell(
+                CLOSED_UNTIL.name(),
+                closing.map(each -> local.apply(each.slot().end())).orElse("")));
+        cells.add(new Cell(
+                CLOSED_REASON.name(), closing.map(SeatDetails.Closing::reason).orElse("")));
+        BiConsumer<SeatFeature, Column> addFeature = (feature, column) ->
+                cells.add(new Cell(column.name(), seat.details().features().contains(feature) ? "yes" : "no"));
+        features(Level.ONE).forEach(addFeature);
+        TEXTS.forEach((field, column) ->
+                cells.add(new Cell(column.name(), seat.details().texts().getOrDefault(field, ""))));
+        features(Level.TWO).forEach(addFeature);
+        return cells;
+    }
+
+    /** The features that came with a level. Programs that count columns expect newer ones at the end. */
+    private static SortedMap<SeatFeature, Column> features(Level since) {
+        var some = new TreeMap<>(FEATURES);
+        some.keySet().removeIf(feature -> feature.since() != since);
+        return some;
+    }
+}

@@ -1,0 +1,132 @@
+package dlsms.feature.imports;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.TimeCells;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Reads the cells of a table, and remembers what is wrong with them. One thread. */
+final class TableRows {
+
+    private static final Set<String> YES = Set.of(
+            "yes", "y", "true", "t", "1", "x", "on", "ja", "j", "wahr", "w", "an", "是", "有", "真", "对", "√", "✓", "✔",
+            "☑");
+
+    private static final Set<String> NO = Set.of(
+            "no", "n", "false", "f", "0", "off", "none", "nein", "falsch", "aus", "否", "无", "没有", "假", "错", "×", "✗",
+            "✘", "☐", "-", "–", "—");
+
+    /** Unicode's replacement character, which marks bytes that could not be decoded. */
+    private static final char BROKEN = '\ufffd';
+
+    private final List<ImportReport.Problem> problems = new ArrayList<>();
+    private final Map<String, Integer> seen = new HashMap<>();
+
+    private final Calendars calendars;
+
+    /** @param calendars say which time zone a place has */
+    TableRows(Calendars calendars) {
+        this.calendars = calendars;
+    }
+
+    List<ImportReport.Problem> problems() {
+        return problems;
+    }
+
+    void problem(SheetFile.Line line, Column column, String text) {
+        problems.add(new ImportReport.Problem(line.row(), column.name(), text));
+    }
+
+    /** Reports a problem of the whole table. */
+    void problem(String text) {
+        problems.add(new ImportReport.Problem(0, "", text));
+    }
+
+    /** Returns empty if the cell is blank. */
+    Optional<String> text(SheetFile.Line line, Column column, TextRule rule) {
+        return text(line, column, rule::problem);
+    }
+
+    /** @param problemOf why a text can't be taken */
+    Optional<String> text(SheetFile.Line line, Column column, Function<String, Optional<String>> problemOf) {
+        return Optional.of(checked(line, column, problemOf.apply(line.cell(column))))
+                .filter(cell -> !cell.isEmpty());
+    }
+
+    /** Never empty, except where that was found to be a problem. */
+    String required(SheetFile.Line line, Column column, TextRule rule) {
+        return checked(line, column, rule.problemIfRequired(line.cell(column)));
+    }
+
+    private String checked(SheetFile.Line line, Column column, Optional<String> problem) {
+        String cell = line.cell(column);
+        problem.or(() -> cell.indexOf(BROKEN) < 0
+                        ? Optional.empty()
+                        : Optional.of("'" + cell + "' has a letter that can't be read: save the file once more"))
+                .ifPresent(text -> problem(line, column, text));
+        return cell;
+    }
+
+    Optional<Boolean> answer(SheetFile.Line line, Column column) {
+        if (line.cell(column).isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Boolean> answer = answer(line.cell(column));
+        if (answer.isEmpty()) {
+            problem(line, column, "'" + line.cell(column) + "' is neither yes nor no");
+        }
+        return answer;
+    }
+
+    /** Whether a text says yes or no. Absent: neither. */
+    static Optional<Boolean> answer(String cell) {
+        String answer = TypedText.clean(cell).toLowerCase(Locale.ROOT);
+        return YES.contains(answer) || NO.contains(answer) ? Optional.of(YES.contains(answer)) : Optional.empty();
+    }
+
+    /** A time by the place's clocks. @param isEnd a date alone is the end of that day, not its start */
+    Optional<Instant> moment(SheetFile.Line line, Column column, Scope typed, boolean isEnd) {
+        String cell = line.cell(column);
+        Optional<Instant> moment = TimeCells.dateTime(cell, isEnd).map(zone(typed)::instant);
+        if (moment.isEmpty() && !cell.isEmpty()) {
+            problem(line, column, "'" + cell + "' is no time, such as 2026-12-24 08:00");
+        }
+        return moment;
+    }
+
+    private ZoneOffsets zone(Scope typed) {
+        return calendars.all().stream()
+                .map(OpeningHours::scope)
+                .filter(place ->
+                        TypedText.same(place.branch(), typed.branch()) && TypedText.same(place.area(), typed.area()))
+                .findFirst()
+                .map(calendars::at)
+                .orElseGet(() ->
+                        typed.area().isEmpty() ? calendars.at(typed) : calendars.at(new Scope(typed.branch(), "")))
+                .zone();
+    }
+
+    /** Reports a key that an earlier row has too. Empty keys are ignored. */
+    void once(SheetFile.Line line, Column column, String key) {
+        if (!key.isEmpty()) {
+            Integer before = seen.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
+            if (before != null) {
+                problem(line, column, "'" + line.cell(column) + "' stands in row " + before + " already");
+            }
+        }
+    }
+}

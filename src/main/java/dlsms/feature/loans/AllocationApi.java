@@ -1,0 +1,202 @@
+package dlsms.feature.loans;
+
+import dlsms.core.seat.command.AllocationCommand;
+import dlsms.feature.account.Accounts;
+import dlsms.service.Result;
+import dlsms.service.grpc.CallContext;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.IdentityCache;
+import dlsms.service.grpc.Page;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AcceptPlaceRequest;
+import dlsms.wire.v1.Allocation;
+import dlsms.wire.v1.AllocationServiceGrpc;
+import dlsms.wire.v1.Application;
+import dlsms.wire.v1.ApplyRequest;
+import dlsms.wire.v1.CancelAllocationRequest;
+import dlsms.wire.v1.CreateAllocationRequest;
+import dlsms.wire.v1.Draw;
+import dlsms.wire.v1.EnterNumberRequest;
+import dlsms.wire.v1.GetAllocationRequest;
+import dlsms.wire.v1.ListAllocationsRequest;
+import dlsms.wire.v1.ListAllocationsResponse;
+import dlsms.wire.v1.ListApplicationsRequest;
+import dlsms.wire.v1.ListApplicationsResponse;
+import dlsms.wire.v1.ListUserApplicationsRequest;
+import dlsms.wire.v1.NumberEntries;
+import dlsms.wire.v1.RemoveTicketRequest;
+import dlsms.wire.v1.TakePlaceOutRequest;
+import dlsms.wire.v1.WithdrawRequest;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** dlsms.v1.AllocationService. */
+public final class AllocationApi extends AllocationServiceGrpc.AllocationServiceImplBase {
+
+    private final Allocations allocations;
+    private final Accounts accounts;
+    private final IdentityCache<DrawRecords.Draw, Draw> draws =
+            new IdentityCache<>(DrawRecords.KEPT_MAX, AllocationMessages::of);
+
+    public AllocationApi(Allocations allocations, Accounts accounts) {
+        this.allocations = allocations;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public void createAllocation(CreateAllocationRequest request, StreamObserver<Allocation> to) {
+        send(
+                to,
+                incoming -> TermsMessages.read(request.getTerms(), request.getPlaceIdsList())
+                        .then(terms ->
+                                allocations.announce(incoming.call(""), terms, request.getCancelReservations())));
+    }
+
+    private static void send(
+            StreamObserver<Allocation> to, Function<CallContext, CompletableFuture<Result<AllocationView>>> useCase) {
+        Replies.sendSized(to, useCase, view -> view.places().size(), AllocationMessages::of);
+    }
+
+    @Override
+    public void listAllocations(ListAllocationsRequest request, StreamObserver<ListAllocationsResponse> to) {
+        Replies.sendList(
+                to,
+                incoming -> allocations.list(incoming.read()),
+                all -> ListAllocationsResponse.newBuilder()
+                        .addAllAllocations(
+                                all.stream().map(AllocationMessages::of).toList())
+                        .build());
+    }
+
+    @Override
+    public void getAllocation(GetAllocationRequest request, StreamObserver<Allocation> to) {
+        send(to, incoming -> allocations.get(incoming.read(), request.getAllocationId()));
+    }
+
+    @Override
+    public void getDraw(GetAllocationRequest request, StreamObserver<Draw> to) {
+        Replies.sendSized(
+                to,
+                incoming -> allocations.draw(incoming.read(), request.getAllocationId()),
+                draw -> draw.tickets().size() + draw.view().places().size(),
+                draws::of);
+    }
+
+    @Override
+    public void apply(ApplyRequest request, StreamObserver<Application> to) {
+        Replies.send(
+                to,
+                incoming -> allocations.apply(
+                        incoming.call(""), request.getAllocationId(), request.getWishesList(), request.getAnyOther()),
+                AllocationMessages::of);
+    }
+
+    @Override
+    public void withdraw(WithdrawRequest request, StreamObserver<Application> to) {
+        Replies.send(
+                to,
+                incoming -> allocations.withdraw(incoming.call(""), request.getAllocationId()),
+                AllocationMessages::withdrawn);
+    }
+
+    @Override
+    public void acceptPlace(AcceptPlaceRequest request, StreamObserver<Application> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.map(user -> new AllocationCommand.Accept(
+                                        request.getAllocationId(), user, request.getPlaceId(), request.getKeep()))
+                                .then(command -> allocations.accept(incoming.call(""), command))),
+                AllocationMessages::of);
+    }
+
+    @Override
+    public void listUserApplications(ListUserApplicationsRequest request, StreamObserver<ListApplicationsResponse> to) {
+        Replies.sendList(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> allocations.of(incoming.read(), user))),
+                all -> AllocationMessages.list(all).build());
+    }
+
+    @Override
+    public void listApplications(ListApplicationsRequest request, StreamObserver<ListApplicationsResponse> to) {
+        Replies.sendSized(
+                to,
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), LoanApi.PAGE_USUAL, LoanApi.PAGE_MAX)
+                        .then(page -> query(request, page)
+                                .then(query -> allocations.list(incoming.read(), query))
+                                .thenApply(result -> result.map(found -> Map.entry(page, found)))),
+                listed -> listed.getValue().size(),
+                listed -> response(listed.getKey(), listed.getValue()));
+    }
+
+    private static Result<Allocations.Query> query(ListApplicationsRequest request, Page page) {
+        Result<Optional<dlsms.core.seat.Application.Status>> known = switch (request.getStatus()) {
+            case STATUS_UNSPECIFIED -> Result.ok(Optional.empty());
+            case WAITING, OFFERED, ACCEPTED, LEFT ->
+                Result.ok(Optional.of(dlsms.core.seat.Application.Status.valueOf(
+                        request.getStatus().name())));
+            case APPLIED, LISTED, WITHDRAWN, UNRECOGNIZED ->
+                Convert.badValue("status", "status is WAITING, OFFERED, ACCEPTED or LEFT");
+        };
+        return known.flatMap(status -> page.afterNumber()
+                .map(after -> new Allocations.Query(
+                        request.getAllocationId(), status, request.getQuery(), after, page.size() + 1)));
+    }
+
+    private static ListApplicationsResponse response(Page page, List<ApplicationView> found) {
+        return AllocationMessages.list(page.of(found))
+                .setNextPageToken(page.next(found, view -> view.rank().rank()))
+                .build();
+    }
+
+    @Override
+    public void enterNumber(EnterNumberRequest request, StreamObserver<NumberEntries> to) {
+        Replies.send(
+                to,
+                incoming -> allocations.enterNumber(
+                        incoming.call(""), request.getAllocationId(), request.getNumber(), request.getSubstitute()),
+                AllocationMessages::of);
+    }
+
+    @Override
+    public void getNumberEntries(GetAllocationRequest request, StreamObserver<NumberEntries> to) {
+        Replies.send(
+                to,
+                incoming -> allocations.entries(incoming.read(), request.getAllocationId()),
+                AllocationMessages::of);
+    }
+
+    @Override
+    public void takePlaceOut(TakePlaceOutRequest request, StreamObserver<Allocation> to) {
+        send(
+                to,
+                incoming -> allocations.takeOut(
+                        incoming.call("").because(request.getReason()),
+                        request.getAllocationId(),
+                        request.getPlaceId(),
+                        !request.getPutBack()));
+    }
+
+    @Override
+    public void removeTicket(RemoveTicketRequest request, StreamObserver<Application> to) {
+        Replies.send(
+                to,
+                incoming -> allocations.removeTicket(
+                        incoming.call("").because(request.getReason()), request.getAllocationId(), request.getTicket()),
+                AllocationMessages::of);
+    }
+
+    @Override
+    public void cancelAllocation(CancelAllocationRequest request, StreamObserver<Allocation> to) {
+        send(
+                to,
+                incoming ->
+                        allocations.cancel(incoming.call("").because(request.getReason()), request.getAllocationId()));
+    }
+}

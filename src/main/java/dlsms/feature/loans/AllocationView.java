@@ -1,0 +1,80 @@
+package dlsms.feature.loans;
+
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Application.Status;
+import dlsms.core.seat.DrawProgress;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.state.Applications;
+import dlsms.core.seat.state.SeatState;
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * An allocation as it is at one moment. It is immutable, so any thread may read it.
+ *
+ * @param places is empty in lists of allocations
+ */
+public record AllocationView(
+        Allocation allocation,
+        Stage stage,
+        boolean substituted,
+        List<LoanPlace> places,
+        Counts counts,
+        String timeZone) {
+
+    /** The constants mean the same as in the API. */
+    public enum Stage {
+        OPEN,
+        FROZEN,
+        AWAITS_NUMBER,
+        DRAWN,
+        OVER,
+        CANCELLED,
+        ARCHIVED
+    }
+
+    /** Counts all tickets, and those with each status. */
+    public record Counts(int tickets, int offered, int accepted, int waiting) {}
+
+    static AllocationView of(SeatState state, Allocation allocation, Instant now, boolean withPlaces) {
+        Applications all = state.loans().applications(allocation.number());
+        var counts = new Counts(
+                allocation.draw().freeze().map(DrawProgress.Freeze::tickets).orElse(all.size()),
+                all.count(Status.OFFERED),
+                all.count(Status.ACCEPTED),
+                all.count(Status.APPLIED, Status.LISTED, Status.WAITING));
+        Instant decided = allocation
+                .draw()
+                .drawn()
+                .map(DrawProgress.Drawn::time)
+                .or(() -> allocation.cancelled().map(Allocation.Cancellation::time))
+                .orElse(now);
+        return new AllocationView(
+                allocation,
+                stage(allocation, now),
+                allocation.isSubstituted(decided),
+                withPlaces ? state.loans().placesOf(allocation) : List.of(),
+                counts,
+                state.calendars()
+                        .at(new Scope(allocation.terms().branch(), ""))
+                        .zone()
+                        .zone());
+    }
+
+    private static Stage stage(Allocation allocation, Instant now) {
+        if (allocation.archived()) {
+            return Stage.ARCHIVED;
+        }
+        if (!allocation.isRunning(now)) {
+            return allocation.cancelled().isPresent() ? Stage.CANCELLED : Stage.OVER;
+        }
+        if (allocation.isDrawn()) {
+            return Stage.DRAWN;
+        }
+        if (allocation.takesApplications(now)) {
+            return Stage.OPEN;
+        }
+        return now.isBefore(allocation.numberAt(now).time()) ? Stage.FROZEN : Stage.AWAITS_NUMBER;
+    }
+}

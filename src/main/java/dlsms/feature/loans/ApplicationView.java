@@ -1,0 +1,82 @@
+package dlsms.feature.loans;
+
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.Application.Status;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.state.SeatState;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * An application as its owner and staff see it.
+ *
+ * @param status is as the allocation has it, even if the applicant has not been told yet
+ * @param owner is absent if the account or the name is gone
+ */
+public record ApplicationView(
+        Application application,
+        Status status,
+        List<LoanPlace> wishes,
+        Optional<LoanPlace> place,
+        Rank rank,
+        Optional<User> owner) {
+
+    /** @param rank counts from 1; it is 0 before the draw @param waitingAhead counts earlier tickets without a place */
+    public record Rank(int rank, int waitingAhead) {
+
+        static final Rank NONE = new Rank(0, 0);
+        static final Rank FIRST = new Rank(1, 0);
+
+        /** Returns the rank of the ticket after this one. */
+        Rank after(Application application) {
+            return new Rank(rank + 1, waitingAhead + (application.hasLeft() || application.hasPlace() ? 0 : 1));
+        }
+    }
+
+    public static ApplicationView of(SeatState state, Application application, Instant now) {
+        Rank rank = Rank.FIRST;
+        for (Application other : inOrder(state, application.allocation())) {
+            if (other.number() == application.number()) {
+                return of(state, application, rank, now);
+            }
+            rank = rank.after(other);
+        }
+        return of(state, application, Rank.NONE, now);
+    }
+
+    /** Returns the applications of an allocation in the order of its draw, or none before the draw. */
+    static List<Application> inOrder(SeatState state, int allocation) {
+        LoanBook book = state.loans();
+        return book.allocation(allocation)
+                .flatMap(found -> found.draw().drawn())
+                .map(drawn ->
+                        book.applications(allocation).inOrder(drawn.number()).toList())
+                .orElse(List.of());
+    }
+
+    static ApplicationView of(SeatState state, Application application, Rank rank, Instant now) {
+        LoanBook book = state.loans();
+        return new ApplicationView(
+                application,
+                status(book.allocation(application.allocation()).orElseThrow(), application, now),
+                application.ticket().wishes().stream()
+                        .flatMap(wish -> book.place(wish).stream())
+                        .toList(),
+                book.place(application.award().place()),
+                rank,
+                state.user(application.user()));
+    }
+
+    static Status status(Allocation allocation, Application application, Instant now) {
+        if (application.status() != Status.APPLIED && application.status() != Status.LISTED) {
+            return application.status();
+        }
+        return allocation.isDrawn()
+                ? Status.WAITING
+                : now.isBefore(allocation.terms().applyUntil()) ? Status.APPLIED : Status.LISTED;
+    }
+}

@@ -1,0 +1,69 @@
+package dlsms.feature.loans;
+
+import dlsms.core.seat.LoanLimits;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads labels as staff type them, such as {@code 1-120, A01–A20, Window}. */
+final class LabelRanges {
+
+    private static final Pattern BETWEEN = Pattern.compile("[,;，；、\\t\\r\\n]+");
+
+    /** Both ends have the same text around their numbers, or the second end is only a number. */
+    private static final Pattern RANGE =
+            Pattern.compile("(.*?)([0-9]{1,6})(\\D*?) ?(?:[\\p{Pd}~]|\\.\\.) ?(?:\\1)?([0-9]{1,6})\\3");
+
+    /** Nobody means one label by {@code A1-B20}. */
+    private static final Pattern UNEVEN_RANGE = Pattern.compile("\\p{L}+[0-9]+ ?[\\p{Pd}~] ?\\p{L}+[0-9]+");
+
+    private static final int TYPED_CHARS_MAX = 50;
+
+    private LabelRanges() {}
+
+    static Result<List<String>> read(String typed) {
+        List<String> labels = new ArrayList<>();
+        for (String part : BETWEEN.split(typed)) {
+            String clean = TypedText.clean(part);
+            Matcher range = RANGE.matcher(clean);
+            if (clean.length() <= TYPED_CHARS_MAX && range.matches()) {
+                if (Integer.parseInt(range.group(2)) > Integer.parseInt(range.group(4))) {
+                    return Result.failed(Inputs.bad("labels", "'" + clean + "' runs backwards"));
+                }
+                labels(range).limit(LoanLimits.ALLOCATION_PLACES_MAX + 1L).forEach(labels::add);
+            } else if (clean.length() <= TYPED_CHARS_MAX
+                    && UNEVEN_RANGE.matcher(clean).matches()) {
+                return Result.failed(Inputs.bad(
+                        "labels", "'" + clean + "' is no range: its ends must differ only in their numbers"));
+            } else if (!clean.isEmpty()) {
+                labels.add(clean);
+            }
+            if (labels.size() > LoanLimits.ALLOCATION_PLACES_MAX) {
+                return Result.failed(new Failure.Rejected(
+                        Refusal.limitReached("allocationPlacesMax", LoanLimits.ALLOCATION_PLACES_MAX)));
+            }
+        }
+        return Inputs.check(labels.stream()
+                        .flatMap(label -> Inputs.text(TextRule.LABEL, label).stream())
+                        .findFirst())
+                .map(fine -> labels);
+    }
+
+    /** The zeros before the first number give the width of all. */
+    private static Stream<String> labels(Matcher range) {
+        int width = range.group(2).length();
+        return IntStream.rangeClosed(Integer.parseInt(range.group(2)), Integer.parseInt(range.group(4)))
+                .mapToObj(Integer::toString)
+                .map(number ->
+                        range.group(1) + "0".repeat(Math.max(0, width - number.length())) + number + range.group(3));
+    }
+}

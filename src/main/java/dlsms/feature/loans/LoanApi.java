@@ -1,0 +1,205 @@
+package dlsms.feature.loans;
+
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.LoanCommand;
+import dlsms.core.seat.value.SeatId;
+import dlsms.feature.account.Accounts;
+import dlsms.feature.settings.HoursMessages;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Page;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AddLoanPlacesRequest;
+import dlsms.wire.v1.AddLoanPlacesResponse;
+import dlsms.wire.v1.CreateLoanRequest;
+import dlsms.wire.v1.DeleteLoanPlaceRequest;
+import dlsms.wire.v1.EndLoanRequest;
+import dlsms.wire.v1.ExtendLoanRequest;
+import dlsms.wire.v1.HandOverKeyRequest;
+import dlsms.wire.v1.ListLoanPlacesRequest;
+import dlsms.wire.v1.ListLoanPlacesResponse;
+import dlsms.wire.v1.ListLoansRequest;
+import dlsms.wire.v1.ListLoansResponse;
+import dlsms.wire.v1.ListUserLoansRequest;
+import dlsms.wire.v1.Loan;
+import dlsms.wire.v1.LoanPlace;
+import dlsms.wire.v1.LoanServiceGrpc;
+import dlsms.wire.v1.RemindOfKeyRequest;
+import dlsms.wire.v1.SetOutOfOrderRequest;
+import dlsms.wire.v1.TakeKeyBackRequest;
+import io.grpc.stub.StreamObserver;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** dlsms.v1.LoanService. */
+public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
+
+    static final int PAGE_USUAL = 200;
+    static final int PAGE_MAX = 2_000;
+
+    private final Loans loans;
+    private final Accounts accounts;
+
+    public LoanApi(Loans loans, Accounts accounts) {
+        this.loans = loans;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public void addLoanPlaces(AddLoanPlacesRequest request, StreamObserver<AddLoanPlacesResponse> to) {
+        var where = new Scope(request.getBranch(), request.getArea());
+        List<SeatId> seats = request.getSeatIdsList().stream().map(SeatId::new).toList();
+        Replies.send(
+                to,
+                incoming -> kind(request.getKind())
+                        .then(kind -> loans.addPlaces(incoming.call(""), where, kind, request.getLabels(), seats)),
+                done -> AddLoanPlacesResponse.newBuilder()
+                        .setAdded(done.added())
+                        .setSkipped(done.skipped())
+                        .build());
+    }
+
+    private static Result<dlsms.core.seat.LoanPlace.Kind> kind(LoanPlace.Kind kind) {
+        return switch (kind) {
+            case LOCKER, CARREL, SEAT -> Result.ok(dlsms.core.seat.LoanPlace.Kind.valueOf(kind.name()));
+            case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind is LOCKER, CARREL or SEAT");
+        };
+    }
+
+    @Override
+    public void listLoanPlaces(ListLoanPlacesRequest request, StreamObserver<ListLoanPlacesResponse> to) {
+        Replies.sendList(
+                to,
+                incoming -> loans.places(incoming.read(), request.getBranch()),
+                all -> ListLoanPlacesResponse.newBuilder()
+                        .addAllPlaces(all.stream().map(LoanMessages::of).toList())
+                        .build());
+    }
+
+    @Override
+    public void setOutOfOrder(SetOutOfOrderRequest request, StreamObserver<LoanPlace> to) {
+        Replies.send(
+                to,
+                incoming -> Convert.given(request.hasOutOfOrder(), "out_of_order")
+                        .then(fine -> loans.setOutOfOrder(
+                                incoming.call("").because(request.getReason()),
+                                request.getPlaceId(),
+                                request.getOutOfOrder())),
+                LoanMessages::of);
+    }
+
+    @Override
+    public void deleteLoanPlace(DeleteLoanPlaceRequest request, StreamObserver<LoanPlace> to) {
+        Replies.send(to, incoming -> loans.removePlace(incoming.call(""), request.getPlaceId()), LoanMessages::of);
+    }
+
+    @Override
+    public void createLoan(CreateLoanRequest request, StreamObserver<Loan> to) {
+        Replies.send(
+                to,
+                incoming -> command(incoming.read(), request)
+                        .thenCompose(result -> result.then(
+                                command -> loans.lend(incoming.call("").because(request.getReason()), command))),
+                LoanMessages::of);
+    }
+
+    private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {
+        // A forgotten user must not mean the member of staff who calls.
+        Result<RuleTerms.Days> checked = request.getUser().isEmpty()
+                ? Convert.badValue("user", "user must not be empty")
+                : LoanMessages.days(request.getFirstDay(), request.getLastDay());
+        return checked.then(days -> accounts.resolve(call, request.getUser())
+                .thenApply(result -> result.map(user -> new LoanCommand.Lend(
+                        request.getPlaceId(),
+                        user,
+                        days,
+                        request.getExtensionDays(),
+                        request.getCancelReservations()))));
+    }
+
+    @Override
+    public void listLoans(ListLoansRequest request, StreamObserver<ListLoansResponse> to) {
+        Replies.sendSized(
+                to,
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                        .then(page -> query(request, page)
+                                .then(query -> loans.list(incoming.read(), query))
+                                .thenApply(result -> result.map(found -> Map.entry(page, found)))),
+                listed -> listed.getValue().size(),
+                listed -> response(listed.getKey(), listed.getValue()));
+    }
+
+    private static Result<Loans.Query> query(ListLoansRequest request, Page page) {
+        Result<Loans.Filter> known = switch (request.getFilter()) {
+            case FILTER_UNSPECIFIED -> Result.ok(Loans.Filter.OPEN);
+            case WITHOUT_KEY, OVERDUE, ALL ->
+                Result.ok(Loans.Filter.valueOf(request.getFilter().name()));
+            case UNRECOGNIZED -> Convert.badValue("filter", "filter is WITHOUT_KEY, OVERDUE or ALL");
+        };
+        return known.flatMap(filter -> page.afterNumber()
+                .map(after ->
+                        new Loans.Query(request.getBranch(), filter, request.getQuery(), after, page.size() + 1)));
+    }
+
+    private static ListLoansResponse response(Page page, List<Loans.LoanView> found) {
+        return LoanMessages.list(page.of(found))
+                .setNextPageToken(page.next(found, view -> view.loan().number()))
+                .build();
+    }
+
+    @Override
+    public void listUserLoans(ListUserLoansRequest request, StreamObserver<ListLoansResponse> to) {
+        Replies.sendList(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> loans.of(incoming.read(), user))),
+                all -> LoanMessages.list(all).build());
+    }
+
+    @Override
+    public void handOverKey(HandOverKeyRequest request, StreamObserver<Loan> to) {
+        Replies.send(
+                to,
+                incoming ->
+                        loans.handOver(incoming.call(""), request.getLoanId(), request.getKey(), request.getIsCode()),
+                LoanMessages::of);
+    }
+
+    @Override
+    public void takeKeyBack(TakeKeyBackRequest request, StreamObserver<Loan> to) {
+        Replies.send(
+                to,
+                incoming -> loans.takeBack(incoming.call(""), request.getLoanId(), request.getLost()),
+                LoanMessages::of);
+    }
+
+    @Override
+    public void remindOfKey(RemindOfKeyRequest request, StreamObserver<Loan> to) {
+        Replies.send(to, incoming -> loans.remind(incoming.call(""), request.getLoanId()), LoanMessages::of);
+    }
+
+    @Override
+    public void extendLoan(ExtendLoanRequest request, StreamObserver<Loan> to) {
+        Result<Optional<LocalDate>> last = request.getLastDay().isEmpty()
+                ? Result.ok(Optional.empty())
+                : HoursMessages.date("last_day", request.getLastDay()).map(Optional::of);
+        Replies.send(
+                to,
+                incoming -> last.then(day -> loans.extend(incoming.call(""), request.getLoanId(), day)),
+                LoanMessages::of);
+    }
+
+    @Override
+    public void endLoan(EndLoanRequest request, StreamObserver<Loan> to) {
+        Replies.send(
+                to,
+                incoming -> loans.end(
+                        incoming.call("").because(request.getReason()), request.getLoanId(), request.getAtDesk()),
+                LoanMessages::of);
+    }
+}

@@ -1,0 +1,39 @@
+package dlsms.feature.loans;
+
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.state.LoanBook;
+import java.time.Instant;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+
+/** Counts a branch's places of one kind for long loans, at one moment. */
+public record LoanFigures(LoanPlace.Kind kind, int places, int lent, int outOfOrder, int overdueKeys) {
+
+    /** Returns the figures of each kind that the branch has. */
+    public static List<LoanFigures> of(LoanBook book, String branch, Instant now) {
+        Map<LoanPlace.Kind, LoanFigures> byKind = new EnumMap<>(LoanPlace.Kind.class);
+        book.places().stream()
+                .filter(place -> place.branch().equals(branch))
+                .forEach(place -> byKind.merge(
+                        place.kind(), of(place, book.loansAt(place.number()).toList(), now), LoanFigures::plus));
+        return List.copyOf(byKind.values());
+    }
+
+    private static LoanFigures of(LoanPlace place, List<Loan> loans, Instant now) {
+        boolean isLent = loans.stream()
+                .anyMatch(loan -> !loan.isOver(now) && loan.term().slot().contains(now));
+        long overdue = loans.stream().filter(loan -> loan.isOverdue(now)).count();
+        return new LoanFigures(place.kind(), 1, isLent ? 1 : 0, place.outOfOrder() ? 1 : 0, (int) overdue);
+    }
+
+    private LoanFigures plus(LoanFigures other) {
+        return new LoanFigures(
+                kind,
+                places + other.places,
+                lent + other.lent,
+                outOfOrder + other.outOfOrder,
+                overdueKeys + other.overdueKeys);
+    }
+}

@@ -1,0 +1,116 @@
+package dlsms.feature.loans;
+
+import dlsms.core.lot.PublicNumber;
+import dlsms.core.seat.AllocationTerms;
+import dlsms.core.seat.LoanLimits;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.value.TextRule;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks the terms of loans and allocations. The rules check what depends on the state. */
+final class LoanInputs {
+
+    private static final int LAST_YEAR = 9_000;
+    private static final Pattern WEB_ADDRESS = Pattern.compile("https://[^\\s\\p{Z}/?#@]+([/?#][^\\s\\p{Z}]*)?");
+
+    private LoanInputs() {}
+
+    static Optional<Failure> days(RuleTerms.Days days, int extensionDays) {
+        long length = ChronoUnit.DAYS.between(days.first(), days.last()) + 1;
+        return Inputs.unless(
+                        days.first().getYear() >= 1970 && days.first().getYear() <= LAST_YEAR,
+                        "first_day",
+                        "first_day is a day of the years 1970 to " + LAST_YEAR)
+                .or(() -> Inputs.unless(length >= 1, "last_day", "last_day must not be before first_day"))
+                .or(() -> Inputs.unless(
+                        length <= LoanLimits.LOAN_DAYS_MAX,
+                        "last_day",
+                        "a loan has at most " + LoanLimits.LOAN_DAYS_MAX + " days"))
+                .or(() -> Inputs.between("extension_days", extensionDays, 0, LoanLimits.EXTENSION_DAYS_MAX));
+    }
+
+    static Result<Inputs.Fine> check(AllocationTerms terms) {
+        return Inputs.check(
+                Inputs.required(TextRule.TITLE, terms.title()),
+                TextRule.MESSAGE
+                        .problem(terms.note())
+                        .map(problem -> Inputs.bad("note", problem.replace("message", "note"))),
+                Inputs.required(TextRule.BRANCH, terms.branch()),
+                Inputs.unless(!terms.places().isEmpty(), "place_ids", "an allocation needs at least one place"),
+                limit("allocationPlacesMax", terms.places().size(), LoanLimits.ALLOCATION_PLACES_MAX),
+                days(terms.days(), terms.extensionDays()),
+                applicants(terms.applicants()),
+                number("number", terms.number(), terms.applyUntil(), "apply_until_time"),
+                number("substitute", terms.substitute(), terms.number().time(), "the first number"),
+                Inputs.between("answer_hours", terms.answerHours(), 1, LoanLimits.ANSWER_HOURS_MAX),
+                Inputs.unless(
+                        leavesTimeToAnswer(terms),
+                        "last_day",
+                        "last_day must leave time to enter the substitute and to answer offers"));
+    }
+
+    private static boolean leavesTimeToAnswer(AllocationTerms terms) {
+        Instant answered =
+                terms.substitute().time().plus(LoanLimits.BEFORE_NUMBER).plus(terms.answerTime());
+        return LocalDate.ofInstant(answered, ZoneOffset.UTC)
+                .isBefore(terms.days().last());
+    }
+
+    private static Optional<Failure> applicants(AllocationTerms.Applicants applicants) {
+        return limit(
+                        "groupsMax",
+                        Math.max(
+                                applicants.groups().size(), applicants.weights().size()),
+                        LoanLimits.GROUPS_MAX)
+                .or(() -> Stream.concat(applicants.groups().stream(), applicants.weights().keySet().stream())
+                        .flatMap(group -> Inputs.required(TextRule.GROUP, group).stream())
+                        .findFirst())
+                .or(() -> applicants.weights().values().stream()
+                        .flatMap(weight -> Inputs.between("weight", weight, 1, LoanLimits.WEIGHT_MAX).stream())
+                        .findFirst());
+    }
+
+    private static Optional<Failure> number(String field, PublicNumber number, Instant after, String afterWhat) {
+        boolean isCountFine = number.count() == 0
+                || number.count() >= PublicNumber.COUNT_MIN && number.count() <= PublicNumber.COUNT_MAX;
+        return TextRule.TITLE
+                .problemIfRequired(number.name())
+                .map(problem -> Inputs.bad(field + ".name", problem.replace("title", field + ".name")))
+                .or(() -> Inputs.text(TextRule.URL, number.url()))
+                .or(() -> Inputs.unless(
+                        WEB_ADDRESS.matcher(number.url()).matches(),
+                        field + ".url",
+                        field + ".url must be an address that begins with https://"))
+                .or(() -> Inputs.unless(
+                        isCountFine,
+                        field + ".count",
+                        field + ".count is 0, or " + PublicNumber.COUNT_MIN + " to " + PublicNumber.COUNT_MAX))
+                .or(() -> Inputs.unless(
+                        !number.time().isBefore(after.plus(LoanLimits.BEFORE_NUMBER)),
+                        field + ".time",
+                        field + ".time must be at least 24 hours after " + afterWhat));
+    }
+
+    static Result<Inputs.Fine> check(List<Integer> wishes, boolean anyOther) {
+        return Inputs.check(
+                limit("wishesMax", wishes.size(), LoanLimits.WISHES_MAX),
+                Inputs.unless(!wishes.isEmpty() || anyOther, "wishes", "an application needs a wish or any_other"),
+                Inputs.unless(
+                        wishes.stream().distinct().count() == wishes.size(), "wishes", "wishes names a place twice"));
+    }
+
+    static Optional<Failure> limit(String name, int value, int max) {
+        return value > max ? Optional.of(new Failure.Rejected(Refusal.limitReached(name, max))) : Optional.empty();
+    }
+}

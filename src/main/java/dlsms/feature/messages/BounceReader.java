@@ -1,0 +1,117 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.MessagingException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Marks the addresses of mails that a server accepted first and returned later. Runs on the leader, with a thread of
+ * its own, so that a slow mailbox delays no message.
+ */
+public final class BounceReader implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(BounceReader.class);
+
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
+
+    /** The meaning of a delivery report. A metric uses these names as labels. */
+    public enum Finding {
+        /** The address doesn't exist, and is marked. */
+        UNKNOWN_ADDRESS,
+        /** The mail has failed for another reason, such as a full mailbox. */
+        OTHER_FAILURE,
+        /** The report is a warning of a delay, is forged or too old, or is about a former address. */
+        IGNORED
+    }
+
+    private final Gateway gateway;
+    private final BounceMailbox mailbox;
+    private final BounceTokens tokens;
+    private final Consumer<Finding> counts;
+    private final Thread thread = Thread.ofVirtual().name("mail-bounces").unstarted(this::run);
+    private volatile boolean isClosed;
+
+    public BounceReader(Gateway gateway, BounceMailbox mailbox, BounceTokens tokens, Consumer<Finding> counts) {
+        this.gateway = gateway;
+        this.mailbox = mailbox;
+        this.tokens = tokens;
+        this.counts = counts;
+    }
+
+    public void start() {
+        thread.start();
+    }
+
+    private void run() {
+        try (mailbox) {
+            while (!isClosed) {
+                Thread.sleep(look());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Returns the pause before the next look. */
+    Duration look() {
+        try {
+            if (gateway.node().leads() && gateway.machine().level().compareTo(Level.TWO) >= 0) {
+                mailbox.read(report -> counts.accept(handle(report)));
+            } else {
+                mailbox.close();
+            }
+            return LOOK_EVERY;
+        } catch (MessagingException | IOException e) {
+            if (!isClosed) {
+                LOG.warn("event=mailbox-failed problem=\"{}\"", mailbox.problem(e));
+            }
+            mailbox.close();
+            return e instanceof AuthenticationFailedException ? MailFault.PASSWORD_PAUSE : FAILURE_PAUSE;
+        } catch (RuntimeException e) {
+            if (!isClosed) {
+                LOG.warn("event=messages-failed", e);
+            }
+            return FAILURE_PAUSE;
+        }
+    }
+
+    private Finding handle(DeliveryReport report) {
+        Call call = Call.bySystem("", Dispatch.TIMEOUT);
+        Optional<User> recipient = BounceTokens.user(report.token())
+                .flatMap(id -> Dispatch.value(
+                        gateway.read(call, state -> state.user(id)).join()))
+                .filter(user -> tokens.isFor(report.token(), user));
+        if (recipient.isEmpty() || report.failures().isEmpty()) {
+            return Finding.IGNORED;
+        }
+        User user = recipient.get();
+        boolean isUnknown = report.isAddressUnknown();
+        if (isUnknown) {
+            var mark = new SeatCommand.MarkAddress(user.id(), Addresses.email(user), true);
+            Dispatch.value(gateway.propose(call, mark, answer -> true).join());
+        }
+        LOG.warn(
+                "event=mail-bounced user={} stopped={} problem={}",
+                user.id(),
+                isUnknown,
+                report.failures().getFirst());
+        return isUnknown ? Finding.UNKNOWN_ADDRESS : Finding.OTHER_FAILURE;
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+    }
+}

@@ -1,0 +1,68 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.Hmac;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Signs to whom a mail was sent. Mail servers return a mail's headers with their report, so a report with a valid token
+ * comes from somebody who had the mail. Anybody could write a report without one. Thread-safe.
+ */
+public final class BounceTokens {
+
+    static final String HEADER = "X-Seats-Recipient";
+
+    /** Mail servers usually give up after five days. */
+    static final int AGE_DAYS_MAX = 14;
+
+    private static final int SIGNATURE_BYTES = 16;
+    private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,8})\\.([0-9]{1,9})\\.[0-9a-f]+");
+
+    private final Supplier<byte[]> secret;
+    private final Supplier<Instant> clock;
+
+    public BounceTokens(Supplier<byte[]> secret, Supplier<Instant> clock) {
+        this.secret = secret;
+        this.clock = clock;
+    }
+
+    String of(UserId user, String address) {
+        return of(user, address, today());
+    }
+
+    /** Returns the user whom the token names. This checks nothing. */
+    static Optional<UserId> user(String token) {
+        return Optional.of(FORM.matcher(token))
+                .filter(Matcher::matches)
+                .map(parts -> new UserId(Integer.parseInt(parts.group(1))));
+    }
+
+    /** Whether the token is of a recent mail to the address that the user has now. */
+    boolean isFor(String token, User user) {
+        Matcher parts = FORM.matcher(token);
+        if (!parts.matches()) {
+            return false;
+        }
+        long day = Long.parseLong(parts.group(2));
+        byte[] expected = of(user.id(), Addresses.email(user), day).getBytes(StandardCharsets.UTF_8);
+        return today() - day <= AGE_DAYS_MAX && MessageDigest.isEqual(expected, token.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String of(UserId user, String address, long day) {
+        String open = user.value() + "." + day + ".";
+        return open + HexFormat.of().formatHex(Hmac.of(secret.get(), "bounce " + open + address), 0, SIGNATURE_BYTES);
+    }
+
+    private long today() {
+        return ChronoUnit.DAYS.between(Instant.EPOCH, clock.get());
+    }
+}

@@ -1,0 +1,89 @@
+package dlsms.feature.messages;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.security.AlgorithmParameters;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.interfaces.ECPublicKey;
+import java.security.spec.ECGenParameterSpec;
+import java.security.spec.ECParameterSpec;
+import java.security.spec.ECPoint;
+import java.security.spec.ECPrivateKeySpec;
+import java.security.spec.ECPublicKeySpec;
+import javax.crypto.KeyAgreement;
+
+/** Keys on the curve P-256. Public keys are uncompressed points: a byte 4 and both coordinates. */
+final class CurveKeys {
+
+    static final ECParameterSpec CURVE = curve();
+
+    private static final String NAME = "secp256r1";
+    private static final int NUMBER_BYTES = 32;
+    private static final int PUBLIC_BYTES = 1 + 2 * NUMBER_BYTES;
+    private static final byte UNCOMPRESSED = 4;
+
+    private CurveKeys() {}
+
+    private static ECParameterSpec curve() {
+        try {
+            var parameters = AlgorithmParameters.getInstance("EC");
+            parameters.init(new ECGenParameterSpec(NAME));
+            return parameters.getParameterSpec(ECParameterSpec.class);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JDK knows " + NAME, e);
+        }
+    }
+
+    static KeyPair generate() throws GeneralSecurityException {
+        var generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(CURVE);
+        return generator.generateKeyPair();
+    }
+
+    static byte[] encode(PublicKey key) {
+        ECPoint point = ((ECPublicKey) key).getW();
+        return ByteBuffer.allocate(PUBLIC_BYTES)
+                .put(UNCOMPRESSED)
+                .put(bytes(point.getAffineX()))
+                .put(bytes(point.getAffineY()))
+                .array();
+    }
+
+    private static byte[] bytes(BigInteger number) {
+        byte[] digits = number.toByteArray(); // with a leading zero, or shorter
+        byte[] bytes = new byte[NUMBER_BYTES];
+        int length = Math.min(digits.length, NUMBER_BYTES);
+        System.arraycopy(digits, digits.length - length, bytes, NUMBER_BYTES - length, length);
+        return bytes;
+    }
+
+    /** @throws GeneralSecurityException if the bytes are no public key */
+    static PublicKey decodePublic(byte[] bytes) throws GeneralSecurityException {
+        if (bytes.length != PUBLIC_BYTES || bytes[0] != UNCOMPRESSED) {
+            throw new GeneralSecurityException("a public key has " + PUBLIC_BYTES + " bytes and begins with 4");
+        }
+        return publicKey(new ECPoint(
+                new BigInteger(1, bytes, 1, NUMBER_BYTES), new BigInteger(1, bytes, 1 + NUMBER_BYTES, NUMBER_BYTES)));
+    }
+
+    static PublicKey publicKey(ECPoint point) throws GeneralSecurityException {
+        return KeyFactory.getInstance("EC").generatePublic(new ECPublicKeySpec(point, CURVE));
+    }
+
+    static PrivateKey privateKey(BigInteger number) throws GeneralSecurityException {
+        return KeyFactory.getInstance("EC").generatePrivate(new ECPrivateKeySpec(number, CURVE));
+    }
+
+    /** Returns the secret that both owners can compute: the first coordinate of the product. */
+    static byte[] agree(PrivateKey own, PublicKey other) throws GeneralSecurityException {
+        var agreement = KeyAgreement.getInstance("ECDH");
+        agreement.init(own);
+        agreement.doPhase(other, true); // refuses a point that is not on the curve
+        return agreement.generateSecret();
+    }
+}

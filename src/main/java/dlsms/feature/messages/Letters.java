@@ -1,0 +1,99 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.MessageChannel;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/** Adds to messages what their texts need, as it is at the moment of sending. Reads the state: the loop's thread. */
+final class Letters {
+
+    private final SeatState state;
+    private final Optional<URI> site;
+    private final BiFunction<User, PersonalNotice, List<Letter.Link>> links;
+
+    /** @param site address of the pages @param links makes the links of a notice */
+    Letters(SeatState state, Optional<URI> site, BiFunction<User, PersonalNotice, List<Letter.Link>> links) {
+        this.state = state;
+        this.site = site;
+        this.links = links;
+    }
+
+    /** A letter with the address to which it goes. */
+    record Addressed(QueuedMessage message, Letter letter, String target) {}
+
+    /** Empty if the message is of no use any more: too late, out of date, or the person has no address now. */
+    Optional<Addressed> of(QueuedMessage message) {
+        Optional<User> user = state.user(message.notice().user()).filter(whom -> !whom.isErased());
+        if (message.channel() == MessageChannel.WEBHOOK) {
+            return user.map(whom -> addressed(message, whom, message.notice()));
+        }
+        var maker = new MessageMaker(state, Set.of(message.channel()));
+        return user.filter(whom -> Addresses.targets(whom, message.channel()).contains(message.target()))
+                .filter(whom -> !isOvertaken(message.notice()))
+                .flatMap(whom -> maker.now(message.notice()).map(notice -> addressed(message, whom, notice)));
+    }
+
+    /** A late mail must not promise a seat that was cancelled or changed since, nor put it back into a calendar. */
+    private boolean isOvertaken(PersonalNotice notice) {
+        return notice.reservation()
+                .filter(then -> then.status().isOpen())
+                .filter(then -> state.reservation(then.id())
+                        .filter(now -> now.slot().equals(then.slot()))
+                        .isEmpty())
+                .isPresent();
+    }
+
+    private Addressed addressed(QueuedMessage message, User user, PersonalNotice notice) {
+        Optional<Seat> seat = notice.seat().flatMap(state::seat);
+        Optional<LoanFacts> loan = notice.loan().map(news -> LoanFacts.of(state, news, user, notice.time()));
+        var library = new Letter.Library(
+                details(Scope.ALL).map(PlaceDetails::name).orElse(""),
+                site.map(URI::toString).orElse(""),
+                zone(seat.map(Scope::of).or(() -> loan.map(LoanFacts::scope)).orElse(Scope.ALL)));
+        var letter = new Letter(
+                message.id(),
+                notice,
+                user.withPassword(""),
+                seat.map(each -> place(each, user)),
+                library,
+                site.isEmpty() ? List.of() : links.apply(user, notice),
+                loan);
+        return new Addressed(message, letter, Addresses.of(user, message));
+    }
+
+    private Letter.SeatLocation place(Seat seat, User reader) {
+        String language = reader.standing().profile().get(ProfileField.LANGUAGE);
+        Scope area = Scope.of(seat);
+        return new Letter.SeatLocation(
+                seat.shown(),
+                state.places().detailsOf(area).shown(language),
+                details(area).map(PlaceDetails::floor).orElse(""),
+                state.places().detailsOf(new Scope(seat.branch(), "")).shown(language));
+    }
+
+    private Optional<PlaceDetails> details(Scope place) {
+        return state.places().details().get(place);
+    }
+
+    private ZoneId zone(Scope place) {
+        try {
+            return ZoneId.of(state.calendars().at(place).zone().zone());
+        } catch (DateTimeException e) {
+            return ZoneOffset.UTC; // of newer data than this node has
+        }
+    }
+}

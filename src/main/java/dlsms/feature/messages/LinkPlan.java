@@ -1,0 +1,34 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.integration.auth.ActionLink;
+import dlsms.service.Failure;
+import java.util.Optional;
+
+/** The effect that a link in a message has now. @param command absent if there is nothing to do */
+record LinkPlan(LinkedActions.Linked linked, Actor actor, Optional<SeatCommand> command) {
+
+    /** Describes a link whose reservation was cancelled or released. @param past absent if it was dropped */
+    static LinkPlan ofPast(ActionLink link, Optional<Reservation> past) {
+        var linked = new LinkedActions.Linked(
+                link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty());
+        Outcome.Rejected why = switch (link.action()) {
+            case ACCEPT_INVITATION, DECLINE_INVITATION -> Refusal.NOT_INVITED.rejected();
+            case CHECK_IN -> rejected(Refusal.CANNOT_CHECK_IN, past);
+            default -> rejected(Refusal.CANNOT_EXTEND, past);
+        };
+        return new LinkPlan(
+                link.action() == ActionLink.Action.GIVE_BACK ? linked : linked.refused(new Failure.Rejected(why)),
+                Actor.SYSTEM,
+                Optional.empty());
+    }
+
+    private static Outcome.Rejected rejected(Refusal refusal, Optional<Reservation> past) {
+        return past.map(reservation -> refusal.rejected(reservation.status()))
+                .orElseGet(Refusal.RESERVATION_UNKNOWN::rejected);
+    }
+}

@@ -1,0 +1,120 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Slot;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.net.gate.CallerAddress;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Problem;
+import dlsms.service.Result;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Shows and does what a link in a message is for. Callers need nothing but the link, and have a student's rights with
+ * it, whoever got it. Any thread.
+ */
+public final class LinkedActions {
+
+    private final Gateway gateway;
+    private final ActionLinks links;
+
+    public LinkedActions(Gateway gateway) {
+        this.gateway = gateway;
+        this.links = new ActionLinks(gateway::clusterSecret);
+    }
+
+    /** Whether the action can be taken. The names stand in the API. */
+    public enum State {
+        POSSIBLE,
+        DONE,
+        REFUSED
+    }
+
+    /** The names of a seat and where it is, as people see them. */
+    public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch) {
+
+        static LinkedSeat of(SeatState state, Seat seat) {
+            return new LinkedSeat(
+                    seat.shown(),
+                    state.places().detailsOf(Scope.of(seat)),
+                    state.places().detailsOf(new Scope(seat.branch(), "")));
+        }
+    }
+
+    /**
+     * The action of a link and its state.
+     *
+     * @param refused present if the state is REFUSED
+     * @param place absent if it is about no seat, or about a reservation that ended long ago
+     * @param slot of the reservation after the action
+     */
+    public record Linked(
+            ActionLink.Action action,
+            State state,
+            Optional<Problem> refused,
+            Optional<LinkedSeat> place,
+            Optional<Slot> slot) {
+
+        Linked done() {
+            return new Linked(action, State.DONE, Optional.empty(), place, slot);
+        }
+
+        Linked refused(Failure why) {
+            return new Linked(action, State.REFUSED, Optional.of(Problem.of(why)), place, slot);
+        }
+    }
+
+    /** Returns what the link would do now. */
+    public CompletableFuture<Result<Linked>> look(Call call, String link) {
+        return plan(call, link).thenApply(result -> result.map(LinkPlan::linked));
+    }
+
+    /** Does what the link is for. Doing it again changes nothing more. */
+    public CompletableFuture<Result<Linked>> use(Call call, String link) {
+        return plan(call, link)
+                .thenCompose(result -> result.then(plan -> plan.command()
+                        .map(command -> gateway.propose(
+                                        call.by(plan.actor()),
+                                        command,
+                                        answer -> plan.linked().done())
+                                .thenApply(done -> answer(plan.linked(), done)))
+                        .orElseGet(() -> CompletableFuture.completedFuture(result.map(LinkPlan::linked)))));
+    }
+
+    /** Somebody else may have been faster since the state was read. */
+    private static Result<Linked> answer(Linked linked, Result<Linked> done) {
+        return done instanceof Result.Failed<Linked>(Failure.Rejected why, Result.Basis basis)
+                ? new Result.Ok<>(linked.refused(why), basis)
+                : done;
+    }
+
+    /** @param plan absent if the link is about a reservation that is no longer in the state */
+    private record Found(ActionLink link, Optional<LinkPlan> plan) {}
+
+    private CompletableFuture<Result<LinkPlan>> plan(Call call, String text) {
+        return gateway.read(call, state -> find(state, text, call.from()))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.LINK_OVER)))
+                .thenCompose(result -> result.then(found -> found.plan()
+                        .map(plan -> CompletableFuture.completedFuture(result.map(same -> plan)))
+                        .orElseGet(() -> gateway.aside(() -> result.map(same -> LinkPlan.ofPast(
+                                found.link(),
+                                gateway.machine()
+                                        .past(new ReservationId(found.link().target()))))))));
+    }
+
+    private Optional<Found> find(SeatState state, String text, CallerAddress from) {
+        return ActionLinks.read(text)
+                .flatMap(link -> state.user(link.user())
+                        .filter(user -> links.isValid(text, user, gateway.now()))
+                        .map(user -> new Found(link, new LinkPlanner(gateway, state, link, user, from).plan())));
+    }
+}

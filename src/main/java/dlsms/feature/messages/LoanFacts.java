@@ -1,0 +1,49 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.SeatState;
+import dlsms.feature.loans.ApplicationView;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Holds what a message about a loan or an application says beyond its notice.
+ *
+ * @param scope is the branch, whose time zone counts
+ * @param branch is its name in the reader's language
+ */
+public record LoanFacts(
+        Scope scope,
+        String branch,
+        Optional<LoanPlace> place,
+        Optional<Allocation> allocation,
+        List<LoanPlace> wishes,
+        Optional<ApplicationView.Rank> rank) {
+
+    /** Reads the state: the loop's thread. */
+    static LoanFacts of(SeatState state, LoanNews news, User reader, Instant time) {
+        Optional<LoanPlace> place = state.loans().place(news.place());
+        Optional<Allocation> allocation = state.loans().allocation(news.allocation());
+        Optional<ApplicationView> view = news.application().map(own -> ApplicationView.of(state, own, time));
+        var scope = new Scope(
+                place.map(LoanPlace::branch)
+                        .or(() -> allocation.map(known -> known.terms().branch()))
+                        .orElse(""),
+                "");
+        return new LoanFacts(
+                scope,
+                state.places()
+                        .detailsOf(scope)
+                        .shown(reader.standing().profile().get(ProfileField.LANGUAGE)),
+                place,
+                allocation,
+                view.map(ApplicationView::wishes).orElse(List.of()),
+                view.map(ApplicationView::rank).filter(known -> known.rank() > 0));
+    }
+}

@@ -1,0 +1,171 @@
+package dlsms.feature.messages;
+
+import dlsms.feature.messages.Delivery.Later;
+import dlsms.feature.messages.Delivery.Never;
+import jakarta.mail.AuthenticationFailedException;
+import jakarta.mail.MessagingException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateExpiredException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
+import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
+import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
+
+/**
+ * Explains a failed attempt, and says what an operator can do.
+ *
+ * @param scope what the fault lies in, and so which other mails would fail too
+ */
+record MailFault(Delivery delivery, Scope scope) {
+
+    enum Scope {
+        /** Others are not concerned. */
+        MAIL,
+        /** The server wants other settings. If it has accepted other mails with them, only this one is concerned. */
+        SETTINGS,
+        SERVER
+    }
+
+    /** Servers with greylisting accept a mail that is repeated after one to five minutes. */
+    private static final Duration GREYLIST_PAUSE = Duration.ofMinutes(1);
+
+    private static final Duration SHORT_PAUSE = Duration.ofSeconds(30);
+
+    /** Servers lock accounts after many wrong passwords. */
+    static final Duration PASSWORD_PAUSE = Duration.ofMinutes(10);
+
+    private static final String RECIPIENT = "this address";
+    private static final int TEMPORARY = 4;
+    private static final int CLOSES = 421;
+    private static final int NEEDS_SIGN_IN = 530;
+
+    /** Words with which servers refuse a recipient or a mail, but mean the sender or this machine. */
+    private static final Pattern NOT_ALLOWED =
+            Pattern.compile("(?i)relay(ing)?( access)? (denied|not|prohibited)|to relay|authenticat|not logged in"
+                    + "|\\bsender\\b|send ?as|client host|\\bhelo\\b|5\\.7\\.1 .*address rejected: access denied");
+
+    /** People's addresses may contain any word. */
+    static final Pattern ADDRESS = Pattern.compile("[^\\s<>]+@[^\\s<>]+");
+
+    static MailFault of(MessagingException failure, MailSettings settings) {
+        List<Throwable> causes = Stream.<Throwable>iterate(failure, each -> each != null, Throwable::getCause)
+                .limit(20)
+                .toList();
+        return first(causes, SMTPAddressFailedException.class)
+                .map(each -> ofAnswer(each.getReturnCode(), words(each), RECIPIENT, settings))
+                .or(() -> first(causes, SMTPSenderFailedException.class).map(each -> ofSender(words(each), settings)))
+                .or(() -> first(causes, SMTPSendFailedException.class)
+                        .map(each -> ofAnswer(each.getReturnCode(), words(each), "this mail", settings)))
+                .or(() ->
+                        first(causes, AuthenticationFailedException.class).map(each -> ofSignIn(words(each), settings)))
+                .orElseGet(() -> ofServer(connection(causes, settings), SHORT_PAUSE));
+    }
+
+    /** @param what the server has answered to: this address, or this mail */
+    private static MailFault ofAnswer(int code, String words, String what, MailSettings settings) {
+        if (code == CLOSES) {
+            return ofServer(settings.server() + " accepts no mail at the moment: " + words, SHORT_PAUSE);
+        }
+        if (code / 100 != TEMPORARY && what.equals(RECIPIENT) && UnknownAddress.isMeantBy(words)) {
+            return new MailFault(new Never("The mail server refuses " + what + ": " + words, true), Scope.MAIL);
+        }
+        if (code == NEEDS_SIGN_IN
+                || NOT_ALLOWED.matcher(ADDRESS.matcher(words).replaceAll("")).find()) {
+            return ofSender(words, settings);
+        }
+        return new MailFault(
+                code / 100 == TEMPORARY
+                        ? new Later("The mail server postpones " + what + ": " + words, GREYLIST_PAUSE)
+                        : new Never("The mail server refuses " + what + ": " + words),
+                Scope.MAIL);
+    }
+
+    private static MailFault ofSender(String words, MailSettings settings) {
+        String problem = settings.server() + " refuses the sender " + settings.from() + ": " + words + ". ";
+        String advice = settings.server()
+                .user()
+                .map(user -> "Name one with --mail-from that " + user + " may use")
+                .orElse("Name a user in --mail-server and a password with --mail-password-file, or let the server"
+                        + " accept this machine's address");
+        return new MailFault(new Later(problem + advice, SHORT_PAUSE), Scope.SETTINGS);
+    }
+
+    private static MailFault ofSignIn(String words, MailSettings settings) {
+        String user = settings.server().user().orElse("");
+        return ofServer(
+                settings.server() + " refuses the name or password of " + user + ": " + words
+                        + ". Check --mail-server and --mail-password-file",
+                PASSWORD_PAUSE);
+    }
+
+    private static String connection(List<Throwable> causes, MailSettings settings) {
+        String server = settings.server().toString();
+        String text = causes.stream().map(Throwable::toString).reduce("", (all, each) -> all + each + "\n");
+        if (text.contains("STARTTLS is required")) {
+            return server
+                    + " offers no STARTTLS. Use a port that does, usually 587, or smtps:// if the port expects TLS"
+                    + " from the start. For a server on the same machine, ?tls=off allows plain text";
+        }
+        if (first(causes, CertificateExpiredException.class).isPresent()) {
+            return "The certificate of " + server + " has expired";
+        }
+        if (text.contains("PKIX") || text.contains("unable to find valid certification path")) {
+            return "The certificate of " + server + " is of an authority that isn't known here. Name the authority's"
+                    + " certificate with --mail-ca";
+        }
+        if (first(causes, CertificateException.class).isPresent() || text.contains("Can't verify identity")) {
+            return "The certificate of " + server + " is for another name. Write the name in the certificate into"
+                    + " --mail-server";
+        }
+        if (first(causes, SSLException.class).isPresent()) {
+            return "No encrypted connection with " + server + ": " + last(causes)
+                    + ". smtps:// is for ports that expect"
+                    + " TLS from the start, usually 465, and smtp:// for the others";
+        }
+        return network(causes, server);
+    }
+
+    private static String network(List<Throwable> causes, String server) {
+        if (first(causes, UnknownHostException.class).isPresent()) {
+            return "There is no host with the name in " + server;
+        }
+        if (first(causes, ConnectException.class).isPresent()) {
+            return "Nothing listens at " + server;
+        }
+        if (first(causes, SocketTimeoutException.class).isPresent()) {
+            return silent(server);
+        }
+        return "No connection with " + server + ": " + last(causes);
+    }
+
+    static String silent(String server) {
+        return server + " doesn't answer. Is there a firewall in between, or does the port expect TLS from the start"
+                + " (smtps://)?";
+    }
+
+    private static <T> Optional<T> first(List<Throwable> causes, Class<T> type) {
+        return causes.stream().filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /** The server's answer in one line, without a full stop at the end. */
+    static String words(Exception answer) {
+        return PlainLine.of(String.valueOf(answer.getMessage())).replaceFirst("\\.$", "");
+    }
+
+    private static String last(List<Throwable> causes) {
+        Throwable cause = causes.getLast();
+        return PlainLine.of(String.valueOf(cause.getMessage() == null ? cause : cause.getMessage()));
+    }
+
+    private static MailFault ofServer(String problem, Duration pause) {
+        return new MailFault(new Later(problem, pause), Scope.SERVER);
+    }
+}

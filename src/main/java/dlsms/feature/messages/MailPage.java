@@ -1,0 +1,83 @@
+package dlsms.feature.messages;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The HTML of a mail: one column and one button. Outlook knows only tables and styles in attributes; programs that know
+ * more show it in dark colours if the reader prefers them.
+ */
+final class MailPage {
+
+    private static final String TEMPLATE = read();
+    private static final Pattern VALUE = Pattern.compile("\\{([a-z]+)}");
+    private static final String PARAGRAPH =
+            "<p class=\"%s\" style=\"margin:0 0 8px;font-size:16px;line-height:1.45;color:%s\">%s</p>\n";
+    private static final String LINK = "<a class=\"link\" href=\"%s\" style=\"color:#1d4f91\">%s</a>";
+
+    /** Outlook ignores the padding of links, so the cell has the colour and the link fills it. */
+    private static final String BUTTON = "<table role=\"presentation\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\""
+            + " style=\"margin:20px 0 16px\"><tr><td class=\"button\" bgcolor=\"#1d4f91\" align=\"center\""
+            + " style=\"border-radius:12px\"><a href=\"%s\" style=\"display:inline-block;padding:14px 28px;"
+            + "font-size:17px;font-weight:600;color:#ffffff;text-decoration:none\">%s</a></td></tr></table>\n";
+
+    private MailPage() {}
+
+    /** @param footer the library, and a link to the page where people choose their messages */
+    static String of(MessageText text, List<Letter.Link> links, List<Letter.Link> footer) {
+        Map<String, String> values = Map.of(
+                "language", text.language(),
+                "subject", escaped(text.subject()),
+                "paragraphs", paragraphs(text),
+                "button",
+                        links.stream().limit(1).map(each -> link(BUTTON, each)).collect(Collectors.joining()),
+                "links",
+                        links.stream()
+                                .skip(1)
+                                .map(each -> PARAGRAPH.formatted("ink", "#17202e", link(LINK, each)))
+                                .collect(Collectors.joining()),
+                "footer",
+                        footer.stream()
+                                .map(each ->
+                                        each.address().toString().isEmpty() ? escaped(each.label()) : link(LINK, each))
+                                .collect(Collectors.joining(" · ")));
+        return VALUE.matcher(TEMPLATE).replaceAll(each -> Matcher.quoteReplacement(values.get(each.group(1))));
+    }
+
+    private static String paragraphs(MessageText text) {
+        return Stream.concat(
+                        Stream.of(text.advice())
+                                .filter(each -> !each.isEmpty())
+                                .map(each -> PARAGRAPH.formatted("ink", "#17202e", escaped(each))),
+                        text.details().stream().map(each -> PARAGRAPH.formatted("soft", "#566072", escaped(each))))
+                .collect(Collectors.joining());
+    }
+
+    private static String link(String form, Letter.Link link) {
+        return form.formatted(escaped(link.address().toString()), escaped(link.label()));
+    }
+
+    static String escaped(String text) {
+        return text.replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;")
+                .replace("'", "&#39;");
+    }
+
+    private static String read() {
+        try (InputStream file = MailPage.class.getResourceAsStream("mail.html")) {
+            return new String(file.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException("mail.html can't be read", e);
+        }
+    }
+}

@@ -1,0 +1,204 @@
+package dlsms.feature.messages;
+
+import dlsms.feature.messages.Delivery.Later;
+import dlsms.feature.messages.Delivery.Never;
+import dlsms.feature.messages.Delivery.Sent;
+import jakarta.mail.MessagingException;
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.MimeMessage;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Sends mails through the university's server. */
+public final class MailSender implements Sender, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
+
+    /** Google allows ten, Postfix by default fifty. */
+    private static final int CONNECTIONS_MAX = 8;
+
+    /** Less than callers of a {@link Sender} may have to wait. */
+    private static final Duration WAIT_MAX = Duration.ofSeconds(25);
+
+    private static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
+
+    /** Mails whose answers are still to come, or came when nobody waited for them any more. */
+    private static final int LATE_MAX = 100;
+
+    private final MailSettings settings;
+    private final MailConnections connections;
+    private final MailWriter writer;
+    private final Optional<BounceTokens> tokens;
+    private final HourlyLimit limit;
+    private final Outage outage;
+    private final Duration waitMax;
+    private final Semaphore free = new Semaphore(CONNECTIONS_MAX);
+    private final AtomicInteger said = new AtomicInteger();
+    private volatile boolean hasWorked;
+    // Guarded by itself.
+    private final SequencedMap<String, FutureTask<Delivery>> late = new LinkedHashMap<>();
+
+    public MailSender(MailSettings settings) {
+        this(settings, Optional.empty(), System::nanoTime, WAIT_MAX);
+    }
+
+    /** Creates a sender whose mails can be recognized when they are returned. */
+    public MailSender(MailSettings settings, BounceTokens tokens) {
+        this(settings, Optional.of(tokens), System::nanoTime, WAIT_MAX);
+    }
+
+    MailSender(MailSettings settings, Optional<BounceTokens> tokens, LongSupplier nanoClock, Duration waitMax) {
+        this.tokens = tokens;
+        this.settings = settings;
+        this.connections = new MailConnections(settings);
+        this.writer = new MailWriter(connections.session(), settings);
+        this.limit = new HourlyLimit(settings.mailsPerHour(), nanoClock);
+        this.outage = new Outage(nanoClock);
+        this.waitMax = waitMax;
+    }
+
+    @Override
+    public int atOnceMax() {
+        return CONNECTIONS_MAX;
+    }
+
+    @Override
+    public boolean isAway() {
+        return outage.now().isPresent();
+    }
+
+    @Override
+    public Delivery send(Letter letter, String target) {
+        FutureTask<Delivery> running;
+        synchronized (late) {
+            running = late.remove(letter.id());
+        }
+        if (running != null) {
+            return await(letter.id(), running);
+        }
+        return outage.now().<Delivery>map(each -> each).orElseGet(() -> begin(letter, target));
+    }
+
+    /** Sends a mail that says that it is a test. */
+    public Delivery test(String target) {
+        return say("en", "test", Map.of(), target);
+    }
+
+    /** Sends a short text that somebody waits for, whatever the limits are. @param text its name in the files */
+    Delivery say(String language, String text, Map<String, String> values, String target) {
+        String id = text + "-" + System.currentTimeMillis() + "-" + said.incrementAndGet();
+        // A wrong password that is tried again and again would lock the account at the server.
+        return outage.now()
+                .<Delivery>map(each -> each)
+                .orElseGet(() -> start(
+                        id, () -> writer.say(id, target, MessageText.of(MessageWords.in(language), text, values))));
+    }
+
+    private Delivery begin(Letter letter, String target) {
+        Duration wait = limit.take(letter.notice().priority());
+        return wait.isZero()
+                ? start(letter.id(), () -> write(letter, target))
+                : new Later(
+                        "This node has sent " + settings.mailsPerHour()
+                                + " mails in an hour, as many as --mail-per-hour" + " allows",
+                        wait);
+    }
+
+    private MimeMessage write(Letter letter, String target) throws MessagingException {
+        MimeMessage mail = writer.write(letter, target);
+        if (tokens.isPresent()) {
+            mail.setHeader(BounceTokens.HEADER, tokens.get().of(letter.reader().id(), target));
+        }
+        return mail;
+    }
+
+    private interface Draft {
+        MimeMessage write() throws MessagingException;
+    }
+
+    private Delivery start(String id, Draft draft) {
+        var task = new FutureTask<>(() -> attempt(draft));
+        Thread.ofVirtual().name("mail-" + id).start(task);
+        return await(id, task);
+    }
+
+    /**
+     * A server that checks mails may need longer than anybody waits here. It would deliver the mail, and once more with
+     * each attempt. So the attempt goes on, and the next one gets its result.
+     */
+    private Delivery await(String id, FutureTask<Delivery> task) {
+        try {
+            return task.get(waitMax.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            synchronized (late) {
+                late.put(id, task);
+                if (late.size() > LATE_MAX) {
+                    late.pollFirstEntry();
+                }
+            }
+            // The others wait until this one is accepted, or for the pause.
+            return begin(new Later(MailFault.silent(settings.server().toString()), BUSY_PAUSE));
+        } catch (InterruptedException e) {
+            task.cancel(true);
+            Thread.currentThread().interrupt();
+            return new Later("This node is stopping", BUSY_PAUSE);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a mail could not be written", e.getCause());
+        }
+    }
+
+    private Delivery attempt(Draft draft) throws InterruptedException {
+        if (!free.tryAcquire(waitMax.toMillis() / 2, TimeUnit.MILLISECONDS)) {
+            return new Later("All connections with " + settings.server() + " are in use", BUSY_PAUSE);
+        }
+        try {
+            connections.send(draft.write());
+            hasWorked = true;
+            if (outage.end()) {
+                LOG.info("event=mail-works server={}", settings.server());
+            }
+            return new Sent();
+        } catch (AddressException e) {
+            return new Never("This is no mail address: " + PlainLine.of(String.valueOf(e.getMessage())));
+        } catch (MessagingException e) {
+            MailFault fault = MailFault.of(e, settings);
+            return switch (fault.scope()) {
+                case MAIL -> fault.delivery();
+                case SETTINGS -> hasWorked ? fault.delivery() : begin((Later) fault.delivery());
+                case SERVER -> begin((Later) fault.delivery());
+            };
+        } finally {
+            free.release();
+        }
+    }
+
+    private Later begin(Later fault) {
+        Later pause;
+        synchronized (outage) {
+            Optional<Later> known = outage.now();
+            if (known.isPresent()) {
+                return known.get(); // Others have failed at the same time.
+            }
+            pause = outage.begin(fault);
+        }
+        LOG.warn("event=mail-failed problem=\"{}\" again_in={}", pause.problem(), pause.pause());
+        return pause;
+    }
+
+    @Override
+    public void close() {
+        connections.close();
+    }
+}

@@ -1,0 +1,164 @@
+package dlsms.feature.messages;
+
+import jakarta.mail.internet.AddressException;
+import jakarta.mail.internet.InternetAddress;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * The university's mail server, and what mails say of their sender.
+ *
+ * @param password of the server's user; empty if it has none
+ * @param from an address, also with a name: {@code Library <seats@uni.example>}
+ * @param replyTo where answers go; empty: to {@code from}
+ * @param trust accepts the server's certificate; empty: as Java does
+ * @param mailsPerHour more are not sent in any hour
+ * @param bounces where mails to {@code from} arrive; empty: nobody reads the reports about failed mails
+ */
+public record MailSettings(
+        Server server,
+        Optional<String> password,
+        String from,
+        Optional<String> replyTo,
+        Optional<SSLSocketFactory> trust,
+        int mailsPerHour,
+        Optional<Mailbox> bounces) {
+
+    /** A mailbox that is read with IMAP. */
+    public record Mailbox(Server server, String password) {
+
+        @Override
+        public String toString() {
+            return server.toString();
+        }
+    }
+
+    /** How the connection is encrypted. */
+    public enum Security {
+        /** With the command STARTTLS, before anything else is said. */
+        STARTTLS,
+        /** From the first byte. */
+        TLS,
+        NONE
+    }
+
+    /** @param user with whose name and password the node signs in; empty: it doesn't */
+    public record Server(Security security, Optional<String> user, String host, int port) {
+
+        private static final Pattern FORM = Pattern.compile(
+                "(?<scheme>(?:smtp|imap)s?)://(?:(?<user>.+)@)?(?<host>\\[[0-9a-fA-F:.]+]|[^@:/?\\[\\]\\s]+)"
+                        + "(?::(?<port>[0-9]{1,5}))?/?(?<plain>\\?tls=off)?");
+
+        /** The port for programs that hand in mail, with STARTTLS. */
+        private static final int SUBMISSION_PORT = 587;
+
+        private static final int SUBMISSION_TLS_PORT = 465;
+        private static final int RELAY_PORT = 25;
+        private static final int IMAP_PORT = 143;
+        private static final int IMAP_TLS_PORT = 993;
+        private static final int PORT_MAX = 65_535;
+
+        /**
+         * Parses an address such as {@code smtp://user@mail.uni.example:587}. The user's name may contain an {@code @}.
+         *
+         * @throws IllegalArgumentException says what is wrong
+         */
+        public static Server parse(String text) {
+            return parse(text, "smtp", "smtp://user@mail.example.org:587");
+        }
+
+        /** Parses the address of a mailbox in the same way. It must name a user. */
+        public static Server parseMailbox(String text) {
+            Server server = parse(text, "imap", "imaps://user@mail.example.org");
+            if (server.user().isEmpty()) {
+                throw new IllegalArgumentException("the mailbox's user is missing: imaps://USER@" + server.host());
+            }
+            return server;
+        }
+
+        private static Server parse(String text, String protocol, String example) {
+            Matcher parts = FORM.matcher(text);
+            if (!parts.matches() || !text.startsWith(protocol)) {
+                throw new IllegalArgumentException(
+                        "'" + text.replaceFirst(":[^:/@]+@", ":...@") + "' is no address, such as " + example);
+            }
+            Optional<String> user = Optional.ofNullable(parts.group("user")).map(Server::decoded);
+            if (user.filter(name -> name.contains(":")).isPresent()) {
+                throw new IllegalArgumentException("write the password into a file, not into the address: other users"
+                        + " of this machine can read the command line");
+            }
+            Security security = security(parts.group("scheme"), parts.group("plain") != null);
+            int port = Optional.ofNullable(parts.group("port"))
+                    .map(Integer::parseInt)
+                    .orElse(protocol.equals("smtp") ? usualPort(security) : usualMailboxPort(security));
+            if (port < 1 || port > PORT_MAX) {
+                throw new IllegalArgumentException("there is no port " + port);
+            }
+            return new Server(security, user, parts.group("host"), port);
+        }
+
+        private static String decoded(String user) {
+            return URLDecoder.decode(user.replace("+", "%2B"), StandardCharsets.UTF_8);
+        }
+
+        private static Security security(String scheme, boolean isPlain) {
+            if (scheme.endsWith("s") && isPlain) {
+                throw new IllegalArgumentException(scheme + ":// is TLS, so tls=off contradicts it");
+            }
+            return isPlain ? Security.NONE : scheme.endsWith("s") ? Security.TLS : Security.STARTTLS;
+        }
+
+        private static int usualPort(Security security) {
+            return switch (security) {
+                case STARTTLS -> SUBMISSION_PORT;
+                case TLS -> SUBMISSION_TLS_PORT;
+                case NONE -> RELAY_PORT;
+            };
+        }
+
+        private static int usualMailboxPort(Security security) {
+            return security == Security.TLS ? IMAP_TLS_PORT : IMAP_PORT;
+        }
+
+        /** Host and port, as they stand in messages for operators. */
+        @Override
+        public String toString() {
+            return host + ":" + port;
+        }
+    }
+
+    /** @throws IllegalArgumentException says what is wrong */
+    public MailSettings {
+        if (server.user().isPresent() != password.isPresent()) {
+            throw new IllegalArgumentException(
+                    password.isPresent()
+                            ? "there is a password, but no user in the server's address: smtp://USER@" + server
+                            : "the password of " + server.user().get() + " is missing");
+        }
+        address(from);
+        replyTo.ifPresent(MailSettings::address);
+    }
+
+    /** Parses one mail address, with or without a name. */
+    static InternetAddress address(String text) {
+        try {
+            InternetAddress[] parsed = InternetAddress.parse(text, true);
+            if (parsed.length == 1 && parsed[0].getAddress().contains("@")) {
+                return new InternetAddress(
+                        parsed[0].getAddress(), parsed[0].getPersonal(), StandardCharsets.UTF_8.name());
+            }
+        } catch (AddressException | java.io.UnsupportedEncodingException e) {
+            // The sentence below says it for people.
+        }
+        throw new IllegalArgumentException("'" + text + "' is no mail address, such as seats@example.org");
+    }
+
+    @Override
+    public String toString() {
+        return "MailSettings(" + server + ")";
+    }
+}

@@ -1,0 +1,148 @@
+package dlsms.feature.messages;
+
+import jakarta.activation.DataHandler;
+import jakarta.mail.Message;
+import jakarta.mail.MessagingException;
+import jakarta.mail.Session;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeBodyPart;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import jakarta.mail.util.ByteArrayDataSource;
+import java.io.UnsupportedEncodingException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Date;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes mails: plain text, the same as HTML, and for reservations an entry for the reader's calendar. */
+final class MailWriter {
+
+    private static final String UTF_8 = StandardCharsets.UTF_8.name();
+
+    private final Session session;
+    private final InternetAddress from;
+    private final Optional<InternetAddress> replyTo;
+
+    MailWriter(Session session, MailSettings settings) {
+        this.session = session;
+        this.from = MailSettings.address(settings.from());
+        this.replyTo = settings.replyTo().map(MailSettings::address);
+    }
+
+    /** @throws MessagingException if the target is no mail address */
+    MimeMessage write(Letter letter, String target) throws MessagingException {
+        MessageText text = MessageText.of(letter);
+        List<Letter.Link> footer = footer(letter);
+        MimeMessage mail = envelope(letter.id(), target, text.subject());
+        mail.setFrom(sender(letter.library().name()));
+        if (offersChoices(letter)) {
+            mail.setHeader("List-Unsubscribe", "<" + choices(letter.library()) + ">");
+        }
+        var parts = new MimeMultipart("alternative");
+        parts.addBodyPart(part(plain(text, letter.links(), footer), "text/plain"));
+        parts.addBodyPart(part(MailPage.of(text, letter.links(), footer), "text/html"));
+        Optional<ReservationEvent> event = ReservationEvent.of(letter);
+        if (event.isPresent()) {
+            parts.addBodyPart(calendar(event.get(), target));
+        }
+        mail.setContent(parts);
+        mail.saveChanges();
+        return mail;
+    }
+
+    /** Writes a short mail that needs neither links nor a calendar. @param id differs each time */
+    MimeMessage say(String id, String target, MessageText text) throws MessagingException {
+        MimeMessage mail = envelope(id, target, text.subject());
+        mail.setFrom(from);
+        mail.setText(plain(text, List.of(), List.of()), UTF_8);
+        mail.saveChanges();
+        return mail;
+    }
+
+    private MimeMessage envelope(String id, String target, String subject) throws MessagingException {
+        String host = from.getAddress().substring(from.getAddress().lastIndexOf('@'));
+        var mail = new MimeMessage(session) {
+            @Override
+            protected void updateMessageID() throws MessagingException {
+                setHeader("Message-ID", "<" + id.replaceAll("[^A-Za-z0-9.-]", "-") + host + ">");
+            }
+        };
+        mail.setRecipient(Message.RecipientType.TO, new InternetAddress(target, true));
+        if (replyTo.isPresent()) {
+            mail.setReplyTo(new InternetAddress[] {replyTo.get()});
+        }
+        mail.setSubject(subject, UTF_8);
+        mail.setSentDate(new Date());
+        // So that no holiday notice answers (RFC 3834); Exchange looks at the second one only.
+        mail.setHeader("Auto-Submitted", "auto-generated");
+        mail.setHeader("X-Auto-Response-Suppress", "All");
+        return mail;
+    }
+
+    /** The library's name if the settings have none. */
+    private InternetAddress sender(String library) {
+        if (from.getPersonal() != null || library.isBlank()) {
+            return from;
+        }
+        try {
+            return new InternetAddress(from.getAddress(), PlainLine.of(library), UTF_8);
+        } catch (UnsupportedEncodingException e) {
+            throw new IllegalStateException("UTF-8 is in every JDK", e);
+        }
+    }
+
+    private static List<Letter.Link> footer(Letter letter) {
+        Letter.Library library = letter.library();
+        Stream<Letter.Link> name = Stream.of(PlainLine.of(library.name()))
+                .filter(each -> !each.isEmpty())
+                .map(each -> new Letter.Link(each, URI.create("")));
+        Stream<Letter.Link> choices = Stream.of(library.address())
+                .filter(any -> offersChoices(letter))
+                .map(any -> new Letter.Link(
+                        MessageText.words(letter).say("choose", Map.of()).orElseThrow(), choices(library)));
+        return Stream.concat(name, choices).toList();
+    }
+
+    /** Mails about loans can't be turned off. */
+    private static boolean offersChoices(Letter letter) {
+        return !letter.library().address().isEmpty() && letter.loan().isEmpty();
+    }
+
+    /** The page on which people choose their messages. */
+    private static URI choices(Letter.Library library) {
+        return URI.create(library.address().replaceFirst("/+$", "") + "/#me");
+    }
+
+    private static String plain(MessageText text, List<Letter.Link> links, List<Letter.Link> footer) {
+        String body = Stream.concat(Stream.of(text.subject(), text.advice()), text.details().stream())
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining("\n"));
+        String ways = links.stream()
+                .map(each -> "\n" + each.label() + ":\n" + each.address() + "\n")
+                .collect(Collectors.joining());
+        // "-- " begins a signature, which mail programs show in grey.
+        String end = footer.stream()
+                .map(each -> (each.label() + " " + each.address()).strip())
+                .collect(Collectors.joining("\n"));
+        return body + "\n" + ways + (end.isEmpty() ? "" : "\n-- \n" + end + "\n");
+    }
+
+    private static MimeBodyPart part(String text, String type) throws MessagingException {
+        var part = new MimeBodyPart();
+        part.setText(text, UTF_8, type.substring("text/".length()));
+        return part;
+    }
+
+    private MimeBodyPart calendar(ReservationEvent event, String target) throws MessagingException {
+        String type = "text/calendar; charset=UTF-8; method=" + event.method();
+        var part = new MimeBodyPart();
+        part.setDataHandler(new DataHandler(new ByteArrayDataSource(event.file(from.getAddress(), target), type)));
+        part.setHeader("Content-Type", type);
+        return part;
+    }
+}

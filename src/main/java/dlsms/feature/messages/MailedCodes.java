@@ -1,0 +1,39 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.User;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/** Sends the codes with which people confirm their mail address. Any thread. */
+public final class MailedCodes implements EmailCodeSender {
+
+    private static final Executor THREADS =
+            task -> Thread.ofVirtual().name("mail-code").start(task);
+
+    private final MailSender mails;
+
+    public MailedCodes(MailSender mails) {
+        this.mails = mails;
+    }
+
+    @Override
+    public CompletableFuture<Result<Inputs.Fine>> send(User reader, String email, String code) {
+        String language = reader.standing().profile().get(ProfileField.LANGUAGE);
+        return CompletableFuture.supplyAsync(
+                () -> switch (mails.say(language, "code", Map.of("code", code), email)) {
+                    case Delivery.Sent sent -> Result.ok(new Inputs.Fine());
+                    case Delivery.Later(String problem, Duration pause) ->
+                        Result.failed(new Failure.Busy("mailServer", pause.toMillis()));
+                    case Delivery.Never never ->
+                        Result.failed(Failure.Invalid.of(
+                                Failure.Flaw.BAD_VALUE, "email", "The mail server refuses this address"));
+                },
+                THREADS);
+    }
+}

@@ -1,0 +1,209 @@
+package dlsms.feature.messages;
+
+import com.google.protobuf.Empty;
+import dlsms.core.seat.MessageChoices;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.account.Accounts;
+import dlsms.feature.seats.SeatMessages;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.ActionLink;
+import dlsms.wire.v1.AddPushSubscriptionRequest;
+import dlsms.wire.v1.ConfirmEmailRequest;
+import dlsms.wire.v1.GetActionLinkRequest;
+import dlsms.wire.v1.GetMessageSettingsRequest;
+import dlsms.wire.v1.MessageChoice;
+import dlsms.wire.v1.MessageServiceGrpc;
+import dlsms.wire.v1.MessageSettings;
+import dlsms.wire.v1.RemovePushSubscriptionRequest;
+import dlsms.wire.v1.ResumeMailRequest;
+import dlsms.wire.v1.SendEmailCodeRequest;
+import dlsms.wire.v1.SendTestNotificationRequest;
+import dlsms.wire.v1.UpdateMessageSettingsRequest;
+import dlsms.wire.v1.UseActionLinkRequest;
+import io.grpc.stub.StreamObserver;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/** dlsms.v1.MessageService. */
+public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase {
+
+    private final dlsms.feature.messages.MessageSettings settings;
+    private final PushSubscriptions browsers;
+    private final LinkedActions links;
+    private final Accounts accounts;
+
+    public MessageApi(
+            dlsms.feature.messages.MessageSettings settings,
+            PushSubscriptions browsers,
+            LinkedActions links,
+            Accounts accounts) {
+        this.settings = settings;
+        this.browsers = browsers;
+        this.links = links;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public void getMessageSettings(GetMessageSettingsRequest request, StreamObserver<MessageSettings> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> accounts.get(incoming.read(), user))),
+                this::message);
+    }
+
+    @Override
+    public void updateMessageSettings(UpdateMessageSettingsRequest request, StreamObserver<MessageSettings> to) {
+        Optional<String> language = Optional.of(request.getLanguage()).filter(any -> request.hasLanguage());
+        Replies.send(
+                to,
+                incoming -> choices(request.getChoicesList())
+                        .then(choices -> accounts.resolve(incoming.read(), request.getUser())
+                                .thenCompose(result -> result.then(
+                                        user -> settings.choose(incoming.call(""), user, language, choices)))),
+                this::message);
+    }
+
+    private static Result<Map<MessageChoices.Group, Set<MessageChannel>>> choices(List<MessageChoice> choices) {
+        Map<MessageChoices.Group, Set<MessageChannel>> chosen = new EnumMap<>(MessageChoices.Group.class);
+        for (MessageChoice choice : choices) {
+            if (choice.getTopic().getNumber() <= 0) {
+                return bad("a choice needs a topic");
+            }
+            Set<MessageChannel> channels = EnumSet.noneOf(MessageChannel.class);
+            if (choice.getMail()) {
+                channels.add(MessageChannel.MAIL);
+            }
+            if (choice.getPhone()) {
+                channels.add(MessageChannel.PHONE);
+            }
+            if (chosen.put(MessageChoices.Group.valueOf(choice.getTopic().name()), channels) != null) {
+                return bad("there are two choices for " + choice.getTopic());
+            }
+        }
+        return Result.ok(chosen);
+    }
+
+    private static <T> Result<T> bad(String text) {
+        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "choices", text));
+    }
+
+    @Override
+    public void sendEmailCode(SendEmailCodeRequest request, StreamObserver<Empty> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result ->
+                                result.then(user -> settings.sendCode(incoming.read(), user, request.getEmail()))),
+                sent -> Empty.getDefaultInstance());
+    }
+
+    @Override
+    public void confirmEmail(ConfirmEmailRequest request, StreamObserver<MessageSettings> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user ->
+                                settings.confirm(incoming.call(""), user, request.getEmail(), request.getCode()))),
+                this::message);
+    }
+
+    @Override
+    public void resumeMail(ResumeMailRequest request, StreamObserver<MessageSettings> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> accounts.get(incoming.read(), user)))
+                        .thenCompose(result -> result.then(user -> settings.resume(incoming.call(""), user))),
+                this::message);
+    }
+
+    private MessageSettings message(User user) {
+        var message = MessageSettings.newBuilder()
+                .setEmail(user.standing().profile().get(ProfileField.EMAIL))
+                .setLanguage(user.standing().profile().get(ProfileField.LANGUAGE))
+                .setSendsMail(settings.sendsMail())
+                .setPushKey(browsers.publicKey());
+        user.standing().profile().bounced().map(Convert::timestamp).ifPresent(message::setEmailBounceTime);
+        for (MessageChoices.Group group : MessageChoices.Group.values()) {
+            Set<MessageChannel> channels = MessageChoices.of(user, group);
+            message.addChoices(MessageChoice.newBuilder()
+                    .setTopic(MessageChoice.Topic.valueOf(group.name()))
+                    .setMail(channels.contains(MessageChannel.MAIL))
+                    .setPhone(channels.contains(MessageChannel.PHONE)));
+        }
+        return message.build();
+    }
+
+    @Override
+    public void addPushSubscription(AddPushSubscriptionRequest request, StreamObserver<Empty> to) {
+        var keys = new PushSubscription.Keys(request.getP256Dh(), request.getAuth());
+        forOwn(request.getUser(), to, (call, user) -> browsers.add(call, user, request.getEndpoint(), keys));
+    }
+
+    @Override
+    public void removePushSubscription(RemovePushSubscriptionRequest request, StreamObserver<Empty> to) {
+        forOwn(request.getUser(), to, (call, user) -> browsers.remove(call, user, request.getEndpoint()));
+    }
+
+    @Override
+    public void sendTestNotification(SendTestNotificationRequest request, StreamObserver<Empty> to) {
+        forOwn(request.getUser(), to, browsers::test);
+    }
+
+    private void forOwn(
+            String account,
+            StreamObserver<Empty> to,
+            BiFunction<Call, UserId, CompletableFuture<Result<Inputs.Fine>>> work) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), account)
+                        .thenCompose(result -> result.then(user -> work.apply(incoming.call(""), user))),
+                done -> Empty.getDefaultInstance());
+    }
+
+    @Override
+    public void getActionLink(GetActionLinkRequest request, StreamObserver<ActionLink> to) {
+        Replies.send(to, incoming -> links.look(incoming.read(), request.getLink()), MessageApi::message);
+    }
+
+    @Override
+    public void useActionLink(UseActionLinkRequest request, StreamObserver<ActionLink> to) {
+        Replies.send(to, incoming -> links.use(incoming.call(""), request.getLink()), MessageApi::message);
+    }
+
+    private static ActionLink message(LinkedActions.Linked linked) {
+        var message = ActionLink.newBuilder()
+                .setAction(ActionLink.Action.valueOf(linked.action().name()))
+                .setState(ActionLink.State.valueOf(linked.state().name()));
+        linked.refused()
+                .ifPresent(problem -> message.setReason(problem.reason())
+                        .setText(problem.text())
+                        .putAllDetails(problem.isoDetails()));
+        linked.place()
+                .ifPresent(place -> message.setSeat(place.seat())
+                        .setArea(place.area().shown())
+                        .setBranch(place.branch().shown())
+                        .putAllAreaNames(SeatMessages.localNames(place.area()))
+                        .putAllBranchNames(SeatMessages.localNames(place.branch())));
+        linked.slot()
+                .ifPresent(slot -> message.setStartTime(Convert.timestamp(slot.start()))
+                        .setEndTime(Convert.timestamp(slot.end())));
+        return message.build();
+    }
+}

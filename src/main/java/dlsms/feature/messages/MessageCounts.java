@@ -1,0 +1,12 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.value.MessageChannel;
+
+/** Counts the attempts to send messages. Called by one thread. */
+public interface MessageCounts {
+
+    void count(MessageChannel channel, Delivery delivery);
+
+    /** Counts messages that are not sent, because they are too late or out of date, or their queue is full. */
+    default void dropped(MessageChannel channel, int messages) {}
+}

@@ -1,0 +1,79 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.User;
+import dlsms.integration.auth.ActionLink;
+import dlsms.integration.auth.ActionLinks;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/** Makes the links of messages: what the reader can do now, or the page that shows more. */
+public final class MessageLinks implements BiFunction<User, PersonalNotice, List<Letter.Link>> {
+
+    private final String site;
+    private final ActionLinks actions;
+
+    /** @param site address of the pages */
+    public MessageLinks(URI site, ActionLinks actions) {
+        this.site = site.toString().replaceFirst("/+$", "");
+        this.actions = actions;
+    }
+
+    @Override
+    public List<Letter.Link> apply(User reader, PersonalNotice notice) {
+        MessageWords words = MessageWords.in(reader.standing().profile().get(ProfileField.LANGUAGE));
+        List<ActionLink> possible = ActionLinks.of(notice);
+        return possible.isEmpty()
+                ? Stream.concat(
+                                Stream.of(page(words, notice.kind())),
+                                notice.loan().flatMap(news -> draw(words, news)).stream())
+                        .toList()
+                : possible.stream()
+                        .map(link -> link(words, link.action().name(), actions.path(link, reader)))
+                        .toList();
+    }
+
+    private Letter.Link page(MessageWords words, PersonalNotice.Kind kind) {
+        return switch (kind) {
+            case RESERVED,
+                    MOVED,
+                    CHANGED,
+                    WAITS_ON,
+                    CLOSED_THEN,
+                    CHECK_IN_SOON,
+                    ENDS_SOON,
+                    CLOSES_SOON,
+                    OWN_RESERVED,
+                    OWN_CHANGED,
+                    OWN_CANCELLED -> link(words, "mine", "/#mine");
+            case SEAT_FREE, OFFER_OVER, WAIT_ENDED, TAKEN_OFF_WAITLIST, CANCELLED, NO_SHOW, STAYED_AWAY, UNBLOCKED ->
+                link(words, "find", "/");
+            case INVITED, MEETING_MOVED, GUEST_DECLINED, GUESTS_CONFIRMED, APPROVED, REPORTED_EMPTY ->
+                link(words, "mine", "/#mine");
+            case MEETING_CANCELLED, NOT_CONFIRMED, APPROVAL_REFUSED, NOT_APPROVED -> link(words, "find", "/");
+            case PAUSED, BLOCKED, PASSWORD_SET -> link(words, "me", "/#me");
+            case ACCOUNT_ENDS -> link(words, "keep", "/#me");
+            case LOAN -> link(words, "loans", "/#loans");
+        };
+    }
+
+    /** The ticket stands in the fragment, which browsers don't send to any server. */
+    private Optional<Letter.Link> draw(MessageWords words, LoanNews news) {
+        return news.application()
+                .filter(any -> news.step() != LoanNews.Step.APPLICATION_WITHDRAWN)
+                .map(own -> link(
+                        words,
+                        "draw",
+                        "/draw/" + own.allocation() + "#" + own.ticket().code()));
+    }
+
+    private Letter.Link link(MessageWords words, String label, String path) {
+        return new Letter.Link(words.say("link." + label, Map.of()).orElseThrow(), URI.create(site + path));
+    }
+}

@@ -1,0 +1,160 @@
+package dlsms.feature.messages;
+
+import com.google.protobuf.Empty;
+import dlsms.core.seat.MessageProgress;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.Announcement;
+import dlsms.wire.v1.CreateWebhookRequest;
+import dlsms.wire.v1.DeleteWebhookRequest;
+import dlsms.wire.v1.ListAnnouncementsRequest;
+import dlsms.wire.v1.ListAnnouncementsResponse;
+import dlsms.wire.v1.ListWaitingMessagesRequest;
+import dlsms.wire.v1.ListWaitingMessagesResponse;
+import dlsms.wire.v1.ListWebhooksRequest;
+import dlsms.wire.v1.ListWebhooksResponse;
+import dlsms.wire.v1.MessageQueueServiceGrpc;
+import dlsms.wire.v1.ReplayWebhookRequest;
+import dlsms.wire.v1.ReplayWebhookResponse;
+import dlsms.wire.v1.RetryMessagesRequest;
+import dlsms.wire.v1.RetryMessagesResponse;
+import dlsms.wire.v1.TestWebhookRequest;
+import dlsms.wire.v1.TestWebhookResponse;
+import dlsms.wire.v1.WaitingMessage;
+import dlsms.wire.v1.Webhook;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Locale;
+
+/** dlsms.v1.MessageQueueService. */
+public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceImplBase {
+
+    private final MessageQueues queues;
+
+    public MessageQueueApi(MessageQueues queues) {
+        this.queues = queues;
+    }
+
+    @Override
+    public void listWaitingMessages(
+            ListWaitingMessagesRequest request, StreamObserver<ListWaitingMessagesResponse> to) {
+        Replies.send(
+                to,
+                incoming -> queues.waiting(incoming.read()),
+                waiting -> ListWaitingMessagesResponse.newBuilder()
+                        .addAllMessages(waiting.listed().stream()
+                                .map(MessageQueueApi::message)
+                                .toList())
+                        .setTotal(waiting.total())
+                        .setSent(waiting.progress().map(MessageProgress::sent).orElse(0L))
+                        .setDropped(
+                                waiting.progress().map(MessageProgress::dropped).orElse(0L))
+                        .build());
+    }
+
+    public static WaitingMessage message(dlsms.core.seat.QueuedMessage message) {
+        return WaitingMessage.newBuilder()
+                .setId(message.id())
+                .setChannel(
+                        message.channel() == MessageChannel.WEBHOOK
+                                ? "webhook " + message.target()
+                                : message.channel().name().toLowerCase(Locale.ROOT))
+                .setUserId(message.notice().user().value())
+                .setKind(message.notice().name())
+                .setAttempts(message.attempts())
+                .setNextAttemptTime(Convert.timestamp(message.nextAttempt()))
+                .setUsefulUntilTime(Convert.timestamp(message.usefulUntil()))
+                .setProblem(message.problem())
+                .build();
+    }
+
+    @Override
+    public void listAnnouncements(ListAnnouncementsRequest request, StreamObserver<ListAnnouncementsResponse> to) {
+        Replies.send(
+                to,
+                incoming -> queues.announced(incoming.read()),
+                found -> ListAnnouncementsResponse.newBuilder()
+                        .setSendsMessages(found.isPresent())
+                        .addAllAnnouncements(found.orElse(List.of()).stream()
+                                .map(MessageQueueApi::announcement)
+                                .toList())
+                        .build());
+    }
+
+    private static Announcement announcement(MessageQueues.Announced announced) {
+        dlsms.core.seat.Announcement step = announced.announcement();
+        return Announcement.newBuilder()
+                .setTime(Convert.timestamp(step.time()))
+                .setReason(step.reason())
+                .setPeople(step.people().size())
+                .setTold(step.told().size())
+                .setWaiting(announced.waiting())
+                .build();
+    }
+
+    @Override
+    public void retryMessages(RetryMessagesRequest request, StreamObserver<RetryMessagesResponse> to) {
+        Replies.send(
+                to,
+                incoming -> queues.retry(incoming.call("")),
+                count -> RetryMessagesResponse.newBuilder().setMessages(count).build());
+    }
+
+    @Override
+    public void listWebhooks(ListWebhooksRequest request, StreamObserver<ListWebhooksResponse> to) {
+        Replies.send(
+                to,
+                incoming -> queues.webhooks(incoming.read()),
+                webhooks -> ListWebhooksResponse.newBuilder()
+                        .addAllWebhooks(webhooks.stream()
+                                .map(webhook -> webhook(webhook).build())
+                                .toList())
+                        .build());
+    }
+
+    private static Webhook.Builder webhook(dlsms.core.seat.Webhook webhook) {
+        return Webhook.newBuilder()
+                .setName(webhook.name())
+                .setUrl(webhook.url())
+                .setCreateTime(Convert.timestamp(webhook.created()))
+                .setProblem(webhook.problem());
+    }
+
+    @Override
+    public void createWebhook(CreateWebhookRequest request, StreamObserver<Webhook> to) {
+        Replies.send(
+                to,
+                incoming -> queues.set(incoming.call(""), request.getName(), request.getUrl()),
+                webhook -> webhook(webhook).setSecret(webhook.secret()).build());
+    }
+
+    @Override
+    public void deleteWebhook(DeleteWebhookRequest request, StreamObserver<Empty> to) {
+        Replies.send(
+                to,
+                incoming -> queues.remove(incoming.call(""), request.getWebhook()),
+                webhook -> Empty.getDefaultInstance());
+    }
+
+    @Override
+    public void testWebhook(TestWebhookRequest request, StreamObserver<TestWebhookResponse> to) {
+        Replies.send(
+                to,
+                incoming -> queues.test(incoming.read(), request.getWebhook()),
+                problem -> TestWebhookResponse.newBuilder().setProblem(problem).build());
+    }
+
+    @Override
+    public void replayWebhook(ReplayWebhookRequest request, StreamObserver<ReplayWebhookResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Convert.instant("from_time", request.getFromTime())
+                        .then(from -> queues.replay(incoming.call(""), request.getWebhook(), from)),
+                replayed -> {
+                    var response = ReplayWebhookResponse.newBuilder().setMessages(replayed.messages());
+                    replayed.next().map(Convert::timestamp).ifPresent(response::setNextTime);
+                    return response.build();
+                });
+    }
+}

@@ -1,0 +1,230 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.MessageProgress;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.state.MessageQueue;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.statemachine.PersonalNotices;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
+
+/** What operators do with the messages that wait, and with webhooks. Any thread. */
+public final class MessageQueues {
+
+    private static final int LISTED_MAX = 100;
+    private static final Duration ANNOUNCED_AGE_MAX = Duration.ofDays(1);
+    private static final int RETRIED_MAX = 1_000;
+    private static final int REPLAYED_MAX = 10_000;
+    private static final int MESSAGES_PER_ENTRY_MAX = 500;
+    private static final int SECRET_BYTES = 24;
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9-]{1,50}");
+
+    private static final Comparator<QueuedMessage> PROBLEMS_FIRST =
+            Comparator.comparing(QueuedMessage::attempts).reversed().thenComparing(QueuedMessage::nextAttempt);
+
+    private final Gateway gateway;
+    private final PersonalNotices notices;
+    private final Optional<WebhookSender> sender;
+
+    /** @param sender absent if this node may not send to webhooks */
+    public MessageQueues(Gateway gateway, PersonalNotices notices, Optional<WebhookSender> sender) {
+        this.gateway = gateway;
+        this.notices = notices;
+        this.sender = sender;
+    }
+
+    /** @param listed some of them, those with failed attempts first @param progress has the totals */
+    public record Waiting(List<QueuedMessage> listed, int total, Optional<MessageProgress> progress) {
+
+        /** Returns the first messages only. */
+        private Waiting shortened() {
+            return new Waiting(
+                    listed.stream().sorted(PROBLEMS_FIRST).limit(LISTED_MAX).toList(), total, progress);
+        }
+    }
+
+    public CompletableFuture<Result<Waiting>> waiting(Call call) {
+        return gateway.read(call, state -> {
+                    MessageQueue queue = state.messages();
+                    return new Waiting(List.copyOf(queue.all()), queue.size(), queue.progress());
+                })
+                .thenCompose(result -> result.then(all -> gateway.aside(() -> Result.ok(all.shortened()))));
+    }
+
+    /** @param waiting number of people who haven't been told yet, and for whom a message waits */
+    public record Announced(Announcement announcement, int waiting) {}
+
+    /** Returns the recent steps of staff that affected several people. Absent if messages were never on. */
+    public CompletableFuture<Result<Optional<List<Announced>>>> announced(Call call) {
+        Instant since = gateway.now().minus(ANNOUNCED_AGE_MAX);
+        return gateway.read(call, state -> state.messages().progress().map(any -> Recent.of(state.messages(), since)))
+                .thenCompose(result ->
+                        result.then(recent -> gateway.aside(() -> Result.ok(recent.map(Recent::counted)))));
+    }
+
+    /** A copy that the main loop hands out, so that another thread can count. */
+    private record Recent(List<Announcement> announcements, List<QueuedMessage> waiting) {
+
+        static Recent of(MessageQueue queue, Instant since) {
+            List<Announcement> recent = queue.announcements().stream()
+                    .filter(each -> each.isForMany() && each.time().isAfter(since))
+                    .toList();
+            return new Recent(recent, recent.isEmpty() ? List.of() : List.copyOf(queue.all()));
+        }
+
+        List<Announced> counted() {
+            return announcements.stream()
+                    .map(each -> new Announced(each, each.reachedBy(waiting).size()))
+                    .toList();
+        }
+    }
+
+    /** Makes attempts due that would come after a pause. Returns how many. */
+    public CompletableFuture<Result<Integer>> retry(Call call) {
+        Instant now = gateway.now();
+        return gateway.read(
+                        call,
+                        state -> state.messages().all().stream()
+                                .filter(message -> message.nextAttempt().isAfter(now))
+                                .limit(RETRIED_MAX)
+                                .map(message -> new MessagingCommand.Postponed(message.id(), now, message.problem()))
+                                .toList())
+                .thenCompose(result -> result.then(postponed -> gateway.propose(
+                        call,
+                        new MessagingCommand.SettleMessages(List.of(), List.of(), postponed),
+                        answer -> postponed.size())));
+    }
+
+    public CompletableFuture<Result<List<Webhook>>> webhooks(Call call) {
+        return gateway.read(call, state -> state.messages().webhooks());
+    }
+
+    /** Returns the webhook with its new secret. */
+    public CompletableFuture<Result<Webhook>> set(Call call, String name, String url) {
+        byte[] secret = new byte[SECRET_BYTES];
+        new SecureRandom().nextBytes(secret);
+        var webhook = new Webhook(
+                name, url, WebhookSender.SECRET_PREFIX + Base64.getEncoder().encodeToString(secret), gateway.now(), "");
+        return Inputs.check(
+                        NAME.matcher(name).matches()
+                                ? Optional.empty()
+                                : invalid("name", "name must be 1 to 50 letters, digits and hyphens"),
+                        sender.map(known -> known.problem(url))
+                                .orElse(Optional.of("the nodes' option --webhook-hosts names no host"))
+                                .flatMap(problem -> invalid("url", problem)))
+                .then(fine -> gateway.propose(call, new MessagingCommand.SetWebhook(webhook), answer -> webhook));
+    }
+
+    private static Optional<Failure> invalid(String field, String problem) {
+        return Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, problem));
+    }
+
+    public CompletableFuture<Result<Webhook>> remove(Call call, String name) {
+        return find(call, name)
+                .thenCompose(result -> result.then(
+                        webhook -> gateway.propose(call, new MessagingCommand.RemoveWebhook(name), answer -> webhook)));
+    }
+
+    private CompletableFuture<Result<Webhook>> find(Call call, String name) {
+        return gateway.read(call, state -> state.messages().webhook(name))
+                .thenApply(result -> result.flatMap(found -> found.map(Result::ok)
+                        .orElseGet(() -> Result.failed(invalid("webhook", "there is no webhook '" + name + "'")
+                                .orElseThrow()))));
+    }
+
+    /** Returns what went wrong; empty if the receiver has accepted the message. */
+    public CompletableFuture<Result<String>> test(Call call, String name) {
+        return find(call, name)
+                .thenCompose(result -> result.then(webhook -> gateway.aside(() -> Result.ok(test(webhook)))));
+    }
+
+    private String test(Webhook webhook) {
+        if (sender.isEmpty()) {
+            return "this node's option --webhook-hosts names no host";
+        }
+        return sender.get().test(webhook, "test-" + UUID.randomUUID()).failure().orElse("");
+    }
+
+    /** @param next from when on the rest can be repeated; absent if all are */
+    public record Replayed(int messages, Optional<Instant> next) {}
+
+    public CompletableFuture<Result<Replayed>> replay(Call call, String name, Instant from) {
+        return find(call, name)
+                .thenApply(result -> result.flatMap(MessageQueues::on))
+                .thenCompose(result -> result.then(
+                        webhook -> gateway.aside(() -> since(from)).thenCompose(found -> replay(call, name, found))));
+    }
+
+    private static Result<Webhook> on(Webhook webhook) {
+        return webhook.isOn()
+                ? Result.ok(webhook)
+                : Result.failed(new Failure.NotNow(
+                        "webhook " + webhook.name() + " is switched off. Add it again first: " + webhook.problem()));
+    }
+
+    private List<PersonalNotice> since(Instant from) {
+        var found = new ArrayList<PersonalNotice>();
+        long index = 0;
+        long applied = gateway.appliedIndex();
+        while (index < applied && found.size() <= REPLAYED_MAX) {
+            PersonalNotices.Batch batch = notices.forMessages(index, user -> false);
+            batch.notices().stream()
+                    .filter(notice -> notice.isForWebhooks() && !notice.time().isBefore(from))
+                    .forEach(found::add);
+            index = Math.max(index + 1, batch.through());
+        }
+        return found;
+    }
+
+    private CompletableFuture<Result<Replayed>> replay(Call call, String name, List<PersonalNotice> found) {
+        List<PersonalNotice> repeated = found.subList(0, Math.min(found.size(), REPLAYED_MAX));
+        Optional<Instant> next = found.size() > REPLAYED_MAX
+                ? Optional.of(found.get(REPLAYED_MAX).time())
+                : Optional.empty();
+        CompletableFuture<Result<Integer>> queued = CompletableFuture.completedFuture(Result.ok(0));
+        for (int at = 0; at < repeated.size(); at += MESSAGES_PER_ENTRY_MAX) {
+            List<PersonalNotice> part = repeated.subList(at, Math.min(at + MESSAGES_PER_ENTRY_MAX, repeated.size()));
+            queued = queued.thenCompose(before -> before.then(count -> queue(call, name, part)));
+        }
+        return queued.thenApply(result -> result.map(count -> new Replayed(repeated.size(), next)));
+    }
+
+    private CompletableFuture<Result<Integer>> queue(Call call, String name, List<PersonalNotice> part) {
+        Instant now = gateway.now();
+        List<QueuedMessage> messages = part.stream()
+                .map(notice -> MessageMaker.toWebhook(
+                        name,
+                        notice,
+                        MessageMaker.idIn(
+                                gateway.machine().cluster(), notice.id().toString()),
+                        now))
+                .toList();
+        return gateway.propose(call, new MessagingCommand.QueueMessages(messages), answer -> messages.size());
+    }
+
+    /** For the sender, which must know the newest secret. */
+    public static Optional<Webhook> known(Gateway gateway, String name) {
+        return Dispatch.value(gateway.read(
+                        Call.bySystem("", Dispatch.TIMEOUT),
+                        (SeatState state) -> state.messages().webhook(name))
+                .join());
+    }
+}

@@ -1,0 +1,112 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.MessageChoices;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.TypedText;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.EmailCodes;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** How the library writes to people: their mail address, their language, and what they want to hear. Any thread. */
+public final class MessageSettings {
+
+    private final Gateway gateway;
+    private final Optional<EmailCodeSender> mails;
+    private final EmailCodes codes;
+
+    /** @param mails absent if the library sends none */
+    public MessageSettings(Gateway gateway, Optional<EmailCodeSender> mails) {
+        this.gateway = gateway;
+        this.mails = mails;
+        this.codes = new EmailCodes(gateway::clusterSecret, System::nanoTime);
+    }
+
+    public boolean sendsMail() {
+        return mails.isPresent();
+    }
+
+    /** Changes the language and some choices. @param language absent: it stays @param choices the others stay */
+    public CompletableFuture<Result<User>> choose(
+            Call call, UserId user, Optional<String> language, Map<MessageChoices.Group, Set<MessageChannel>> choices) {
+        var texts = new TreeMap<ProfileField, String>();
+        language.ifPresent(text -> texts.put(ProfileField.LANGUAGE, text));
+        if (!choices.isEmpty()) {
+            texts.put(ProfileField.MESSAGES, MessageChoices.text(choices));
+        }
+        return change(call, user, texts);
+    }
+
+    private CompletableFuture<Result<User>> change(Call call, UserId user, SortedMap<ProfileField, String> texts) {
+        return Inputs.check(Inputs.mayAskFor(call, user), Inputs.texts(texts))
+                .then(fine -> gateway.change(call, new SeatCommand.ChooseMessages(user, texts), User.class));
+    }
+
+    /** Sends mails to the user's address again after it has bounced. */
+    public CompletableFuture<Result<User>> resume(Call call, User user) {
+        String email = user.standing().profile().get(ProfileField.EMAIL);
+        return gateway.change(call, new SeatCommand.MarkAddress(user.id(), email, false), User.class);
+    }
+
+    /** Sends a code to an address that the caller has typed. */
+    public CompletableFuture<Result<Inputs.Fine>> sendCode(Call call, UserId user, String email) {
+        String address = TypedText.clean(email);
+        return Inputs.check(
+                        isOwn(call, user),
+                        Inputs.required(TextRule.EMAIL, email),
+                        Inputs.texts(Map.of(ProfileField.EMAIL, email)),
+                        mails.isEmpty() ? Optional.of(new Failure.SwitchedOff(Failure.Way.MAIL)) : Optional.empty(),
+                        refused(EmailCodes.Limit.SENT, user))
+                .then(fine -> gateway.read(call, state -> state.user(user)))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)))
+                .thenCompose(result -> result.then(reader -> {
+                    codes.count(EmailCodes.Limit.SENT, user);
+                    return mails.orElseThrow().send(reader, address, codes.code(user, address, gateway.now()));
+                }));
+    }
+
+    /** Sets the caller's address if the code was sent there. @param email empty: the caller wants to have none */
+    public CompletableFuture<Result<User>> confirm(Call call, UserId user, String email, String code) {
+        String address = TypedText.clean(email);
+        return Inputs.check(
+                        isOwn(call, user),
+                        Inputs.texts(Map.of(ProfileField.EMAIL, email)),
+                        address.isEmpty() ? Optional.empty() : wrong(user, address, code))
+                .then(fine -> change(call, user, new TreeMap<>(Map.of(ProfileField.EMAIL, address))));
+    }
+
+    private Optional<Failure> wrong(UserId user, String address, String code) {
+        Optional<Failure> refused = refused(EmailCodes.Limit.WRONG, user);
+        if (refused.isPresent() || codes.isCode(user, address, code, gateway.now())) {
+            return refused;
+        }
+        codes.count(EmailCodes.Limit.WRONG, user);
+        return Optional.of(new Failure.Rejected(Refusal.EMAIL_CODE_WRONG.rejected()));
+    }
+
+    private Optional<Failure> refused(EmailCodes.Limit limit, UserId user) {
+        long millis = codes.waitMillis(limit, user);
+        return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(limit.text(), millis));
+    }
+
+    /** Staff change the addresses of others without a code. */
+    private static Optional<Failure> isOwn(Call call, UserId user) {
+        return call.actor().user().equals(user)
+                ? Optional.empty()
+                : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
+    }
+}

@@ -1,0 +1,129 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.value.Slot;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The text of a message, in the reader's language and the library's time zone.
+ *
+ * @param subject says alone what matters, for a list of mails or a watch
+ * @param advice what follows for the reader; may be empty
+ * @param details the place, the time and staff's reason, as far as the subject doesn't say them
+ */
+public record MessageText(String language, String subject, String advice, List<String> details) {
+
+    private static final Pattern NUMBER = Pattern.compile("-?[0-9]+");
+
+    public static MessageText of(Letter letter) {
+        if (letter.loan().isPresent()) {
+            return LoanText.of(letter);
+        }
+        MessageWords words = words(letter);
+        Map<String, String> values = values(letter, words);
+        MessageText text = of(words, letter.notice().kind().name(), values);
+        return new MessageText(
+                text.language(), text.subject(), text.advice(), details(letter, words, values, text.subject()));
+    }
+
+    /** Returns a text from the files, without details. */
+    static MessageText of(MessageWords words, String name, Map<String, String> values) {
+        return new MessageText(
+                words.language(),
+                say(words, name + ".subject", values)
+                        .orElseGet(() -> words.say("other", values).orElseThrow()),
+                say(words, name + ".advice", values).orElse(""),
+                List.of());
+    }
+
+    private static Optional<String> say(MessageWords words, String text, Map<String, String> values) {
+        return words.say(text, values).or(() -> words.say(text + "-short", values));
+    }
+
+    static MessageWords words(Letter letter) {
+        return MessageWords.in(letter.reader().standing().profile().get(ProfileField.LANGUAGE));
+    }
+
+    private static List<String> details(Letter letter, MessageWords words, Map<String, String> values, String subject) {
+        Optional<String> place = letter.place().map(each -> place(each, words, values));
+        Optional<String> time = Optional.ofNullable(values.get("when")).filter(when -> !subject.contains(when));
+        return Stream.of(place, time, words.say("reason", values))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static String place(Letter.SeatLocation place, MessageWords words, Map<String, String> values) {
+        String floor = NUMBER.matcher(place.floor()).matches()
+                ? words.say("floor", Map.of("floor", place.floor())).orElseThrow()
+                : place.floor();
+        return Stream.of(words.say("seat", values).orElse(""), place.area(), floor, place.branch())
+                .map(PlainLine::of)
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(" · "));
+    }
+
+    private static Map<String, String> values(Letter letter, MessageWords words) {
+        Map<String, String> values = new HashMap<>();
+        PersonalNotice notice = letter.notice();
+        ZoneId zone = letter.library().zone();
+        letter.place().map(Letter.SeatLocation::seat).ifPresent(seat -> put(values, "seat", seat));
+
+        put(
+                values,
+                switch (notice.kind()) {
+                    case SEAT_FREE -> "message";
+                    case INVITED -> "host";
+                    default -> "reason";
+                },
+                notice.reason());
+        notice.until().ifPresent(until -> {
+            put(values, "until", near(until, notice.time(), zone, words));
+            put(values, "day", words.day(until, zone));
+        });
+        notice.reservation()
+                .flatMap(Reservation::checkInDeadline)
+                .ifPresent(deadline -> put(values, "deadline", near(deadline, notice.time(), zone, words)));
+        notice.reservation().map(Reservation::slot).or(notice::wanted).ifPresent(slot -> {
+            put(values, "when", when(slot, zone, words));
+            put(values, "start", near(slot.start(), notice.time(), zone, words));
+            put(values, "end", near(slot.end(), notice.time(), zone, words));
+        });
+        return values;
+    }
+
+    static void put(Map<String, String> values, String name, String text) {
+        String clean = PlainLine.of(text);
+        if (!clean.isEmpty()) {
+            values.put(name, clean);
+        }
+    }
+
+    /** The day, and from when to when, as the pages write it. */
+    private static String when(Slot slot, ZoneId zone, MessageWords words) {
+        String start = moment(slot.start(), zone, words);
+        return slot.end().isAfter(slot.start()) ? start + " – " + words.clock(slot.end(), zone) : start;
+    }
+
+    /** The time alone if it is the day of the message. */
+    private static String near(Instant moment, Instant now, ZoneId zone, MessageWords words) {
+        boolean isToday =
+                moment.atZone(zone).toLocalDate().equals(now.atZone(zone).toLocalDate());
+        return isToday ? words.clock(moment, zone) : moment(moment, zone, words);
+    }
+
+    static String moment(Instant moment, ZoneId zone, MessageWords words) {
+        return words.say("moment", Map.of("day", words.day(moment, zone), "time", words.clock(moment, zone)))
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,91 @@
+package dlsms.feature.messages;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dlsms.core.seat.PushSubscription;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.util.Base64;
+import javax.crypto.Cipher;
+import javax.crypto.KDF;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.HKDFParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Encrypts messages so that only the browser can read them, not its push service (RFC 8291). */
+final class PushCipher {
+
+    /** Push services accept at least this number of bytes with the header and the tag (RFC 8030, section 7.2). */
+    static final int BYTES_MAX = 4_096;
+
+    private static final int SALT_BYTES = 16;
+    private static final int SECRET_BYTES = 16;
+    private static final int INPUT_KEY_BYTES = 32;
+    private static final int KEY_BYTES = 16;
+    private static final int NONCE_BYTES = 12;
+    private static final int TAG_BITS = 128;
+
+    /** Stands behind the text of the last record, which is the only one here (RFC 8188, section 2). */
+    private static final byte LAST_RECORD = 2;
+
+    private static final SecureRandom RANDOM = new SecureRandom();
+
+    private PushCipher() {}
+
+    /** @throws GeneralSecurityException if the browser's keys are invalid */
+    static byte[] encrypt(byte[] text, PushSubscription.Keys browser) throws GeneralSecurityException {
+        byte[] salt = new byte[SALT_BYTES];
+        RANDOM.nextBytes(salt);
+        return encrypt(text, browser, CurveKeys.generate(), salt);
+    }
+
+    /** @param own key pair that is used for this message only */
+    static byte[] encrypt(byte[] text, PushSubscription.Keys browser, KeyPair own, byte[] salt)
+            throws GeneralSecurityException {
+        byte[] theirs = decode(browser.publicKey());
+        byte[] secret = decode(browser.authSecret());
+        if (secret.length != SECRET_BYTES) {
+            throw new GeneralSecurityException("a browser's secret has " + SECRET_BYTES + " bytes");
+        }
+        byte[] ours = CurveKeys.encode(own.getPublic());
+        byte[] shared = CurveKeys.agree(own.getPrivate(), CurveKeys.decodePublic(theirs));
+        byte[] about = joined("WebPush: info\0".getBytes(US_ASCII), theirs, ours);
+        byte[] inputKey = derive(shared, secret, about, INPUT_KEY_BYTES);
+        byte[] key = derive(inputKey, salt, "Content-Encoding: aes128gcm\0".getBytes(US_ASCII), KEY_BYTES);
+        byte[] nonce = derive(inputKey, salt, "Content-Encoding: nonce\0".getBytes(US_ASCII), NONCE_BYTES);
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
+        byte[] encrypted = cipher.doFinal(joined(text, new byte[] {LAST_RECORD}));
+        byte[] recordSize = ByteBuffer.allocate(Integer.BYTES).putInt(BYTES_MAX).array();
+        return joined(salt, recordSize, new byte[] {(byte) ours.length}, ours, encrypted);
+    }
+
+    /** HKDF (RFC 5869) with SHA-256. */
+    static byte[] derive(byte[] from, byte[] salt, byte[] about, int bytes) throws GeneralSecurityException {
+        return KDF.getInstance("HKDF-SHA256")
+                .deriveData(
+                        HKDFParameterSpec.ofExtract().addIKM(from).addSalt(salt).thenExpand(about, bytes));
+    }
+
+    private static byte[] decode(String text) throws GeneralSecurityException {
+        try {
+            return Base64.getUrlDecoder().decode(text);
+        } catch (IllegalArgumentException e) {
+            throw new GeneralSecurityException("not base64url", e);
+        }
+    }
+
+    private static byte[] joined(byte[]... parts) {
+        int length = 0;
+        for (byte[] part : parts) {
+            length += part.length;
+        }
+        var all = ByteBuffer.allocate(length);
+        for (byte[] part : parts) {
+            all.put(part);
+        }
+        return all.array();
+    }
+}

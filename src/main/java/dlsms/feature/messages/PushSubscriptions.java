@@ -1,0 +1,103 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.RateLimiter;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The browsers that show a user's notifications. Any thread. */
+public final class PushSubscriptions {
+
+    private static final String TESTS_MAX_NAME = "testNotificationsMax";
+    private static final int TESTS_MAX = 5;
+    private static final Duration TEST_EACH = Duration.ofMinutes(1);
+    private static final int ACCOUNTS_MAX = 50_000;
+
+    private final Gateway gateway;
+    private final Optional<NotificationSender> sender;
+    private final RateLimiter<UserId> tests = new RateLimiter<>(System::nanoTime, TESTS_MAX, TEST_EACH, ACCOUNTS_MAX);
+
+    /** @param sender absent if the library sends no notifications */
+    public PushSubscriptions(Gateway gateway, Optional<NotificationSender> sender) {
+        this.gateway = gateway;
+        this.sender = sender;
+    }
+
+    /** The key with which browsers subscribe. Empty if the library sends no notifications. */
+    public String publicKey() {
+        return sender.map(NotificationSender::publicKey).orElse("");
+    }
+
+    /** Pages do this on each visit, so nothing is stored if the browser is known. */
+    public CompletableFuture<Result<Inputs.Fine>> add(
+            Call call, UserId user, String endpoint, PushSubscription.Keys keys) {
+        var command = new SeatCommand.Subscribe(user, endpoint, Optional.of(keys));
+        return Inputs.check(
+                        isOwn(call, user),
+                        isOn(),
+                        Inputs.required(TextRule.ENDPOINT, endpoint),
+                        sender.flatMap(each -> each.problem(endpoint, keys)))
+                .then(fine -> user(call, user))
+                .thenCompose(result -> result.then(known -> isKnown(known, endpoint, keys)
+                        ? CompletableFuture.completedFuture(Result.ok(new Inputs.Fine()))
+                        : change(call, command)));
+    }
+
+    private static boolean isKnown(User user, String endpoint, PushSubscription.Keys keys) {
+        return user.standing().subscriptions().stream()
+                .anyMatch(
+                        each -> each.endpoint().equals(endpoint) && each.keys().equals(keys));
+    }
+
+    public CompletableFuture<Result<Inputs.Fine>> remove(Call call, UserId user, String endpoint) {
+        return Inputs.check(isOwn(call, user), Inputs.required(TextRule.ENDPOINT, endpoint))
+                .then(fine -> change(call, new SeatCommand.Subscribe(user, endpoint, Optional.empty())));
+    }
+
+    private CompletableFuture<Result<Inputs.Fine>> change(Call call, SeatCommand.Subscribe command) {
+        return gateway.change(call, command, User.class)
+                .thenApply(result -> result.flatMap(user -> Result.ok(new Inputs.Fine())));
+    }
+
+    /** Sends a notification to the caller's browsers. */
+    public CompletableFuture<Result<Inputs.Fine>> test(Call call, UserId user) {
+        return Inputs.check(isOwn(call, user), isOn(), isTooOften(user))
+                .then(fine -> user(call, user))
+                .thenCompose(result -> result.then(reader -> {
+                    tests.spend(user);
+                    return sender.orElseThrow().test(reader);
+                }));
+    }
+
+    private CompletableFuture<Result<User>> user(Call call, UserId user) {
+        return gateway.read(call, state -> state.user(user))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
+    }
+
+    private Optional<Failure> isOn() {
+        return sender.isPresent() ? Optional.empty() : Optional.of(new Failure.SwitchedOff(Failure.Way.NOTIFICATIONS));
+    }
+
+    private Optional<Failure> isTooOften(UserId user) {
+        long millis = tests.waitMillis(user);
+        return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(TESTS_MAX_NAME, millis));
+    }
+
+    /** Only browsers in which the user has signed in can show notifications. */
+    private static Optional<Failure> isOwn(Call call, UserId user) {
+        return call.actor().user().equals(user)
+                ? Optional.empty()
+                : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
+    }
+}

@@ -1,0 +1,86 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds out who has to be reminded. Nothing marks a reservation as reminded: the state holds the time up to which
+ * people were reminded, and a reminder belongs to the first moment after that. So a reservation that was changed after
+ * its reminder gets another one.
+ */
+final class Reminders {
+
+    /** How long before the start or end of a reservation its reminder comes. */
+    static final Duration BEFORE = Duration.ofMinutes(15);
+
+    /** How many reservations of a seat can begin or end within that time. */
+    private static final int NEXT_MAX = 10;
+
+    private Reminders() {}
+
+    /** @param id the same for each attempt to remind of this */
+    record Reminder(PersonalNotice notice, String id) {}
+
+    /** @param during from when people have been reminded, until now */
+    static Stream<Reminder> due(Timetable seats, Slot during, NoticeId position) {
+        return seats.seats().stream()
+                .flatMap(seat -> seat.after(during.start(), NEXT_MAX).stream())
+                .flatMap(reservation -> due(reservation, during, position).stream());
+    }
+
+    private static Optional<Reminder> due(Reservation reservation, Slot during, NoticeId position) {
+        return switch (reservation.status()) {
+            case CONFIRMED ->
+                due(
+                        reservation,
+                        PersonalNotice.Kind.CHECK_IN_SOON,
+                        reservation.slot().start(),
+                        during,
+                        position);
+            case CHECKED_IN ->
+                due(
+                        reservation,
+                        PersonalNotice.Kind.ENDS_SOON,
+                        reservation.slot().end(),
+                        during,
+                        position);
+            case COMPLETED, CANCELLED, NO_SHOW -> Optional.empty();
+        };
+    }
+
+    private static Optional<Reminder> due(
+            Reservation reservation, PersonalNotice.Kind kind, Instant moment, Slot during, NoticeId position) {
+        Instant due = moment.minus(BEFORE);
+        // A person who reserved less than a quarter of an hour before the start needs no reminder.
+        if (!due.isAfter(during.start())
+                || due.isAfter(during.end())
+                || !moment.isAfter(during.end())
+                || due.isBefore(reservation.created())) {
+            return Optional.empty();
+        }
+        var notice = new PersonalNotice(
+                position,
+                reservation.user(),
+                kind,
+                during.end(),
+                Optional.of(reservation),
+                Optional.of(reservation.seat()),
+                Optional.of(moment),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                Optional.empty());
+        return Optional.of(new Reminder(
+                notice,
+                "reservation-" + reservation.id() + "-" + kind.name().toLowerCase(Locale.ROOT) + "-"
+                        + moment.getEpochSecond()));
+    }
+}

@@ -1,0 +1,197 @@
+package dlsms.feature.messages;
+
+import com.google.gson.JsonObject;
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.User;
+import dlsms.core.seat.Webhook;
+import dlsms.integration.auth.Hmac;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Sends notices to systems of the university, as standardwebhooks.com describes: signed, with a time stamp, and with an
+ * id by which the receiver can drop a repetition. Thread-safe.
+ */
+public final class WebhookSender implements Sender, AutoCloseable {
+
+    /** Secrets begin with it. The rest is Base64. */
+    static final String SECRET_PREFIX = "whsec_";
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration PAUSE = Duration.ofMinutes(1);
+    private static final int ACCEPTED = 200;
+    private static final int REDIRECTED = 300;
+    private static final int GONE = 410;
+
+    private final Set<String> hosts;
+    private final Function<String, Optional<Webhook>> known;
+    private final InstantSource clock;
+    private final HttpClient client;
+
+    /** @param known finds a webhook by its name */
+    public WebhookSender(WebhookSettings settings, Function<String, Optional<Webhook>> known, InstantSource clock) {
+        this.hosts = settings.hosts();
+        this.known = known;
+        this.clock = clock;
+        // A redirect could lead to a host that is not allowed.
+        var builder = HttpClient.newBuilder()
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .connectTimeout(TIMEOUT);
+        settings.authority().ifPresent(builder::sslContext);
+        this.client = builder.build();
+    }
+
+    /** Why nothing can be sent to an address; empty if it can. */
+    Optional<String> problem(String url) {
+        URI address;
+        try {
+            address = URI.create(url);
+        } catch (IllegalArgumentException e) {
+            return Optional.of("'" + url + "' is no address, such as https://sms.uni.example/seats");
+        }
+        String scheme = String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT);
+        if (address.getHost() == null || !Set.of("http", "https").contains(scheme) || address.getUserInfo() != null) {
+            return Optional.of("'" + url + "' is no address, such as https://sms.uni.example/seats");
+        }
+        return hosts.contains(address.getHost().toLowerCase(Locale.ROOT))
+                ? Optional.empty()
+                : Optional.of("the nodes' option --webhook-hosts doesn't name " + address.getHost());
+    }
+
+    @Override
+    public Delivery send(Letter letter, String target) {
+        Optional<Webhook> webhook = known.apply(target).filter(Webhook::isOn);
+        return webhook.isEmpty()
+                ? new Delivery.Never("webhook " + target + " was removed or switched off")
+                : send(webhook.get(), letter.id(), json(letter));
+    }
+
+    /** Sends a message that is about nobody. */
+    Delivery test(Webhook webhook, String id) {
+        var body = new JsonObject();
+        body.addProperty("type", "test");
+        body.addProperty("timestamp", clock.instant().toString());
+        body.add("data", new JsonObject());
+        return send(webhook, id, body.toString());
+    }
+
+    private Delivery send(Webhook webhook, String id, String body) {
+        Optional<String> problem = problem(webhook.url());
+        if (problem.isPresent()) {
+            return new Delivery.Later(problem.get(), PAUSE);
+        }
+        long seconds = clock.instant().getEpochSecond();
+        HttpRequest request = HttpRequest.newBuilder(URI.create(webhook.url()))
+                .timeout(TIMEOUT)
+                .header("Content-Type", "application/json")
+                .header("webhook-id", id)
+                .header("webhook-timestamp", Long.toString(seconds))
+                .header("webhook-signature", "v1," + signature(webhook.secret(), id + "." + seconds + "." + body))
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        try {
+            int status =
+                    client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
+            if (status >= ACCEPTED && status < REDIRECTED) {
+                return new Delivery.Sent();
+            }
+            return status == GONE
+                    ? new Delivery.Never("the receiver answered 410: it wants no messages any more")
+                    : new Delivery.Later("the receiver answered " + status, PAUSE);
+        } catch (IOException e) {
+            return new Delivery.Later("the receiver can't be reached: " + e, PAUSE);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return new Delivery.Later("the node was stopped", PAUSE);
+        }
+    }
+
+    static String signature(String secret, String content) {
+        byte[] key = Base64.getDecoder().decode(secret.substring(SECRET_PREFIX.length()));
+        return Base64.getEncoder().encodeToString(Hmac.of(key, content));
+    }
+
+    private static String json(Letter letter) {
+        PersonalNotice notice = letter.notice();
+        var data = new JsonObject();
+        data.add("user", user(letter.reader()));
+        notice.seat().ifPresent(seat -> data.addProperty("seat_id", seat.value()));
+        letter.place().ifPresent(place -> {
+            data.addProperty("seat", place.seat());
+            data.addProperty("area", place.area());
+            data.addProperty("branch", place.branch());
+        });
+        notice.reservation().ifPresent(reservation -> data.add("reservation", reservation(reservation)));
+        notice.loan().ifPresent(news -> addLoan(data, news, letter.loan().orElseThrow()));
+        notice.until().ifPresent(until -> data.addProperty("until", until.toString()));
+        notice.wanted().ifPresent(wanted -> {
+            data.addProperty("wanted_from", wanted.start().toString());
+            data.addProperty("wanted_until", wanted.end().toString());
+        });
+        if (!notice.reason().isEmpty()) {
+            data.addProperty("reason", notice.reason());
+        }
+        var body = new JsonObject();
+        body.addProperty("type", "notice." + notice.name().toLowerCase(Locale.ROOT));
+        body.addProperty("timestamp", notice.time().toString());
+        body.add("data", data);
+        return body.toString();
+    }
+
+    /** Webhooks never get a ticket, its wishes or its rank. */
+    private static void addLoan(JsonObject data, LoanNews news, LoanFacts facts) {
+        data.addProperty("branch", facts.branch());
+        facts.allocation().ifPresent(allocation -> data.addProperty("allocation_id", allocation.number()));
+        facts.place().ifPresent(place -> {
+            data.addProperty("place_id", place.number());
+            data.addProperty("place", place.label());
+            data.addProperty("area", place.area());
+        });
+        news.loan().ifPresent(loan -> {
+            var json = new JsonObject();
+            json.addProperty("id", loan.number());
+            json.addProperty("first_day", loan.term().days().first().toString());
+            json.addProperty("last_day", loan.term().days().last().toString());
+            loan.term().ended().ifPresent(ended -> json.addProperty("ended_time", ended.toString()));
+            data.add("loan", json);
+        });
+    }
+
+    private static JsonObject user(User user) {
+        var json = new JsonObject();
+        json.addProperty("id", user.number());
+        json.addProperty("student_id", user.studentId());
+        json.addProperty("name", user.name());
+        for (ProfileField field : List.of(ProfileField.EMAIL, ProfileField.LANGUAGE)) {
+            json.addProperty(field.field(), user.standing().profile().get(field));
+        }
+        return json;
+    }
+
+    private static JsonObject reservation(Reservation reservation) {
+        var json = new JsonObject();
+        json.addProperty("id", reservation.number());
+        json.addProperty("start_time", reservation.slot().start().toString());
+        json.addProperty("end_time", reservation.slot().end().toString());
+        return json;
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

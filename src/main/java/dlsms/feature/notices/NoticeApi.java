@@ -1,0 +1,57 @@
+package dlsms.feature.notices;
+
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.feature.account.Accounts;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.ListNoticesRequest;
+import dlsms.wire.v1.ListNoticesResponse;
+import dlsms.wire.v1.Notice;
+import dlsms.wire.v1.NoticeServiceGrpc;
+import io.grpc.stub.StreamObserver;
+
+/** dlsms.v1.NoticeService. */
+public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
+
+    private final NoticeList notices;
+    private final Accounts accounts;
+
+    public NoticeApi(NoticeList notices, Accounts accounts) {
+        this.notices = notices;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public void listNotices(ListNoticesRequest request, StreamObserver<ListNoticesResponse> to) {
+        Replies.sendList(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> notices.of(incoming.read(), user))),
+                found -> ListNoticesResponse.newBuilder()
+                        .addAllNotices(found.stream().map(NoticeApi::notice).toList())
+                        .build());
+    }
+
+    public static Notice notice(PersonalNotice notice) {
+        var message = Notice.newBuilder()
+                .setId(notice.id().toString())
+                .setKind(Notice.Kind.valueOf(notice.name()))
+                .setCreateTime(Convert.timestamp(notice.time()))
+                .setReason(notice.kind() == PersonalNotice.Kind.SEAT_FREE ? "" : notice.reason());
+        notice.seat().ifPresent(seat -> message.setSeatId(seat.value()));
+        notice.loan()
+                .ifPresent(news -> message.setAllocationId(news.allocation())
+                        .setLoanId(news.loan().map(Loan::number).orElse(0))
+                        .setPlaceId(news.place()));
+        notice.until().map(Convert::timestamp).ifPresent(message::setEndTime);
+        notice.wanted()
+                .ifPresent(wanted -> message.setStartTime(Convert.timestamp(wanted.start()))
+                        .setEndTime(Convert.timestamp(wanted.end())));
+        notice.reservation()
+                .ifPresent(reservation -> message.setReservationId(reservation.number())
+                        .setStartTime(Convert.timestamp(reservation.slot().start()))
+                        .setEndTime(Convert.timestamp(reservation.slot().end())));
+        return message.build();
+    }
+}

@@ -1,0 +1,126 @@
+package dlsms.feature.notices;
+
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.PersonalNotices;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * What people were told lately. The newest entries are read when somebody asks, and what they caused is remembered.
+ * Each node has the same ones. Any thread.
+ */
+public final class NoticeList {
+
+    /** The number of the newest entries that are searched. */
+    public static final int ENTRIES_MAX = 200_000;
+
+    /** The newest notices of all people together. */
+    public static final int REMEMBERED_MAX = 50_000;
+
+    /** The newest ones of one person. */
+    public static final int LISTED_MAX = 50;
+
+    private final Gateway gateway;
+    private final PersonalNotices notices;
+
+    // Guarded by this.
+    private final Deque<PersonalNotice> remembered = new ArrayDeque<>();
+    private long readTo;
+
+    public NoticeList(Gateway gateway, PersonalNotices notices) {
+        this.gateway = gateway;
+        this.notices = notices;
+    }
+
+    /** The newest first. */
+    public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user) {
+        return of(call, user, LISTED_MAX);
+    }
+
+    public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user, int max) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                // Reasons may say who somebody was.
+                .then(fine -> gateway.read(
+                        call,
+                        state -> Optional.of(gateway.appliedIndex())
+                                .filter(any -> !state.accounts().orErased(user).isErased())))
+                .thenCompose(result -> result.then(applied -> gateway.aside(() -> new Result.Ok<>(
+                        applied.stream()
+                                .flatMap(index -> newest(user, index, max).stream())
+                                .filter(notice -> !namesRemovedHost(notice))
+                                .toList(),
+                        result.basis()))));
+    }
+
+    private boolean namesRemovedHost(PersonalNotice notice) {
+        return notice.kind() == PersonalNotice.Kind.INVITED
+                && gateway.machine()
+                        .accounts()
+                        .isRemoved(notice.reservation().orElseThrow().user());
+    }
+
+    /** Returns the waits that ended with a free seat in that time and aren't in the totals yet. Reads the disk. */
+    public synchronized List<NamesCommand.Wait> waits(long applied, Slot when) {
+        readUpTo(applied);
+        return remembered.stream()
+                .filter(notice -> notice.kind() == PersonalNotice.Kind.SEAT_FREE && when.contains(notice.time()))
+                .flatMap(notice -> wait(notice).stream())
+                .toList();
+    }
+
+    private static Optional<NamesCommand.Wait> wait(PersonalNotice notice) {
+        return notice.seat()
+                .flatMap(seat -> notice.since()
+                        .map(since -> new NamesCommand.Wait(seat, notice.time(), (int)
+                                Duration.between(since, notice.time()).toMinutes())));
+    }
+
+    /** Forgets the notices that are older than {@code keep_names_days}. */
+    public synchronized void forgetOld() {
+        Instant before = gateway.machine().history().names().droppedBefore();
+        while (!remembered.isEmpty() && remembered.getFirst().time().isBefore(before)) {
+            remembered.removeFirst();
+        }
+    }
+
+    private void readUpTo(long applied) {
+        readTo = Math.max(readTo, applied - ENTRIES_MAX);
+        boolean more = true;
+        while (more && readTo < applied) {
+            PersonalNotices.Batch batch = notices.after(readTo);
+            remembered.addAll(batch.notices());
+            while (remembered.size() > REMEMBERED_MAX) {
+                remembered.removeFirst();
+            }
+            more = batch.through() > readTo;
+            readTo = Math.max(readTo, batch.through());
+        }
+        forgetOld();
+    }
+
+    private synchronized List<PersonalNotice> newest(UserId user, long applied, int max) {
+        readUpTo(applied);
+        List<PersonalNotice> found = new ArrayList<>();
+        for (Iterator<PersonalNotice> each = remembered.descendingIterator(); each.hasNext() && found.size() < max; ) {
+            PersonalNotice notice = each.next();
+            if (notice.user().equals(user)) {
+                found.add(notice);
+            }
+        }
+        return found;
+    }
+}

@@ -1,0 +1,148 @@
+package dlsms.feature.presence;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Presence;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.TextRule;
+import dlsms.feature.reservations.Proofs;
+import dlsms.integration.auth.DeviceKeys;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Takes the passages that gates and card readers report. Any thread. */
+public final class Gates {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Gates.class);
+
+    /** A passage from further in the future would make the card's next ones look outdated. */
+    private static final Duration AHEAD_MAX = Duration.ofMinutes(5);
+
+    private final Gateway gateway;
+    private final DeviceKeys keys;
+
+    public Gates(Gateway gateway) {
+        this.gateway = gateway;
+        this.keys = new DeviceKeys(gateway::clusterSecret);
+    }
+
+    /** A passage as a gate reports it. */
+    public record Report(String card, Instant time, long number, boolean entered) {}
+
+    /** The names stand in the API. */
+    public enum Effect {
+        CHECKED_IN,
+        BREAK_STARTED,
+        NOTHING_DUE,
+        OUTDATED,
+        CARD_UNKNOWN
+    }
+
+    /**
+     * The records that a passage concerns.
+     *
+     * @param live the user's reservations
+     * @param seats all of the library
+     * @param needsGate whether a rule of the branch asks for the desk or a gate
+     */
+    private record Found(
+            DeviceKeys.Device gate, Optional<User> user, List<Reservation> live, Timetable seats, boolean needsGate) {}
+
+    /** A device acts for people, as staff do. The log names its account. */
+    static Actor actor(DeviceKeys.Device device) {
+        return new Actor(device.account().id(), Role.STAFF, device.account().name());
+    }
+
+    public CompletableFuture<Result<Effect>> pass(Call call, String key, Report report) {
+        return gateway.read(
+                        call,
+                        state -> keys.read(key, DeviceKeys.Kind.GATE, state::user, gateway.now())
+                                .map(gate -> find(state, gate, report.card())))
+                .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
+                        .flatMap(found -> Inputs.check(
+                                        Inputs.required(TextRule.CARD, report.card()), ahead(found, report))
+                                .map(fine -> found))
+                        .then(found -> found.user()
+                                .map(user -> pass(call, found, user, report))
+                                .orElseGet(() -> done(Effect.CARD_UNKNOWN))));
+    }
+
+    private static Found find(SeatState state, DeviceKeys.Device gate, String card) {
+        Optional<User> user = state.userWith(ProfileField.CARD, card);
+        boolean needsGate = state.rules().all().stream()
+                .filter(rules ->
+                        rules.scope().holds(gate.place()) || gate.place().holds(rules.scope()))
+                .anyMatch(rules -> Presence.of(rules) == Presence.DESK);
+        return new Found(
+                gate,
+                user,
+                user.map(each -> state.reservationsOf(each.id())).orElse(List.of()),
+                state.timetable(),
+                needsGate);
+    }
+
+    private Optional<Failure> ahead(Found found, Report report) {
+        Instant now = gateway.now();
+        if (!report.time().isAfter(now.plus(AHEAD_MAX))) {
+            return Optional.empty();
+        }
+        LOG.warn(
+                "event=gate-clock-ahead user={} time={}", found.gate().account().id(), report.time());
+        return Optional.of(Failure.Invalid.of(
+                Failure.Flaw.BAD_TIME, "time", "time lies in the future: it is " + now + ". Set the gate's clock"));
+    }
+
+    /** A passage that can't matter to any seat is not stored, because it would only record people's movements. */
+    private CompletableFuture<Result<Effect>> pass(Call call, Found found, User user, Report report) {
+        var passage = new Passage(found.gate().place().branch(), report.time(), report.number(), report.entered());
+        Optional<Passage> newest = user.standing().history().passage();
+        if (!newest.stream().allMatch(passage::isNewerThan)) {
+            return done(Effect.OUTDATED);
+        }
+        return gateway.aside(() -> Proofs.recent(gateway, user.id(), found.live(), report.time()).stream()
+                        .filter(each -> found.seats().seat(each.seat()).stream()
+                                .anyMatch(there -> found.gate().place().has(there.seat())))
+                        .map(Reservation::id)
+                        .toList())
+                .thenCompose(recent -> recent.isEmpty()
+                                && !found.needsGate()
+                                && newest.filter(Passage::entered).isEmpty()
+                        ? done(Effect.NOTHING_DUE)
+                        : gateway.propose(
+                                call.by(actor(found.gate())),
+                                new PresenceCommand.PassGate(user.id(), passage, recent),
+                                answer -> effect(answer.outcome(), passage)));
+    }
+
+    private static Effect effect(Outcome outcome, Passage passage) {
+        if (!(outcome instanceof Outcome.ReservedSeveral(List<Reservation> changed))) {
+            return Effect.OUTDATED;
+        }
+        if (changed.isEmpty()) {
+            return Effect.NOTHING_DUE;
+        }
+        return passage.entered() ? Effect.CHECKED_IN : Effect.BREAK_STARTED;
+    }
+
+    private static CompletableFuture<Result<Effect>> done(Effect effect) {
+        return CompletableFuture.completedFuture(Result.ok(effect));
+    }
+}

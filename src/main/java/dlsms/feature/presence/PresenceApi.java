@@ -1,0 +1,206 @@
+package dlsms.feature.presence;
+
+import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.SeatId;
+import dlsms.feature.account.Access;
+import dlsms.feature.account.ApiKeys;
+import dlsms.feature.reservations.ReservationMessages;
+import dlsms.feature.reservations.Reservations;
+import dlsms.integration.auth.DeviceKeys;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.service.grpc.CallContext;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AreaPresence;
+import dlsms.wire.v1.ArriveRequest;
+import dlsms.wire.v1.ArriveResponse;
+import dlsms.wire.v1.CreateDeviceKeyRequest;
+import dlsms.wire.v1.DeviceKey;
+import dlsms.wire.v1.EmptySeatReport;
+import dlsms.wire.v1.FreePlace;
+import dlsms.wire.v1.FreeSeats;
+import dlsms.wire.v1.GetFreeSeatsRequest;
+import dlsms.wire.v1.GetPresenceStatusRequest;
+import dlsms.wire.v1.GetScreenCodeRequest;
+import dlsms.wire.v1.PresenceServiceGrpc;
+import dlsms.wire.v1.PresenceStatus;
+import dlsms.wire.v1.ReportEmptySeatRequest;
+import dlsms.wire.v1.ReportPassageRequest;
+import dlsms.wire.v1.ReportPassageResponse;
+import dlsms.wire.v1.ScanCodeRequest;
+import dlsms.wire.v1.ScanTicket;
+import dlsms.wire.v1.ScreenCode;
+import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+
+/** dlsms.v1.PresenceService. */
+public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
+
+    private final Gateway gateway;
+    private final Screens screens;
+    private final Gates gates;
+    private final Reservations reservations;
+    private final dlsms.feature.seats.FreeSeats freeSeats;
+    private final ApiKeys programs;
+
+    public PresenceApi(Gateway gateway, Screens screens, Gates gates, Reservations reservations, Access access) {
+        this.gateway = gateway;
+        this.screens = screens;
+        this.gates = gates;
+        this.reservations = reservations;
+        this.freeSeats = new dlsms.feature.seats.FreeSeats(gateway);
+        this.programs = new ApiKeys(access);
+    }
+
+    @Override
+    public void createDeviceKey(CreateDeviceKeyRequest request, StreamObserver<DeviceKey> to) {
+        Instant until = gateway.now().plus(ApiKeys.lifetime(request.getDays())).truncatedTo(ChronoUnit.SECONDS);
+        Replies.send(
+                to,
+                incoming -> kind(request)
+                        .then(kind -> screens.place(incoming.read(), new Scope(request.getBranch(), request.getArea()))
+                                .thenCompose(result -> result.then(place -> programs.account(
+                                                incoming.call(""),
+                                                request.getName(),
+                                                Optional.empty(),
+                                                request.getDays())
+                                        .thenApply(found -> found.map(
+                                                account -> new DeviceKeys.Device(kind, account, place, until)))))),
+                device -> DeviceKey.newBuilder()
+                        .setUserId(device.account().number())
+                        .setKey(screens.key(device))
+                        .setExpireTime(Convert.timestamp(until))
+                        .build());
+    }
+
+    private static Result<DeviceKeys.Kind> kind(CreateDeviceKeyRequest request) {
+        return switch (request.getKind()) {
+            case SCREEN -> Result.ok(DeviceKeys.Kind.SCREEN);
+            case GATE ->
+                request.getArea().isEmpty()
+                        ? Result.ok(DeviceKeys.Kind.GATE)
+                        : Convert.badValue("area", "area must be empty: a gate belongs to a whole branch");
+            case KIND_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("kind", "kind must be SCREEN or GATE");
+        };
+    }
+
+    @Override
+    public void getScreenCode(GetScreenCodeRequest request, StreamObserver<ScreenCode> to) {
+        Replies.send(
+                to,
+                incoming -> screens.code(incoming.read(), request.getKey()),
+                code -> ScreenCode.newBuilder()
+                        .setBranch(code.screen().place().branch())
+                        .setArea(code.screen().place().area())
+                        .setDigits(code.digits())
+                        .setScanCode(code.scanCode())
+                        .setChangeMillis((int) code.left().toMillis())
+                        .setKeyExpireTime(Convert.timestamp(code.screen().until()))
+                        .build());
+    }
+
+    @Override
+    public void scanCode(ScanCodeRequest request, StreamObserver<ScanTicket> to) {
+        Replies.send(
+                to,
+                incoming -> screens.scan(incoming.read(), request.getCode()),
+                ticket -> ScanTicket.newBuilder()
+                        .setTicket(ticket.text())
+                        .setBranch(ticket.place().branch())
+                        .setArea(ticket.place().area())
+                        .setExpireTime(Convert.timestamp(ticket.until()))
+                        .build());
+    }
+
+    @Override
+    public void arrive(ArriveRequest request, StreamObserver<ArriveResponse> to) {
+        Replies.send(
+                to,
+                incoming -> screens.arrive(incoming.call(""), request.getTicket()),
+                there -> ArriveResponse.newBuilder()
+                        .addAllReservations(
+                                there.stream().map(ReservationMessages::of).toList())
+                        .build());
+    }
+
+    @Override
+    public void reportPassage(ReportPassageRequest request, StreamObserver<ReportPassageResponse> to) {
+        Result<Boolean> entered = switch (request.getDirection()) {
+            case IN -> Result.ok(true);
+            case OUT -> Result.ok(false);
+            case DIRECTION_UNSPECIFIED, UNRECOGNIZED -> Convert.badValue("direction", "direction must be IN or OUT");
+        };
+        Replies.send(
+                to,
+                incoming -> entered.flatMap(isIn -> Convert.instant("time", request.getTime())
+                                .map(time -> new Gates.Report(request.getCard(), time, request.getNumber(), isIn)))
+                        .then(report -> gates.pass(incoming.call(""), request.getKey(), report)),
+                effect -> ReportPassageResponse.newBuilder()
+                        .setEffect(ReportPassageResponse.Effect.valueOf(effect.name()))
+                        .build());
+    }
+
+    @Override
+    public void reportEmptySeat(ReportEmptySeatRequest request, StreamObserver<EmptySeatReport> to) {
+        var seat = new SeatId(request.getSeatId());
+        Replies.send(
+                to,
+                incoming -> reservations.reportEmpty(incoming.call(""), seat, request.getCode()),
+                release -> EmptySeatReport.newBuilder()
+                        .setReleaseTime(Convert.timestamp(release))
+                        .build());
+    }
+
+    @Override
+    public void getPresenceStatus(GetPresenceStatusRequest request, StreamObserver<PresenceStatus> to) {
+        String address = CallContext.current().origin().addressText();
+        Replies.send(
+                to,
+                incoming -> screens.status(incoming.read(), request.getBranch()),
+                areas -> PresenceStatus.newBuilder()
+                        .setCallerAddress(address)
+                        .addAllAreas(areas.stream().map(PresenceApi::message).toList())
+                        .build());
+    }
+
+    private static AreaPresence message(Screens.Area area) {
+        var message = AreaPresence.newBuilder()
+                .setArea(area.id())
+                .setPresence(area.rule().field())
+                .setCallerInNetworks(area.hasCaller());
+        area.screenSeen().map(Convert::timestamp).ifPresent(message::setScreenTime);
+        area.suspended().map(Convert::timestamp).ifPresent(message::setSuspendTime);
+        return message.build();
+    }
+
+    @Override
+    public void getFreeSeats(GetFreeSeatsRequest request, StreamObserver<FreeSeats> to) {
+        Replies.send(
+                to,
+                incoming -> freeSeats.now(),
+                branches -> FreeSeats.newBuilder()
+                        .addAllBranches(messages(branches))
+                        .build());
+    }
+
+    private static List<FreePlace> messages(List<dlsms.feature.seats.FreeSeats.Place> places) {
+        return places.stream().map(PresenceApi::freePlace).toList();
+    }
+
+    private static FreePlace freePlace(dlsms.feature.seats.FreeSeats.Place place) {
+        var message = FreePlace.newBuilder()
+                .setId(place.id())
+                .setName(place.details().shown())
+                .setSeats(place.seats())
+                .setFree(place.free())
+                .setOpen(place.open())
+                .addAllAreas(messages(place.areas()));
+        NamedFieldCodec.write(place.details().localNames(), message);
+        return message.build();
+    }
+}

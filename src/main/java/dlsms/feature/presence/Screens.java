@@ -1,0 +1,190 @@
+package dlsms.feature.presence;
+
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Presence;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.feature.reservations.Proofs;
+import dlsms.feature.reservations.Reservations;
+import dlsms.integration.auth.DeviceKeys;
+import dlsms.integration.auth.PresenceCodes;
+import dlsms.net.gate.CallerAddress;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The screens that show codes, and the people who scan them. Any thread. */
+public final class Screens {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Screens.class);
+
+    /** Of the calls of a place's screens, one in this time goes to the log, so that the leader learns of it. */
+    private static final Duration NOTED_EVERY = Duration.ofSeconds(20);
+
+    private final Gateway gateway;
+    private final PresenceCodes codes;
+    private final DeviceKeys keys;
+
+    public Screens(Gateway gateway) {
+        this.gateway = gateway;
+        this.codes = new PresenceCodes(gateway::clusterSecret);
+        this.keys = new DeviceKeys(gateway::clusterSecret);
+    }
+
+    /** The codes that a screen shows. @param left the time until the next code */
+    public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration left) {}
+
+    /** The proof that somebody has scanned a screen. */
+    public record Ticket(String text, Scope place, Instant until) {}
+
+    /**
+     * How presence is proven in an area today.
+     *
+     * @param hasCaller whether the caller's address is in its networks
+     */
+    public record Area(
+            String id, Presence rule, boolean hasCaller, Optional<Instant> screenSeen, Optional<Instant> suspended) {}
+
+    /** Returns a place in its own spelling, if a device can be there. */
+    public CompletableFuture<Result<Scope>> place(Call call, Scope typed) {
+        return Inputs.check(
+                        Inputs.required(TextRule.BRANCH, typed.branch()),
+                        Inputs.place(typed),
+                        gateway.tooNew(Level.TWO))
+                .then(fine -> gateway.read(
+                        call,
+                        state -> Result.of(state.places().find(typed), Refusal.BRANCH_UNKNOWN)
+                                .flatMap(place -> Result.of(
+                                        Optional.of(place)
+                                                .filter(any ->
+                                                        state.seats().stream().anyMatch(place::has)),
+                                        Refusal.AREA_UNKNOWN))))
+                .thenApply(result -> result.flatMap(found -> found));
+    }
+
+    /** Returns the key of a screen or a gate. */
+    public String key(DeviceKeys.Device device) {
+        return keys.write(device);
+    }
+
+    public CompletableFuture<Result<Code>> code(Call call, String key) {
+        return gateway.read(
+                        call,
+                        state -> keys.read(key, DeviceKeys.Kind.SCREEN, state::user, gateway.now())
+                                .map(screen -> {
+                                    note(screen, state);
+                                    return screen;
+                                }))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
+                        .map(this::code));
+    }
+
+    private Code code(DeviceKeys.Device screen) {
+        Instant now = gateway.now();
+        return new Code(
+                screen,
+                codes.digits(screen.place(), now),
+                codes.scanCode(screen.place(), now),
+                PresenceCodes.left(now));
+    }
+
+    /** The screen needn't wait for the entry: its next call tries again. */
+    private void note(DeviceKeys.Device screen, SeatState state) {
+        Scope place = screen.place();
+        boolean wasOff = state.places().suspended().stream().anyMatch(place::holds);
+        boolean isKnown = gateway.machine()
+                .presence()
+                .screenSeen(place)
+                .filter(seen -> new Slot(seen, seen.plus(NOTED_EVERY)).contains(gateway.now()))
+                .isPresent();
+        if (wasOff) {
+            LOG.info("event=presence-resumed branch=\"{}\" area=\"{}\"", place.branch(), place.area());
+        }
+        if (wasOff || !isKnown) {
+            Call noting = Call.bySystem("", NOTED_EVERY).by(Gates.actor(screen));
+            gateway.aside(() -> gateway.propose(noting, new PresenceCommand.SeeScreen(place), SeatAnswer::outcome));
+        }
+    }
+
+    public CompletableFuture<Result<Ticket>> scan(Call call, String code) {
+        // A cluster that isn't founded yet has no secret.
+        return gateway.read(call, state -> state.cluster().isPresent())
+                .thenApply(result -> result.flatMap(isFounded -> Proofs.valid(
+                                isFounded ? codes.checkScanned(code, gateway.now()) : new PresenceCodes.Check.Wrong()))
+                        .map(scan -> new Ticket(
+                                codes.ticket(scan, call.from()),
+                                scan.place(),
+                                scan.time().plus(PresenceCodes.TICKET))));
+    }
+
+    /** Checks in what was due for the caller when they scanned the screen. */
+    public CompletableFuture<Result<List<Reservations.Detail>>> arrive(Call call, String ticket) {
+        UserId user = call.actor().user();
+        return Proofs.valid(codes.checkTicket(ticket, call.from(), gateway.now()))
+                .then(scan -> gateway.read(call, state -> state.reservationsOf(user))
+                        .thenCompose(read ->
+                                read.then(live -> gateway.aside(() -> Proofs.recent(gateway, user, live, scan.time()))
+                                        .thenCompose(recent -> arrive(call, scan, recent)))))
+                .thenCompose(there -> gateway.readAfter(
+                        call,
+                        there,
+                        (state, all) -> all.stream()
+                                .map(each -> Reservations.detail(state, each))
+                                .toList()));
+    }
+
+    private CompletableFuture<Result<List<Reservation>>> arrive(
+            Call call, PresenceCodes.Check.Valid scan, List<Reservation> recent) {
+        var command = new PresenceCommand.Arrive(
+                call.actor().user(),
+                scan.place(),
+                scan.time(),
+                recent.stream().map(Reservation::id).toList());
+        return gateway.propose(call, command, Outcome.ReservedSeveral.class, Outcome.ReservedSeveral::reservations);
+    }
+
+    /** The areas of a branch, by id. */
+    public CompletableFuture<Result<List<Area>>> status(Call call, String branch) {
+        return gateway.read(
+                        call,
+                        state -> state.places()
+                                .namedBranch(branch)
+                                .map(name -> state.seats().stream()
+                                        .filter(seat -> seat.branch().equals(name)
+                                                && !seat.details().retired())
+                                        .map(Scope::of)
+                                        .distinct()
+                                        .sorted()
+                                        .map(area -> area(state, area, call.from()))
+                                        .toList()))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+    }
+
+    private Area area(SeatState state, Scope area, CallerAddress from) {
+        BookingRules rules = state.rules().at(area, gateway.now());
+        return new Area(
+                area.area(),
+                Presence.of(rules),
+                new Proofs.Target(area, rules).has(from),
+                gateway.machine().presence().screenSeen(area),
+                state.places().details().get(area).flatMap(PlaceDetails::suspendedSince));
+    }
+}

@@ -1,0 +1,40 @@
+package dlsms.feature.privacy;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The options of a node that decide where personal data go. No text in it has a password.
+ *
+ * @param folder the node's data folder
+ * @param backups the folder of nightly backups, if the node knows one
+ */
+public record Installation(
+        String node, String folder, History history, Optional<String> backups, Servers servers, Guards guards) {
+
+    /** The numbers of entries that the log and the outbox keep. */
+    public record History(int logEntriesMax, long eventEntriesMax) {}
+
+    /** The addresses of other servers. An empty list means that the part is off. */
+    public record Servers(
+            List<String> postgres,
+            List<String> redis,
+            List<String> mail,
+            List<String> push,
+            List<String> webhookHosts,
+            List<String> signIn) {}
+
+    /**
+     * @param hasTls whether the node encrypts its connections
+     * @param allowsPlain whether it accepts unencrypted ones beside them
+     * @param allowsAnybody whether callers without a token act as staff
+     * @param allowsPasswords whether anybody signs in with a password that the library stores
+     * @param hasPlainMail whether mails go to the mail server unencrypted
+     */
+    public record Guards(
+            boolean hasTls,
+            boolean allowsPlain,
+            boolean allowsAnybody,
+            boolean allowsPasswords,
+            boolean hasPlainMail) {}
+}

@@ -1,0 +1,164 @@
+package dlsms.feature.privacy;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.PeriodUse;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.account.AccountApi;
+import dlsms.feature.audit.AuditLog;
+import dlsms.feature.loans.AllocationMessages;
+import dlsms.feature.loans.LoanMessages;
+import dlsms.feature.messages.MessageQueueApi;
+import dlsms.feature.notices.NoticeApi;
+import dlsms.feature.reservations.ReservationMessages;
+import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.WaitlistApi;
+import dlsms.integration.projection.PersonalAudit;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.CountedUse;
+import dlsms.wire.v1.GatePassage;
+import dlsms.wire.v1.KeepingPeriods;
+import dlsms.wire.v1.LinkedIdentity;
+import dlsms.wire.v1.NotifiedBrowser;
+import dlsms.wire.v1.PastPause;
+import dlsms.wire.v1.PersonalAnnouncement;
+import dlsms.wire.v1.PersonalAuditEntry;
+import dlsms.wire.v1.PersonalData;
+import dlsms.wire.v1.ReportedReservation;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Locale;
+
+/** Converts what is stored about a person for the API. Secrets and the data of others stay behind. */
+final class PersonalDataMessages {
+
+    private PersonalDataMessages() {}
+
+    static PersonalData of(PersonalFiles.File file, Instant now) {
+        StoredData.Found found = file.found();
+        var data = PersonalData.newBuilder()
+                .setCreateTime(Convert.timestamp(now))
+                .setAccount(AccountApi.user(found.user()))
+                .setHasPassword(!found.user().passwordHash().isEmpty())
+                .setKeeping(keeping(found.keeping()));
+        addStanding(data, found.user().standing());
+        addHistory(data, found.user().standing().history());
+        addReservations(data, found);
+        addLending(data, found.lending());
+        addMessages(data, found);
+        addAudit(data, file.audit());
+        return data.build();
+    }
+
+    static KeepingPeriods keeping(Keeping keeping) {
+        return KeepingPeriods.newBuilder()
+                .setRetentionDays(keeping.retentionDays())
+                .setKeepNamesDays(keeping.namesDays())
+                .setUnusedAccountMonths(keeping.unusedMonths())
+                .build();
+    }
+
+    private static void addStanding(PersonalData.Builder data, AccountStanding standing) {
+        standing.code().ifPresent(code -> data.setCodeExpireTime(Convert.timestamp(code.until())));
+        standing.signedOut().map(Convert::timestamp).ifPresent(data::setSignOutTime);
+        standing.identities()
+                .forEach(identity -> data.addIdentities(
+                        LinkedIdentity.newBuilder().setIssuer(identity.issuer()).setSubject(identity.subject())));
+        standing.subscriptions()
+                .forEach(browser -> data.addPushSubscriptions(NotifiedBrowser.newBuilder()
+                        .setPushService(URI.create(browser.endpoint()).getHost())
+                        .setCreateTime(Convert.timestamp(browser.created()))));
+    }
+
+    private static void addHistory(PersonalData.Builder data, AccountHistory history) {
+        history.life().used().map(Convert::timestamp).ifPresent(data::setUseTime);
+        data.setEndedByStaff(history.life().endedByStaff());
+        history.pauses()
+                .forEach(pause -> data.addPauses(PastPause.newBuilder()
+                        .setStartTime(Convert.timestamp(pause.start()))
+                        .setEndTime(Convert.timestamp(pause.end()))));
+        history.pausedFor().stream().map(Convert::timestamp).forEach(data::addPausedForTimes);
+        for (PeriodUse use : history.uses()) {
+            if (!use.somewhere().equals(PeriodUse.Amount.NONE)) {
+                data.addUses(use(use, Scope.ALL, use.somewhere()));
+            }
+            use.areas().forEach((area, amount) -> data.addUses(use(use, area, amount)));
+        }
+        history.passage()
+                .ifPresent(passage -> data.setPassage(GatePassage.newBuilder()
+                        .setBranch(passage.branch())
+                        .setTime(Convert.timestamp(passage.time()))
+                        .setNumber(passage.number())
+                        .setEntered(passage.entered())));
+    }
+
+    private static CountedUse use(PeriodUse use, Scope area, PeriodUse.Amount amount) {
+        return CountedUse.newBuilder()
+                .setPeriod(use.period().name().toLowerCase(Locale.ROOT))
+                .setFirstDay(use.first().toString())
+                .setBranch(area.branch())
+                .setArea(area.area())
+                .setMinutes(amount.minutes())
+                .setReservations(amount.reservations())
+                .build();
+    }
+
+    private static void addReservations(PersonalData.Builder data, StoredData.Found found) {
+        for (Reservations.Detail detail : found.reservations().details()) {
+            data.addReservations(ReservationMessages.of(detail));
+            detail.reservation()
+                    .details()
+                    .report()
+                    .ifPresent(report -> data.addEmptySeatReports(ReportedReservation.newBuilder()
+                            .setReservationId(detail.reservation().number())
+                            .setTime(Convert.timestamp(report.time()))
+                            .setCameBack(!report.isOpen())));
+        }
+        found.invitations()
+                .details()
+                .forEach(detail -> data.addInvitations(
+                        ReservationMessages.forGuest(detail, found.user().id())));
+        found.waitlist().stream().map(WaitlistApi::entry).forEach(data::addWaitlistEntries);
+        if (!found.reservations().isComplete()) {
+            data.addIncomplete("reservations");
+        }
+        if (!found.invitations().isComplete()) {
+            data.addIncomplete("invitations");
+        }
+    }
+
+    private static void addLending(PersonalData.Builder data, StoredData.Lending lending) {
+        lending.loans().stream().map(LoanMessages::of).forEach(data::addLoans);
+        lending.applications().stream().map(AllocationMessages::of).forEach(data::addApplications);
+        if (!lending.isComplete()) {
+            data.addIncomplete("applications");
+        }
+    }
+
+    private static void addMessages(PersonalData.Builder data, StoredData.Found found) {
+        UserId user = found.user().id();
+        found.notices().stream().map(NoticeApi::notice).forEach(data::addNotices);
+        found.messages().stream().map(MessageQueueApi::message).forEach(data::addWaitingMessages);
+        found.announcements()
+                .forEach(step -> data.addAnnouncements(PersonalAnnouncement.newBuilder()
+                        .setTime(Convert.timestamp(step.time()))
+                        .setReason(step.reason())
+                        .setTold(step.told().contains(user))));
+    }
+
+    private static void addAudit(PersonalData.Builder data, AuditLog.PersonalRows audit) {
+        data.setHasAuditLog(audit.isInPostgres());
+        for (PersonalAudit row : audit.found().rows()) {
+            data.addAuditEntries(PersonalAuditEntry.newBuilder()
+                    .setCreateTime(Convert.timestamp(row.at()))
+                    .setEvent(row.event())
+                    .setBy(row.by().name().toLowerCase(Locale.ROOT))
+                    .setText(row.text())
+                    .setReason(row.reason()));
+        }
+        if (!audit.found().isComplete()) {
+            data.addIncomplete("audit_entries");
+        }
+    }
+}

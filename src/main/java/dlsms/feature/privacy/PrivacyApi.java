@@ -1,0 +1,58 @@
+package dlsms.feature.privacy;
+
+import dlsms.feature.account.Accounts;
+import dlsms.feature.audit.AuditLog;
+import dlsms.feature.notices.NoticeList;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.GetPersonalDataRequest;
+import dlsms.wire.v1.GetPrivacyRecordRequest;
+import dlsms.wire.v1.PersonalData;
+import dlsms.wire.v1.PrivacyRecord;
+import dlsms.wire.v1.PrivacyServiceGrpc;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** dlsms.v1.PrivacyService. */
+public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase {
+
+    private final Gateway gateway;
+    private final PersonalFiles files;
+    private final Accounts accounts;
+    private final Installation installation;
+
+    public PrivacyApi(
+            Gateway gateway, NoticeList notices, AuditLog auditLog, Accounts accounts, Installation installation) {
+        this.gateway = gateway;
+        this.files = new PersonalFiles(new StoredData(gateway, notices), auditLog);
+        this.accounts = accounts;
+        this.installation = installation;
+    }
+
+    @Override
+    public void getPersonalData(GetPersonalDataRequest request, StreamObserver<PersonalData> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> files.of(incoming.read(), user)))
+                        .thenCompose(result -> aside(result, file -> PersonalDataMessages.of(file, gateway.now()))),
+                data -> data);
+    }
+
+    @Override
+    public void getPrivacyRecord(GetPrivacyRecordRequest request, StreamObserver<PrivacyRecord> to) {
+        Replies.send(
+                to,
+                incoming -> Holdings.read(gateway, incoming.read())
+                        .thenCompose(result ->
+                                aside(result, held -> new PrivacyRecordMessages(installation, held).at(gateway.now()))),
+                record -> record);
+    }
+
+    /** Both answers take too long to make for the I/O thread. */
+    private <T, R> CompletableFuture<Result<R>> aside(Result<T> result, Function<T, R> message) {
+        return gateway.aside(() -> result.map(message));
+    }
+}

@@ -1,0 +1,339 @@
+package dlsms.feature.reports;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationFigures;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.value.Figure;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.service.PlainText;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
+import java.util.stream.Stream;
+
+/** How the seats of a branch were used, by area, weekday and hour of its local time. One thread. */
+public final class BranchReport {
+
+    private final Slot when;
+
+    /** The part of the period that has passed. It ends before it starts if the period lies ahead. */
+    private final Slot past;
+
+    private final Map<SeatId, Seat> seats = new HashMap<>();
+    private final Map<String, Calendar> calendars = new TreeMap<>();
+    private final Map<String, Area> areas = new TreeMap<>(PlainText.ORDER);
+    private final SortedMap<LocalDate, SeatMinutes> days = new TreeMap<>();
+    private final Attendance attendance = new Attendance();
+    private final SeatCounts inUse;
+    private final BitSet counted = new BitSet();
+    private final Set<SeatId> closedSince = new HashSet<>();
+    private final SortedMap<LocalDate, Map<Figure, Long>> countsByDay = new TreeMap<>();
+    private final Instant now;
+    private int nameless;
+
+    /** Of one area. Minutes are those of all its seats together. */
+    public static final class Area {
+
+        private final String name;
+        private final Map<Hour, SeatMinutes> hours = new TreeMap<>();
+        private int seats;
+        private int lentSeats;
+        private final Map<Figure, Long> sums = new EnumMap<>(Figure.class);
+        private final Map<Integer, Long> proven = new HashMap<>();
+        private final SortedMap<Integer, Long> waits = new TreeMap<>();
+        private final SeatCounts reservedSeats;
+
+        private Area(String name, Slot past) {
+            this.name = name;
+            this.reservedSeats = new SeatCounts(past);
+        }
+
+        public String name() {
+            return name;
+        }
+
+        /** Counts the seats that are not closed now, and have not been lent for the whole period so far. */
+        public int seats() {
+            return seats;
+        }
+
+        /** Counts the seats that are lent in some part of the period. */
+        public int lentSeats() {
+            return lentSeats;
+        }
+
+        /** All that begin in the period, whatever became of them. */
+        public int reservations() {
+            return (int) sum(Figure.RESERVATIONS);
+        }
+
+        /** Those for which somebody came. */
+        public int used() {
+            return (int) sum(Figure.USED);
+        }
+
+        /** Those whose check-in was proven in that way. */
+        public int proven(Proof proof) {
+            return proven.getOrDefault(proof.ordinal(), 0L).intValue();
+        }
+
+        public int noShows() {
+            return (int) sum(Figure.NO_SHOWS);
+        }
+
+        /** Returns how long seats were kept for users who did not come. */
+        public Duration noShowTime() {
+            return Duration.ofSeconds(sum(Figure.NO_SHOW_SECONDS));
+        }
+
+        /** Returns how long these users had reserved their seats. */
+        public Duration noShowBookedTime() {
+            return Duration.ofSeconds(sum(Figure.NO_SHOW_BOOKED_SECONDS));
+        }
+
+        /** Returns how many seats were reserved at the same time, until now. */
+        public SeatCounts reservedSeats() {
+            return reservedSeats;
+        }
+
+        public int cancelled() {
+            return (int) sum(Figure.CANCELLED);
+        }
+
+        /** How many people who waited were told that a seat is free. */
+        public int told() {
+            return waits.values().stream().mapToInt(Long::intValue).sum();
+        }
+
+        /** Half of them had waited for less, half for more; absent: nobody was told. */
+        public Optional<Duration> waited() {
+            return waits.entrySet().stream()
+                    .flatMap(wait -> Collections.nCopies(wait.getValue().intValue(), wait.getKey()).stream())
+                    .skip(told() / 2)
+                    .findFirst()
+                    .map(Duration::ofMinutes);
+        }
+
+        /** By weekday, then by hour. */
+        public Map<Hour, SeatMinutes> hours() {
+            return hours;
+        }
+
+        /** Of the whole time. */
+        public SeatMinutes total() {
+            var total = new SeatMinutes();
+            hours.values().forEach(total::add);
+            return total;
+        }
+
+        private long sum(Figure figure) {
+            return sums.getOrDefault(figure, 0L);
+        }
+
+        private SeatMinutes at(LocalDateTime local) {
+            return hours.computeIfAbsent(new Hour(local.getDayOfWeek(), local.getHour()), any -> new SeatMinutes());
+        }
+    }
+
+    /** @param hour from 0 to 23, as clocks show it there */
+    public record Hour(DayOfWeek day, int hour) implements Comparable<Hour> {
+
+        @Override
+        public int compareTo(Hour other) {
+            return day == other.day ? Integer.compare(hour, other.hour) : day.compareTo(other.day);
+        }
+    }
+
+    /** @param calendar when the place of a seat is open */
+    BranchReport(Slot when, Instant now, Collection<Seat> ofBranch, Function<Seat, Calendar> calendar) {
+        this.when = when;
+        this.now = now;
+        this.past = when.within(new Slot(when.start(), now));
+        this.inUse = new SeatCounts(past);
+        Map<Offered, Integer> alike = new HashMap<>(); // Hundreds of seats have the same times.
+        Slot soFar = past.length().isPositive() ? past : when;
+        for (Seat seat : ofBranch) {
+            seats.put(seat.id(), seat);
+            calendars.computeIfAbsent(seat.area(), any -> calendar.apply(seat));
+            Area area = areas.computeIfAbsent(seat.area(), name -> new Area(name, past));
+            boolean isAlwaysLent = seat.lentIn(soFar).map(soFar::within).equals(Optional.of(soFar));
+            area.seats += seat.maintenance() || isAlwaysLent ? 0 : 1;
+            area.lentSeats += seat.lentIn(when).isPresent() ? 1 : 0;
+            times(seat)
+                    .filter(each -> each.isLent() || !seat.maintenance())
+                    .forEach(each -> alike.merge(each, 1, Integer::sum));
+        }
+        alike.forEach(this::addOpenTime);
+    }
+
+    /** A seat of the area is lent in this time, or can be reserved. */
+    private record Offered(String area, Slot slot, boolean isLent) {}
+
+    /** Cuts the period into the times in which the seat is lent and those in between. */
+    private Stream<Offered> times(Seat seat) {
+        List<Slot> lent = seat.details().lent().stream()
+                .filter(when::overlaps)
+                .map(when::within)
+                .toList();
+        Stream<Slot> between = Stream.of(when);
+        for (Slot slot : lent) {
+            between = between.flatMap(rest -> rest.without(slot));
+        }
+        return Stream.concat(
+                lent.stream().map(slot -> new Offered(seat.area(), slot, true)),
+                between.map(slot -> new Offered(seat.area(), slot, false)));
+    }
+
+    private void addOpenTime(Offered time, int count) {
+        Area area = areas.get(time.area());
+        Calendar calendar = calendars.get(area.name);
+        Instant from = time.slot().start();
+        Instant end = time.slot().end();
+        while (from.isBefore(end)) {
+            Instant closes = calendar.openUntil(from, end);
+            var open = new Slot(from, closes);
+            eachHour(area, open, (local, minutes) -> area.at(local).addOpen(minutes * count, time.isLent()));
+            eachHour(area, open.within(past), (local, minutes) -> {
+                area.at(local).addPast(minutes * count, time.isLent());
+                on(local).addPast(minutes * count, time.isLent());
+            });
+            from = closes.isBefore(end) ? calendar.nextOpening(closes).orElse(end) : end;
+        }
+    }
+
+    /** Skips a reservation that was counted already: it may have ended while the report was made. */
+    void add(Reservation reservation) {
+        Seat seat = seats.get(reservation.seat());
+        if (seat == null || !reservation.slot().overlaps(when) || counted.get(reservation.number())) {
+            return;
+        }
+        counted.set(reservation.number());
+        if (when.contains(reservation.slot().start())) {
+            attendance.add(reservation);
+        }
+        new ReservationFigures(calendars.get(seat.area()), now, tally(areas.get(seat.area()))).add(reservation);
+    }
+
+    /** Adds the totals of a day. @param calendar counts if the area has no seats any more */
+    void add(DayTotals totals, Calendar calendar) {
+        String name = totals.area().area();
+        calendars.putIfAbsent(name, calendar);
+        Area area = areas.computeIfAbsent(name, any -> new Area(name, past));
+        int before = area.reservations();
+        totals.addTo(tally(area));
+        nameless += area.reservations() - before;
+    }
+
+    void add(NamesCommand.Wait wait) {
+        Seat seat = seats.get(wait.seat());
+        if (seat != null) {
+            areas.get(seat.area()).waits.merge(wait.minutes(), 1L, Long::sum);
+        }
+    }
+
+    /** Returns a tally that leaves out the days outside the period. */
+    private DayTotals.Tally tally(Area area) {
+        Calendar calendar = calendars.get(area.name);
+        return (day, figure, key, amount) -> {
+            if (when.contains(calendar.begin(day))) {
+                add(area, day, figure, key, amount);
+            }
+        };
+    }
+
+    private void add(Area area, LocalDate day, Figure figure, int key, long amount) {
+        switch (figure) {
+            case RESERVATIONS, USED, NO_SHOWS, CANCELLED, NO_SHOW_SECONDS, NO_SHOW_BOOKED_SECONDS -> {
+                area.sums.merge(figure, amount, Long::sum);
+                countsByDay
+                        .computeIfAbsent(day, any -> new EnumMap<>(Figure.class))
+                        .merge(figure, amount, Long::sum);
+            }
+            case PROVEN -> area.proven.merge(key, amount, Long::sum);
+            case WAITS -> area.waits.merge(key, amount, Long::sum);
+            case LATE_CHECK_INS -> attendance.addLate(key, amount);
+            case FREED_SECONDS -> attendance.addFreed(key, amount);
+            case RESERVED_MINUTES -> area.at(day.atTime(key, 0)).addReserved(amount);
+            case USED_MINUTES -> {
+                area.at(day.atTime(key, 0)).addUsed(amount);
+                on(day.atStartOfDay()).addUsed(amount);
+            }
+            case RESERVED_CHANGES -> area.reservedSeats.change(minute(area, day, key), (int) amount);
+            case USED_CHANGES -> inUse.change(minute(area, day, key), (int) amount);
+            case SEATS -> {
+                Seat seat = seats.get(new SeatId(key));
+                if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // it was open then
+                    times(seat)
+                            .filter(each -> !each.isLent())
+                            .forEach(each -> addOpenTime(new Offered(area.name, each.slot(), false), 1));
+                }
+            }
+        }
+    }
+
+    private Instant minute(Area area, LocalDate day, int minute) {
+        return calendars.get(area.name).begin(day).plus(Duration.ofMinutes(minute));
+    }
+
+    private SeatMinutes on(LocalDateTime local) {
+        return days.computeIfAbsent(local.toLocalDate(), any -> new SeatMinutes());
+    }
+
+    /** Cuts what of the slot lies in the report's time at the full hours of the place. */
+    private void eachHour(Area area, Slot slot, ObjLongConsumer<LocalDateTime> take) {
+        ReservationFigures.eachHour(calendars.get(area.name), slot.within(when), take);
+    }
+
+    /** Returns how many of the reservations come from the totals, which have no users. */
+    public int nameless() {
+        return nameless;
+    }
+
+    /** Sums a figure that counts reservations over all areas, both days included. */
+    int count(Figure figure, LocalDate first, LocalDate last) {
+        return countsByDay.subMap(first, last.plusDays(1)).values().stream()
+                .mapToInt(counts -> counts.getOrDefault(figure, 0L).intValue())
+                .sum();
+    }
+
+    /** Returns the minutes of all areas that were used, and the open ones that have passed, by local day. */
+    public SortedMap<LocalDate, SeatMinutes> days() {
+        return days;
+    }
+
+    /** Returns how many seats of all areas were in use at the same time. */
+    public SeatCounts inUse() {
+        return inUse;
+    }
+
+    public Attendance attendance() {
+        return attendance;
+    }
+
+    /** By name. */
+    public List<Area> areas() {
+        return new ArrayList<>(areas.values());
+    }
+}

@@ -1,0 +1,170 @@
+package dlsms.feature.reports;
+
+import com.google.api.HttpBody;
+import dlsms.core.seat.value.Proof;
+import dlsms.feature.imports.ImportApi;
+import dlsms.feature.loans.LoanFigures;
+import dlsms.feature.settings.HoursMessages;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.AreaReport;
+import dlsms.wire.v1.BranchReport;
+import dlsms.wire.v1.CheckInTrial;
+import dlsms.wire.v1.DayReport;
+import dlsms.wire.v1.ExportBranchReportRequest;
+import dlsms.wire.v1.ExportRequest;
+import dlsms.wire.v1.GetBranchReportRequest;
+import dlsms.wire.v1.GroupReport;
+import dlsms.wire.v1.HourReport;
+import dlsms.wire.v1.LoanPlace;
+import dlsms.wire.v1.LoanReport;
+import dlsms.wire.v1.ReportServiceGrpc;
+import dlsms.wire.v1.UseSummary;
+import io.grpc.stub.StreamObserver;
+import java.time.Duration;
+import java.util.stream.Stream;
+
+/** dlsms.v1.ReportService. */
+public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
+
+    private final Reports reports;
+
+    public ReportApi(Reports reports) {
+        this.reports = reports;
+    }
+
+    @Override
+    public void getBranchReport(GetBranchReportRequest request, StreamObserver<BranchReport> to) {
+        Replies.send(
+                to,
+                incoming -> days(request.getFirstDay(), request.getLastDay())
+                        .then(days -> reports.of(incoming.read(), request.getBranch(), days)),
+                ReportApi::message);
+    }
+
+    @Override
+    public void exportBranchReport(ExportBranchReportRequest request, StreamObserver<HttpBody> to) {
+        boolean excel = request.getFormat() != ExportRequest.Format.CSV;
+        ReportTables table = switch (request.getTable()) {
+            case AREAS -> ReportTables.AREAS;
+            case MONTHS -> ReportTables.MONTHS;
+            case LOANS -> ReportTables.LOANS;
+            case HOURS, TABLE_UNSPECIFIED, UNRECOGNIZED -> ReportTables.HOURS;
+        };
+        Replies.send(
+                to,
+                incoming -> days(request.getFirstDay(), request.getLastDay())
+                        .then(days -> reports.of(incoming.read(), request.getBranch(), days)),
+                report -> ImportApi.file(table.file(report, excel), excel));
+    }
+
+    private static Result<Reports.Days> days(String first, String last) {
+        return HoursMessages.optionalDate("first_day", first)
+                .flatMap(from ->
+                        HoursMessages.optionalDate("last_day", last).map(until -> new Reports.Days(from, until)));
+    }
+
+    private static BranchReport message(Reports.Report report) {
+        var message = BranchReport.newBuilder()
+                .setBranch(report.branch())
+                .setFirstDay(report.first().toString())
+                .setLastDay(report.last().toString())
+                .addAllAreas(report.areas().stream().map(ReportApi::message).toList())
+                .addAllMonths(report.months().stream().map(ReportApi::message).toList())
+                .addAllLoans(report.loans().stream().map(ReportApi::message).toList())
+                .setSummary(message(report.summary()))
+                .setNamelessReservations(report.figures().nameless())
+                .setIncomplete(report.isIncomplete());
+        report.figures()
+                .days()
+                .forEach((day, minutes) -> message.addDays(DayReport.newBuilder()
+                        .setDay(day.toString())
+                        .setPastOpenMinutes(minutes.pastOpen())
+                        .setUsedMinutes(minutes.used())));
+        report.figures()
+                .inUse()
+                .peak()
+                .ifPresent(peak -> message.setPeakSeats(peak.seats()).setPeakTime(Convert.timestamp(peak.time())));
+        report.groups()
+                .forEach(group -> message.addGroups(GroupReport.newBuilder()
+                        .setGroup(group.name())
+                        .setUsed(group.counts().used())
+                        .setNoShows(group.counts().noShows())));
+        return with(message, report.figures().attendance()).build();
+    }
+
+    private static BranchReport.Builder with(BranchReport.Builder message, Attendance attendance) {
+        attendance
+                .trials()
+                .forEach(trial -> message.addCheckInTrials(CheckInTrial.newBuilder()
+                        .setMinutes(Math.toIntExact(trial.limit().toMinutes()))
+                        .setFreedMinutes(trial.freed().toMinutes())
+                        .setLateCheckIns(trial.late())));
+        return message.setPeople(attendance.people())
+                .setNoShowPeople(attendance.noShowPeople())
+                .setFrequentNoShowPeople(attendance.frequentNoShowPeople());
+    }
+
+    private static AreaReport message(dlsms.feature.reports.BranchReport.Area area) {
+        var message = AreaReport.newBuilder()
+                .setArea(area.name())
+                .setSeats(area.seats())
+                .setReservations(area.reservations())
+                .setUsed(area.used())
+                .setNoShows(area.noShows())
+                .setCancelled(area.cancelled())
+                .setOpenMinutes(area.total().open())
+                .setReservedMinutes(area.total().reserved())
+                .setUsedMinutes(area.total().used())
+                .setPastOpenMinutes(area.total().pastOpen())
+                .setLentSeats(area.lentSeats())
+                .setLentMinutes(area.total().lent())
+                .setPastLentMinutes(area.total().pastLent())
+                .setNoShowMinutes(area.noShowTime().toMinutes())
+                .setNoShowBookedMinutes(area.noShowBookedTime().toMinutes());
+        area.reservedSeats().lengths().forEach(length -> message.addMinutesByReservedSeats(length.toMinutes()));
+        message.setWaitersTold(area.told());
+        Stream.of(Proof.values())
+                .filter(proof -> area.proven(proof) > 0)
+                .forEach(proof -> message.putProven(proof.field(), area.proven(proof)));
+        area.waited().map(Duration::toMinutes).ifPresent(message::setMedianWaitMinutes);
+        area.hours()
+                .forEach((hour, minutes) -> message.addHours(HourReport.newBuilder()
+                        .setWeekday(hour.day().getValue())
+                        .setHour(hour.hour())
+                        .setOpenMinutes(minutes.open())
+                        .setPastOpenMinutes(minutes.pastOpen())
+                        .setLentMinutes(minutes.lent())
+                        .setReservedMinutes(minutes.reserved())
+                        .setUsedMinutes(minutes.used())));
+        return message.build();
+    }
+
+    private static LoanReport message(LoanFigures figures) {
+        return LoanReport.newBuilder()
+                .setKind(LoanPlace.Kind.valueOf(figures.kind().name()))
+                .setPlaces(figures.places())
+                .setLent(figures.lent())
+                .setOutOfOrder(figures.outOfOrder())
+                .setOverdueKeys(figures.overdueKeys())
+                .build();
+    }
+
+    private static UseSummary message(dlsms.feature.reports.UseSummary summary) {
+        var message = UseSummary.newBuilder()
+                .setFirstDay(summary.first().toString())
+                .setLastDay(summary.last().toString())
+                .setOpenDays(summary.openDays())
+                .setPastOpenMinutes(summary.openMinutes())
+                .setPastLentMinutes(summary.lentMinutes())
+                .setUsedMinutes(summary.usedMinutes())
+                .setPeakSeats(summary.peakSeats())
+                .setReservations(summary.reservations())
+                .setUsed(summary.used())
+                .setNoShows(summary.noShows())
+                .setCancelled(summary.cancelled());
+        summary.occupancyPercent().ifPresent(message::setOccupancyPercent);
+        return message.build();
+    }
+}

@@ -1,0 +1,237 @@
+package dlsms.feature.reports;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.History;
+import dlsms.feature.loans.LoanFigures;
+import dlsms.feature.notices.NoticeList;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.PastReservations;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** How seats were used, from the state, the history on the disk and the totals. Any thread. */
+public final class Reports {
+
+    /** Of one report. */
+    public static final int DAYS_MAX = 366;
+
+    /** Where the caller doesn't say which days: the last four weeks. */
+    private static final int DAYS_USUAL = 28;
+
+    /** The number of past reservations that are read, the newest first. */
+    static final int PAST_SEARCHED_MAX = 2_000_000;
+
+    /** A report is made again if reservations moved to the totals meanwhile, at most this many times. */
+    private static final int REPEATS_MAX = 3;
+
+    /** Totals of this many days before a period show that the retention has deleted nothing of it uncounted. */
+    private static final int DAYS_BEFORE = 14;
+
+    private final Gateway gateway;
+    private final NoticeList notices;
+
+    /** @param notices say how long people have waited */
+    public Reports(Gateway gateway, NoticeList notices) {
+        this.gateway = gateway;
+        this.notices = notices;
+    }
+
+    /** Local days of the branch, both included. Absent: four weeks until today. */
+    public record Days(Optional<LocalDate> first, Optional<LocalDate> last) {}
+
+    /**
+     * The figures of a branch for some days.
+     *
+     * @param branch in its own spelling
+     * @param loans are those of the present, whatever the days
+     * @param calendar of the branch
+     * @param isIncomplete reservations of these days may have been deleted, or were not read
+     */
+    public record Report(
+            String branch,
+            LocalDate first,
+            LocalDate last,
+            BranchReport figures,
+            List<Attendance.Group> groups,
+            List<LoanFigures> loans,
+            Calendar calendar,
+            boolean isIncomplete) {
+
+        /** Returns the figures of a yearly report for the whole period. */
+        public UseSummary summary() {
+            return UseSummary.of(figures, calendar, first, last);
+        }
+
+        /** Returns them for each month, up to the last one in which seats have been open or used. */
+        public List<UseSummary> months() {
+            return Stream.iterate(
+                            first,
+                            day -> !figures.days().tailMap(day).isEmpty() && !day.isAfter(last),
+                            day -> day.withDayOfMonth(1).plusMonths(1))
+                    .map(day -> UseSummary.of(
+                            figures,
+                            calendar,
+                            day,
+                            Collections.min(List.of(last, day.withDayOfMonth(day.lengthOfMonth())))))
+                    .toList();
+        }
+
+        public List<BranchReport.Area> areas() {
+            return figures.areas();
+        }
+    }
+
+    public CompletableFuture<Result<Report>> of(Call call, String branch, Days days) {
+        return of(call, branch, days, REPEATS_MAX);
+    }
+
+    private CompletableFuture<Result<Report>> of(Call call, String branch, Days days, int repeats) {
+        Instant now = gateway.now();
+        History history = gateway.machine().history();
+        return gateway.read(call, state -> Moment.of(state, branch, history.version(), now))
+                .thenCompose(result -> result.flatMap(moment -> moment.period(days, now))
+                        .then(period -> gateway.aside(() -> report(period, now))
+                                .thenCompose(report -> repeats > 0
+                                                && history.version()
+                                                        != period.moment().version()
+                                        ? of(call, branch, days, repeats - 1)
+                                        : CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis())))));
+    }
+
+    /**
+     * The input of a report from the state.
+     *
+     * @param branch absent: there is none
+     * @param last the newest reservation's number
+     * @param retentionDays 0: history is kept for ever
+     * @param version see {@link History#version}
+     */
+    private record Moment(
+            Optional<String> branch,
+            Timetable seats,
+            Calendars calendars,
+            int last,
+            List<User> users,
+            List<LoanFigures> loans,
+            int retentionDays,
+            long version) {
+
+        static Moment of(SeatState state, String typed, long version, Instant now) {
+            Optional<String> branch = state.places().namedBranch(typed);
+            return new Moment(
+                    branch,
+                    state.timetable(),
+                    state.calendars(),
+                    state.lastIds().reservation(),
+                    List.copyOf(state.users()),
+                    LoanFigures.of(state.loans(), branch.orElse(typed), now),
+                    state.retention().days(),
+                    version);
+        }
+
+        Result<Period> period(Days days, Instant now) {
+            if (branch.isEmpty()) {
+                return Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected()));
+            }
+            Calendar calendar = calendars.at(new Scope(branch.get(), ""));
+            LocalDate last = days.last().orElseGet(() -> calendar.day(now));
+            LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_USUAL - 1L));
+            return first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)
+                    ? Result.failed(Failure.Invalid.of(
+                            Failure.Flaw.BAD_VALUE,
+                            "first_day",
+                            "first_day is not after last_day, and at most " + DAYS_MAX + " days before it"))
+                    : Result.ok(new Period(this, branch.get(), first, last));
+        }
+    }
+
+    private record Period(Moment moment, String branch, LocalDate first, LocalDate last) {
+
+        Slot slot() {
+            Calendar calendar = moment.calendars().at(new Scope(branch, ""));
+            return new Slot(calendar.begin(first), calendar.begin(last.plusDays(1)));
+        }
+    }
+
+    private Report report(Period period, Instant now) {
+        Slot when = period.slot();
+        List<SeatSchedule> schedules = period.moment().seats().seats().stream()
+                .filter(each -> each.seat().branch().equals(period.branch()))
+                .toList();
+        List<Seat> seats = schedules.stream().map(SeatSchedule::seat).toList();
+        var report = new BranchReport(when, now, seats, period.moment().calendars()::at);
+        schedules.forEach(each -> each.after(when.start(), Integer.MAX_VALUE).forEach(report::add));
+        var read = new LongSummaryStatistics();
+        PastReservations.since(gateway.machine(), when.start(), period.moment().last(), PAST_SEARCHED_MAX, past -> {
+            read.accept(past.created().getEpochSecond());
+            report.add(past);
+        });
+        notices.waits(gateway.appliedIndex(), when).forEach(report::add);
+        History history = gateway.machine().history();
+        Calendars calendars = period.moment().calendars();
+        // An area in another time zone may begin a day earlier or later than its branch.
+        history.totals(
+                period.branch(),
+                period.first().minusDays(1),
+                period.last().plusDays(1),
+                totals -> report.add(totals, calendars.at(totals.area())));
+        boolean isUnread = read.getCount() >= PAST_SEARCHED_MAX
+                && read.getMin() > when.start().getEpochSecond();
+        boolean isIncomplete = isUnread
+                || isDeletedUncounted(period, now)
+                || history.version() != period.moment().version();
+        Calendar calendar = calendars.at(new Scope(period.branch(), ""));
+        return new Report(
+                period.branch(),
+                period.first(),
+                period.last(),
+                report,
+                groups(period, report),
+                period.moment().loans(),
+                calendar,
+                isIncomplete);
+    }
+
+    // Below level 2 the retention deleted reservations without adding them to the totals.
+    private boolean isDeletedUncounted(Period period, Instant now) {
+        int kept = period.moment().retentionDays();
+        if (kept == 0 || !period.slot().start().isBefore(now.minus(Duration.ofDays(kept)))) {
+            return false;
+        }
+        List<DayTotals> earlier = new ArrayList<>();
+        gateway.machine()
+                .history()
+                .totals(period.branch(), period.first().minusDays(DAYS_BEFORE), period.first(), earlier::add);
+        return earlier.isEmpty();
+    }
+
+    private static List<Attendance.Group> groups(Period period, BranchReport report) {
+        Map<UserId, String> groups = period.moment().users().stream()
+                .collect(Collectors.toMap(User::id, user -> user.standing().group()));
+        return report.attendance().groups(user -> groups.getOrDefault(user, ""));
+    }
+}

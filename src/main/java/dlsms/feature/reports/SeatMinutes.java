@@ -1,0 +1,68 @@
+package dlsms.feature.reports;
+
+/** Sums the minutes of several seats for a report. One thread. */
+public final class SeatMinutes {
+
+    private long open;
+    private long pastOpen;
+    private long lent;
+    private long pastLent;
+    private long reserved;
+    private long used;
+
+    void addOpen(long minutes, boolean isLent) {
+        open += isLent ? 0 : minutes;
+        lent += isLent ? minutes : 0;
+    }
+
+    void addPast(long minutes, boolean isLent) {
+        pastOpen += isLent ? 0 : minutes;
+        pastLent += isLent ? minutes : 0;
+    }
+
+    void addReserved(long minutes) {
+        reserved += minutes;
+    }
+
+    void addUsed(long minutes) {
+        used += minutes;
+    }
+
+    void add(SeatMinutes other) {
+        open += other.open;
+        pastOpen += other.pastOpen;
+        lent += other.lent;
+        pastLent += other.pastLent;
+        reserved += other.reserved;
+        used += other.used;
+    }
+
+    /** Returns the minutes in which seats could be had. */
+    public long open() {
+        return open;
+    }
+
+    /** Returns the open minutes that have passed. */
+    public long pastOpen() {
+        return pastOpen;
+    }
+
+    /** Returns the minutes of the opening hours in which seats were lent. They don't count as open. */
+    public long lent() {
+        return lent;
+    }
+
+    public long pastLent() {
+        return pastLent;
+    }
+
+    /** Returns the minutes in which seats were reserved. */
+    public long reserved() {
+        return reserved;
+    }
+
+    /** Returns the minutes in which somebody was there. */
+    public long used() {
+        return used;
+    }
+}

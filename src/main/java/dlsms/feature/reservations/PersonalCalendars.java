@@ -1,0 +1,106 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.settings.Places;
+import dlsms.integration.auth.CalendarAddresses;
+import dlsms.integration.sheet.CalendarFile;
+import dlsms.service.Call;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** People's reservations in the calendars of their phones, which know only an address. Any thread. */
+public final class PersonalCalendars {
+
+    private static final Reservations.Wanted COMING =
+            new Reservations.Wanted(Set.of(Reservation.Status.CONFIRMED, Reservation.Status.CHECKED_IN), true);
+
+    /** @param seat with the seat's name */
+    private record Texts(String language, String name, String seat) {}
+
+    private static final Map<String, Texts> TEXTS = Map.of(
+            "en", new Texts("en", "Library seats", "Seat %s"),
+            "de", new Texts("de", "Plätze in der Bibliothek", "Platz %s"),
+            "zh", new Texts("zh", "图书馆座位", "座位 %s"));
+
+    private final Gateway gateway;
+    private final Places places;
+    private final Reservations reservations;
+
+    public PersonalCalendars(Gateway gateway, Reservations reservations, Places places) {
+        this.gateway = gateway;
+        this.places = places;
+        this.reservations = reservations;
+    }
+
+    /** The name of a user's calendar. */
+    public CompletableFuture<Result<String>> address(Call call, UserId id) {
+        return Inputs.check(Inputs.mayAskFor(call, id))
+                .then(fine -> gateway.read(call, state -> state.user(id)))
+                .thenApply(result -> result.flatMap(PersonalCalendars::known)
+                        .map(user -> addresses().of(user)));
+    }
+
+    /** What stands in the calendar of that name. @param language of its texts, such as {@code de}; others: English */
+    public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
+        Texts texts = TEXTS.getOrDefault(language, TEXTS.get("en"));
+        return gateway.read(
+                        call,
+                        state -> CalendarAddresses.user(address)
+                                .flatMap(state::user)
+                                .filter(user -> addresses().isOf(user, address)))
+                .thenApply(result -> result.flatMap(PersonalCalendars::known))
+                .thenCompose(result ->
+                        result.then(user -> reservations.agenda(call.by(user), user.id(), COMING, gateway.now())))
+                .thenCompose(result -> result.then(coming ->
+                        places.all(call).thenApply(known -> known.map(details -> file(coming, details, texts)))));
+    }
+
+    private CalendarAddresses addresses() {
+        return new CalendarAddresses(gateway.clusterSecret());
+    }
+
+    private static Result<User> known(Optional<User> found) {
+        return Result.of(found, Refusal.ACCOUNT_UNKNOWN);
+    }
+
+    private byte[] file(List<Reservations.Detail> coming, Map<Scope, PlaceDetails> places, Texts texts) {
+        Instant now = gateway.now();
+        return CalendarFile.write(
+                texts.name(),
+                now,
+                coming.stream().map(each -> event(each, places, texts, now)).toList());
+    }
+
+    private static CalendarFile.Event event(
+            Reservations.Detail detail, Map<Scope, PlaceDetails> places, Texts texts, Instant now) {
+        Reservation reservation = detail.reservation();
+        Seat seat = detail.seat();
+        String area = name(places, Scope.of(seat), texts);
+        var origin = ReservationDetails.Origin.of(reservation);
+        return new CalendarFile.Event(
+                CalendarFile.idOfReservation(origin.id().value()),
+                CalendarFile.revision(origin.created(), now),
+                reservation.slot().start(),
+                reservation.slot().end(),
+                texts.seat().formatted(seat.shown()) + (area.isEmpty() ? "" : " · " + area),
+                name(places, new Scope(seat.branch(), ""), texts));
+    }
+
+    private static String name(Map<Scope, PlaceDetails> places, Scope place, Texts texts) {
+        return places.getOrDefault(place, PlaceDetails.none(0, place)).shown(texts.language());
+    }
+}

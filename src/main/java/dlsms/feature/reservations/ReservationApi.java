@@ -1,0 +1,344 @@
+package dlsms.feature.reservations;
+
+import com.google.api.HttpBody;
+import com.google.protobuf.ByteString;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.account.Accounts;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import dlsms.service.grpc.CallContext;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Masks;
+import dlsms.service.grpc.Page;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.BatchCreateReservationsRequest;
+import dlsms.wire.v1.BatchCreateReservationsResponse;
+import dlsms.wire.v1.CalendarAddress;
+import dlsms.wire.v1.CancelReservationRequest;
+import dlsms.wire.v1.CheckInRequest;
+import dlsms.wire.v1.CreateReservationRequest;
+import dlsms.wire.v1.EndReservationRequest;
+import dlsms.wire.v1.GetCalendarAddressRequest;
+import dlsms.wire.v1.GetCalendarRequest;
+import dlsms.wire.v1.GetReservationRequest;
+import dlsms.wire.v1.GetSeatActionsRequest;
+import dlsms.wire.v1.ListBranchReservationsRequest;
+import dlsms.wire.v1.ListBranchReservationsResponse;
+import dlsms.wire.v1.ListReservationsRequest;
+import dlsms.wire.v1.ListReservationsResponse;
+import dlsms.wire.v1.ListSeatReservationsRequest;
+import dlsms.wire.v1.ListSeatReservationsResponse;
+import dlsms.wire.v1.MoveReservationRequest;
+import dlsms.wire.v1.Reservation;
+import dlsms.wire.v1.ReservationServiceGrpc;
+import dlsms.wire.v1.SeatAction;
+import dlsms.wire.v1.SeatActions;
+import dlsms.wire.v1.SeatTime;
+import dlsms.wire.v1.SitDownRequest;
+import dlsms.wire.v1.StepAwayRequest;
+import dlsms.wire.v1.UpdateReservationRequest;
+import io.grpc.stub.StreamObserver;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** dlsms.v1.ReservationService. */
+public final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImplBase {
+
+    private static final int PAGE_USUAL = 100;
+    private static final int PAGE_MAX = 1_000;
+    private static final int DAY_PAGE_MAX = 5_000;
+    private static final String END_TIME = "end_time";
+
+    private final Gateway gateway;
+    private final Reservations reservations;
+    private final SeveralReservations several;
+    private final ReservationList list;
+    private final PersonalCalendars calendars;
+    private final dlsms.feature.reservations.SeatActions actions;
+    private final Accounts accounts;
+    private final Rooms rooms;
+
+    public ReservationApi(Gateway gateway, Reservations reservations, PersonalCalendars calendars, Accounts accounts) {
+        this.gateway = gateway;
+        this.reservations = reservations;
+        this.several = new SeveralReservations(gateway);
+        this.list = new ReservationList(gateway);
+        this.calendars = calendars;
+        this.actions = new dlsms.feature.reservations.SeatActions(gateway);
+        this.accounts = accounts;
+        this.rooms = new Rooms(gateway);
+    }
+
+    @Override
+    public void createReservation(CreateReservationRequest request, StreamObserver<Reservation> to) {
+        var seat = new SeatId(request.getSeatId());
+        write(
+                to,
+                incoming -> Convert.slot(request.getStartTime(), request.getEndTime())
+                        .then(slot -> accounts.resolve(incoming.read(), request.getUser())
+                                .thenCompose(result -> result.then(user -> rooms.wish(
+                                                incoming.read(), user, request.getPeople(), request.getGuestsList())
+                                        .thenApply(wish -> wish.map(
+                                                party -> new SeatCommand.Reserve(user, seat, slot, false, party))))))
+                        .thenCompose(result -> result.then(command -> request.getValidateOnly()
+                                ? reservations.tryToReserve(incoming.read(), command)
+                                : reservations.reserve(incoming.call("").because(request.getReason()), command))));
+    }
+
+    @Override
+    public void batchCreateReservations(
+            BatchCreateReservationsRequest request, StreamObserver<BatchCreateReservationsResponse> to) {
+
+        Replies.send(
+                to,
+                incoming -> Result.each(request.getReservationsList(), ReservationApi::seatTime)
+                        .then(wanted -> accounts.resolve(incoming.read(), request.getUser())
+                                .thenCompose(result ->
+                                        result.then(user -> reserveSeveral(incoming, user, wanted, request)))),
+                made -> BatchCreateReservationsResponse.newBuilder()
+                        .addAllReservations(
+                                made.stream().map(ReservationMessages::of).toList())
+                        .build());
+    }
+
+    private CompletableFuture<Result<List<Reservations.Detail>>> reserveSeveral(
+            CallContext incoming,
+            UserId user,
+            List<SeatCommand.SeatTime> wanted,
+            BatchCreateReservationsRequest request) {
+        int weeks = request.getWeeks() == 0 ? 1 : request.getWeeks();
+        return rooms.wish(incoming.read(), user, request.getPeople(), request.getGuestsList())
+                .thenCompose(
+                        result -> result.then(party -> several.reserve(incoming.call(""), user, wanted, weeks, party)));
+    }
+
+    private static Result<SeatCommand.SeatTime> seatTime(SeatTime wanted) {
+        return Convert.slot(wanted.getStartTime(), wanted.getEndTime())
+                .map(slot -> new SeatCommand.SeatTime(new SeatId(wanted.getSeatId()), slot));
+    }
+
+    @Override
+    public void moveReservation(MoveReservationRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        write(
+                to,
+                incoming -> Convert.window(request.getStartTime(), request.getEndTime())
+                        .then(time -> reservations.move(
+                                incoming.call("").because(request.getReason()),
+                                id,
+                                new SeatId(request.getSeatId()),
+                                request.getCode(),
+                                time)));
+    }
+
+    @Override
+    public void getReservation(GetReservationRequest request, StreamObserver<Reservation> to) {
+        Replies.send(
+                to,
+                incoming -> reservations.get(incoming.read(), new ReservationId(request.getReservationId())),
+                ReservationMessages::of);
+    }
+
+    @Override
+    public void listReservations(ListReservationsRequest request, StreamObserver<ListReservationsResponse> to) {
+        var wanted = new Reservations.Wanted(statuses(request.getStatusesList()), request.getUpcomingOnly());
+        Instant now = gateway.now();
+        Replies.send(
+                to,
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                        .then(page -> accounts.resolve(incoming.read(), request.getUser())
+                                .thenCompose(result ->
+                                        result.then(user -> reservations.agenda(incoming.read(), user, wanted, now)))
+                                .thenApply(result -> result.flatMap(all -> list(page, all, now)))),
+                response -> response);
+    }
+
+    private static Result<ListReservationsResponse> list(Page page, List<Reservations.Detail> all, Instant now) {
+        Optional<AgendaPlace> after = AgendaPlace.parse(page.after());
+        if (after.isEmpty() && !page.after().isEmpty()) {
+            return Page.badToken();
+        }
+        List<Reservations.Detail> rest = all.stream()
+                .dropWhile(each -> after.filter(end -> place(each, now).compareTo(end) <= 0)
+                        .isPresent())
+                .toList();
+        return Result.ok(ListReservationsResponse.newBuilder()
+                .addAllReservations(
+                        page.of(rest).stream().map(ReservationMessages::of).toList())
+                .setNextPageToken(page.next(rest, each -> place(each, now)))
+                .build());
+    }
+
+    private static AgendaPlace place(Reservations.Detail detail, Instant now) {
+        return AgendaPlace.of(detail.reservation(), now);
+    }
+
+    private static Set<dlsms.core.seat.Reservation.Status> statuses(List<Reservation.Status> wanted) {
+        return wanted.stream()
+                .filter(status -> status.getNumber() > 0)
+                .map(status -> dlsms.core.seat.Reservation.Status.valueOf(status.name()))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public void updateReservation(UpdateReservationRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        write(
+                to,
+                incoming -> newEnd(request)
+                        .then(end -> reservations.changeEnd(incoming.call("").because(request.getReason()), id, end)));
+    }
+
+    private static Result<Instant> newEnd(UpdateReservationRequest request) {
+        return Masks.only(END_TIME, request.getUpdateMask(), request.getReservation())
+                .flatMap(reservation -> Convert.instant(END_TIME, reservation.getEndTime()));
+    }
+
+    @Override
+    public void checkIn(CheckInRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        write(to, incoming -> reservations.checkIn(incoming.call(""), id, request.getCode()));
+    }
+
+    @Override
+    public void cancelReservation(CancelReservationRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        write(to, incoming -> reservations.cancel(incoming.call("").because(request.getReason()), id));
+    }
+
+    @Override
+    public void sitDown(SitDownRequest request, StreamObserver<Reservation> to) {
+        var seat = new SeatId(request.getSeatId());
+        write(
+                to,
+                incoming -> Convert.instant(END_TIME, request.getEndTime())
+                        .then(end -> accounts.resolve(incoming.read(), request.getUser())
+                                .thenCompose(result -> result.then(user ->
+                                        reservations.sitDown(incoming.call(""), user, seat, end, request.getCode())))));
+    }
+
+    @Override
+    public void stepAway(StepAwayRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        write(to, incoming -> reservations.stepAway(incoming.call(""), id));
+    }
+
+    @Override
+    public void endReservation(EndReservationRequest request, StreamObserver<Reservation> to) {
+        var id = new ReservationId(request.getReservationId());
+        write(to, incoming -> reservations.end(incoming.call("").because(request.getReason()), id));
+    }
+
+    @Override
+    public void getSeatActions(GetSeatActionsRequest request, StreamObserver<SeatActions> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(
+                                user -> actions.at(incoming.read(), user, new SeatId(request.getSeatId())))),
+                found -> SeatActions.newBuilder()
+                        .setReservationId(found.reservation()
+                                .map(dlsms.core.seat.Reservation::number)
+                                .orElse(0))
+                        .addAllActions(
+                                found.all().stream().map(ReservationApi::action).toList())
+                        .build());
+    }
+
+    private static SeatAction action(dlsms.feature.reservations.SeatActions.Possible possible) {
+        var action = SeatAction.newBuilder()
+                .setKind(SeatAction.Kind.valueOf(possible.action().name()))
+                .setAllowed(possible.refused().isEmpty());
+        possible.until().map(Convert::timestamp).ifPresent(action::setEndTime);
+        possible.refused()
+                .ifPresent(why ->
+                        action.setReason(why.reason()).setText(why.text()).putAllDetails(why.isoDetails()));
+        return action.build();
+    }
+
+    @Override
+    public void listSeatReservations(
+            ListSeatReservationsRequest request, StreamObserver<ListSeatReservationsResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_MAX, PAGE_MAX)
+                        .then(page -> page.afterTime()
+                                .then(after -> reservations.ofSeat(
+                                        incoming.read(), new SeatId(request.getSeatId()), after, page.size() + 1))
+                                .thenApply(result -> result.map(found -> ofSeat(page, found)))),
+                answer -> answer);
+    }
+
+    // One seat's open reservations never overlap, so the end of one says which are left.
+    private static ListSeatReservationsResponse ofSeat(Page page, List<Reservations.Detail> found) {
+        return ListSeatReservationsResponse.newBuilder()
+                .addAllReservations(
+                        page.of(found).stream().map(ReservationMessages::of).toList())
+                .setNextPageToken(
+                        page.next(found, each -> each.reservation().slot().end()))
+                .build();
+    }
+
+    @Override
+    public void listBranchReservations(
+            ListBranchReservationsRequest request, StreamObserver<ListBranchReservationsResponse> to) {
+        Result<Page> page = Page.of(request.getPageSize(), request.getPageToken(), DAY_PAGE_MAX, DAY_PAGE_MAX);
+        Replies.send(
+                to,
+                incoming -> page.flatMap(size -> size.afterNumber()
+                                .flatMap(after -> Convert.ordered(request.getStartTime(), request.getEndTime())
+                                        .map(when -> new ReservationList.OfBranch(
+                                                request.getBranch(), when, request.getOver(), after, size.size() + 1))))
+                        .then(wanted -> list.ofBranch(incoming.read(), wanted)
+                                .thenApply(result -> result.flatMap(found -> page.map(size -> day(size, found))))),
+                answer -> answer);
+    }
+
+    private static ListBranchReservationsResponse day(Page page, List<Reservations.Detail> found) {
+        return ListBranchReservationsResponse.newBuilder()
+                .addAllReservations(
+                        page.of(found).stream().map(ReservationMessages::of).toList())
+                .setNextPageToken(page.next(found, each -> each.reservation().id()))
+                .build();
+    }
+
+    @Override
+    public void getCalendarAddress(GetCalendarAddressRequest request, StreamObserver<CalendarAddress> to) {
+        Replies.send(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> calendars.address(incoming.read(), user))),
+                name -> CalendarAddress.newBuilder()
+                        .setPath("/v1/calendars/" + name)
+                        .build());
+    }
+
+    @Override
+    public void getCalendar(GetCalendarRequest request, StreamObserver<HttpBody> to) {
+        Replies.send(
+                to,
+                incoming -> calendars.read(incoming.read(), request.getAddress(), request.getLanguage()),
+                file -> HttpBody.newBuilder()
+                        .setContentType("text/calendar; charset=utf-8")
+                        .setData(ByteString.copyFrom(file))
+                        .build());
+    }
+
+    private void write(
+            StreamObserver<Reservation> to,
+            Function<CallContext, CompletableFuture<Result<dlsms.core.seat.Reservation>>> useCase) {
+        Replies.send(
+                to,
+                incoming ->
+                        useCase.apply(incoming).thenCompose(written -> reservations.detailed(incoming.read(), written)),
+                ReservationMessages::of);
+    }
+}

@@ -1,0 +1,96 @@
+package dlsms.feature.reservations;
+
+import com.google.protobuf.Timestamp;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.UserId;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.Guest;
+import dlsms.wire.v1.Party;
+import dlsms.wire.v1.Reservation;
+import java.time.Instant;
+import java.util.function.Function;
+
+/** Reservations as the API shows them. */
+public final class ReservationMessages {
+
+    private ReservationMessages() {}
+
+    public static Reservation of(Reservations.Detail detail) {
+        dlsms.core.seat.Reservation reservation = detail.reservation();
+        var message = Reservation.newBuilder()
+                .setId(reservation.id().value())
+                .setUserId(reservation.user().value())
+                .setSeatId(reservation.seat().value())
+                .setStartTime(Convert.timestamp(reservation.slot().start()))
+                .setEndTime(Convert.timestamp(reservation.slot().end()))
+                .setStatus(Reservation.Status.valueOf(reservation.status().name()))
+                .setCreateTime(Convert.timestamp(reservation.created()))
+                .setBranch(detail.seat().branch())
+                .setArea(detail.seat().area())
+                .setSeatLabel(detail.seat().label())
+                .setStudentId(detail.user().studentId())
+                .setUserName(detail.user().name());
+        reservation.checkedIn().map(Convert::timestamp).ifPresent(message::setCheckInTime);
+        if (reservation.status() == dlsms.core.seat.Reservation.Status.CONFIRMED || reservation.isAway()) {
+            detail.releasedAt().map(Convert::timestamp).ifPresent(message::setCheckInDeadline);
+        }
+        reservation
+                .details()
+                .origin()
+                .ifPresent(first -> message.setFirstId(first.id().value()));
+        reservation.details().proof().map(Proof::field).ifPresent(message::setProof);
+        if (!reservation.party().equals(dlsms.core.seat.Party.NONE)) {
+            message.setParty(party(detail));
+        }
+        message.setAway(reservation.isAway())
+                .setUncounted(reservation.details().uncounted())
+                .setReportedEmpty(reservation.isReportedEmpty());
+        return message.build();
+    }
+
+    /** A guest sees the host's name, but neither the host's student ID nor the other guests. */
+    public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
+        Reservation.Builder message = of(detail).toBuilder().clearStudentId().clearProof();
+        message.getPartyBuilder().clearGuests();
+        detail.reservation()
+                .party()
+                .guest(guest)
+                .ifPresent(own -> message.getPartyBuilder().addGuests(guest(detail, own)));
+        return message.build();
+    }
+
+    private static Party party(Reservations.Detail detail) {
+        dlsms.core.seat.Party party = detail.reservation().party();
+        var message = Party.newBuilder()
+                .setPeople(party.people())
+                .setConfirmationsNeeded(party.confirmationsNeeded())
+                .setApproved(party.approved());
+        party.guests().forEach(guest -> message.addGuests(guest(detail, guest)));
+        if (detail.reservation().isPending()) {
+            // Whatever the party's own deadlines are, a reservation ends when its time to check in is over.
+            Instant latest = detail.releasedAt().orElseThrow();
+            Function<Instant, Timestamp> shown = by -> Convert.timestamp(by.isBefore(latest) ? by : latest);
+            party.confirmBy().map(shown).ifPresent(message::setConfirmDeadline);
+            party.approveBy().map(shown).ifPresent(message::setApprovalDeadline);
+        }
+        return message.build();
+    }
+
+    /** Until a guest has confirmed, the host learns nothing about them but what the host has typed. */
+    private static Guest guest(Reservations.Detail detail, dlsms.core.seat.Guest guest) {
+        var message = Guest.newBuilder()
+                .setAnswer(guest.accepted()
+                        .map(accepted -> accepted ? Guest.Answer.CONFIRMED : Guest.Answer.DECLINED)
+                        .orElse(Guest.Answer.INVITED));
+        detail.guests().stream()
+                .filter(account -> account.id().equals(guest.user()))
+                .findFirst()
+                .ifPresent(account -> message.setName(guest.hasConfirmed() ? account.name() : "")
+                        .setInvitedAs(
+                                guest.byMail()
+                                        ? account.standing().profile().get(ProfileField.EMAIL)
+                                        : account.studentId()));
+        return message.build();
+    }
+}

@@ -1,0 +1,342 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.rules.SeatRules;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.seats.Seats;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Reserving seats, and what becomes of reservations. Any thread. */
+public final class Reservations {
+
+    /** Reservations of one user that are over and still shown, newest first. */
+    public static final int PAST_SHOWN_MAX = 10_000;
+
+    private static final Comparator<Reservation> BY_START = Comparator.comparing(
+                    (Reservation reservation) -> reservation.slot().start())
+            .thenComparing(Reservation::id);
+
+    private static final ReservationId NO_NUMBER = new ReservationId(0);
+
+    private final Gateway gateway;
+    private final Proofs proofs;
+
+    public Reservations(Gateway gateway) {
+        this.gateway = gateway;
+        this.proofs = new Proofs(gateway);
+    }
+
+    /** A reservation with its seat and its user. @param guests has their accounts, unless it is long over */
+    public record Detail(Reservation reservation, Seat seat, User user, List<User> guests) {
+
+        /** When the seat is released unless the user checks in; absent: never. */
+        public Optional<Instant> releasedAt() {
+            return Policy.DEFAULT.releasedAt(reservation);
+        }
+    }
+
+    /** As the original system does it: also where the time to check in is over already. */
+    public CompletableFuture<Result<Reservation>> reserve(
+            Call call, UserId user, SeatId seat, String start, String end) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .flatMap(fine -> Inputs.slot(start, end))
+                .then(slot -> {
+                    // Below level 2 that goes without saying.
+                    boolean late = slot.start().isBefore(gateway.now())
+                            && gateway.tooNew(Level.TWO).isEmpty();
+                    return reserve(call, new SeatCommand.Reserve(user, seat, slot, late));
+                });
+    }
+
+    public CompletableFuture<Result<Reservation>> reserve(Call call, UserId user, SeatId seat, Slot slot) {
+        return reserve(call, new SeatCommand.Reserve(user, seat, slot));
+    }
+
+    public CompletableFuture<Result<Reservation>> reserve(Call call, SeatCommand.Reserve command) {
+        return Inputs.check(Inputs.mayAskFor(call, command.user()))
+                .then(fine -> gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation));
+    }
+
+    /** What would come of it now. Changes nothing; the reservation has the number 0. */
+    public CompletableFuture<Result<Reservation>> tryToReserve(Call call, SeatCommand.Reserve command) {
+        var rules = new SeatRules(gateway.machine().policy());
+        return gateway.read(
+                        call,
+                        state -> rules.decide(state, call.actor(), gateway.now(), command)
+                                .outcome())
+                .thenApply(result -> result.flatMap(outcome -> switch (outcome) {
+                    case Outcome.Reserved(Reservation reservation) -> Result.ok(reservation.numbered(NO_NUMBER));
+                    case Outcome.Rejected rejected -> Result.failed(new Failure.Rejected(rejected));
+                    default -> throw new IllegalStateException("to reserve came to " + outcome);
+                }));
+    }
+
+    public CompletableFuture<Result<Reservation>> checkIn(Call call, ReservationId id) {
+        return checkIn(call, id, "");
+    }
+
+    /** @param code of a screen; may be empty */
+    public CompletableFuture<Result<Reservation>> checkIn(Call call, ReservationId id, String code) {
+        return proofs.of(call, code, state -> state.reservation(id).flatMap(found -> Proofs.Target.of(state, found)))
+                .thenCompose(result -> result.then(proof -> gateway.propose(
+                        call,
+                        new SeatCommand.CheckIn(id, proof),
+                        Outcome.CheckedIn.class,
+                        Outcome.CheckedIn::reservation)));
+    }
+
+    /** Sits down on a free seat, until {@code end}. @param code of a screen; may be empty */
+    public CompletableFuture<Result<Reservation>> sitDown(
+            Call call, UserId user, SeatId seat, Instant end, String code) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .then(fine -> proofs.of(call, code, state -> Proofs.Target.of(state, seat, user, gateway.now())))
+                .thenCompose(result -> result.then(proof -> gateway.propose(
+                        call,
+                        new SeatCommand.SitDown(user, seat, end, proof),
+                        Outcome.Reserved.class,
+                        Outcome.Reserved::reservation)));
+    }
+
+    /** Reports that nobody sits at a seat. Returns when it is released. @param code of a screen; may be empty */
+    public CompletableFuture<Result<Instant>> reportEmpty(Call call, SeatId seat, String code) {
+        return proofs.of(
+                        call,
+                        code,
+                        state -> Proofs.Target.of(state, seat, call.actor().user(), gateway.now()))
+                .thenCompose(result -> result.then(proof -> change(call, new PresenceCommand.ReportEmpty(seat, proof))))
+                .thenApply(result ->
+                        result.map(asked -> Policy.DEFAULT.releasedAt(asked).orElseThrow()));
+    }
+
+    /** Leaves for a while; {@link #checkIn} says that the user is back. */
+    public CompletableFuture<Result<Reservation>> stepAway(Call call, ReservationId id) {
+        return change(call, new SeatCommand.StepAway(id));
+    }
+
+    /** Gives back what is left of the time. */
+    public CompletableFuture<Result<Reservation>> end(Call call, ReservationId id) {
+        return change(call, new SeatCommand.End(id));
+    }
+
+    private CompletableFuture<Result<Reservation>> change(Call call, SeatCommand command) {
+        return gateway.change(call, command, Reservation.class);
+    }
+
+    public CompletableFuture<Result<Reservation>> cancel(Call call, ReservationId id) {
+        return gateway.propose(
+                call, new SeatCommand.Cancel(id), Outcome.Cancelled.class, Outcome.Cancelled::reservation);
+    }
+
+    /** @param end the new one */
+    public CompletableFuture<Result<Reservation>> changeEnd(Call call, ReservationId id, String end) {
+        return Inputs.time("end_time", end).then(moment -> changeEnd(call, id, moment));
+    }
+
+    /** @param end the new one */
+    public CompletableFuture<Result<Reservation>> changeEnd(Call call, ReservationId id, Instant end) {
+        return change(call, new SeatCommand.ChangeEnd(id, end));
+    }
+
+    /**
+     * Moves a reservation to another seat or time.
+     *
+     * @param code of a screen there; may be empty
+     * @param time absent: the rest of the reservation's own time
+     */
+    public CompletableFuture<Result<Reservation>> move(
+            Call call, ReservationId id, SeatId seat, String code, Optional<Slot> time) {
+        return proofs.of(
+                        call,
+                        code,
+                        state -> state.reservation(id)
+                                .flatMap(from -> Proofs.Target.of(state, seat, from.user(), gateway.now())))
+                .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Move(id, seat, proof, time))));
+    }
+
+    /** The changed reservation with its seat and user. */
+    public CompletableFuture<Result<Detail>> detailed(Call call, Result<Reservation> written) {
+        return gateway.readAfter(call, written, Reservations::detail);
+    }
+
+    /** Finds a reservation. One that is over is read from the disk. */
+    public CompletableFuture<Result<Detail>> get(Call call, ReservationId id) {
+        return gateway.read(call, state -> state.reservation(id).map(live -> detail(state, live)))
+                .thenCompose(result -> result.then(live -> live.isPresent()
+                        ? CompletableFuture.completedFuture(result)
+                        : past(call.here(result.index()), id)))
+                .thenApply(result -> result.flatMap(found -> permitted(call, found)));
+    }
+
+    /** The current and future reservations of a seat by time, for staff. @param after only those that end later */
+    public CompletableFuture<Result<List<Detail>>> ofSeat(Call call, SeatId seat, Instant after, int max) {
+        Instant now = gateway.now();
+        Instant from = after.isAfter(now) ? after : now;
+        return gateway.read(
+                        call,
+                        state -> state.schedule(seat)
+                                .map(schedule -> schedule.after(from, Integer.MAX_VALUE).stream()
+                                        .filter(each -> each.status().isOpen())
+                                        .limit(max)
+                                        .map(each -> detail(state, each))
+                                        .toList()))
+                .thenApply(result -> result.flatMap(Seats::known));
+    }
+
+    /**
+     * A user's reservations by start, newest first.
+     *
+     * @param status empty: any
+     * @param upcomingOnly only those that end later than now
+     */
+    public CompletableFuture<Result<List<Detail>>> ofUser(Call call, UserId user, String status, boolean upcomingOnly) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .flatMap(fine -> status(status))
+                .then(wanted -> ofUser(call, user, new Wanted(wanted, upcomingOnly), BY_START.reversed()));
+    }
+
+    /** The same, in the order of {@link AgendaPlace} at {@code now}. */
+    public CompletableFuture<Result<List<Detail>>> agenda(Call call, UserId user, Wanted wanted, Instant now) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .then(fine -> ofUser(call, user, wanted, Comparator.comparing(each -> AgendaPlace.of(each, now))));
+    }
+
+    /** Which reservations. @param statuses empty: any @param upcomingOnly only those that end later than now */
+    public record Wanted(Set<Reservation.Status> statuses, boolean upcomingOnly) {}
+
+    private CompletableFuture<Result<List<Detail>>> ofUser(
+            Call call, UserId user, Wanted wanted, Comparator<Reservation> order) {
+        return gateway.read(call, state -> OfUser.of(state, user))
+                .thenCompose(result -> result.then(found -> withPast(user, found.held())
+                        .thenApply(all -> shown(all, wanted, order))
+                        .thenApply(shown -> new Result.Ok<>(found.details(shown), result.index()))));
+    }
+
+    /** All that is asked of the state for one user's reservations. Seats are never removed. */
+    private record OfUser(Held held, User user, Timetable seats, List<User> guests) {
+
+        static OfUser of(SeatState state, UserId user) {
+            Held held = Held.of(state, user);
+            List<User> guests = held.live().stream()
+                    .flatMap(each -> guestsOf(state, each).stream())
+                    .toList();
+            return new OfUser(held, state.accounts().orErased(user), state.timetable(), guests);
+        }
+
+        List<Detail> details(List<Reservation> shown) {
+            return shown.stream()
+                    .map(each -> new Detail(
+                            each, seats.seat(each.seat()).orElseThrow().seat(), user, guests))
+                    .toList();
+        }
+    }
+
+    private CompletableFuture<Result<Optional<Detail>>> past(Call call, ReservationId id) {
+        return gateway.aside(() -> gateway.machine().past(id))
+                .thenCompose(found -> gateway.read(call, state -> found.map(past -> detail(state, past))));
+    }
+
+    private CompletableFuture<List<Reservation>> withPast(UserId user, Held held) {
+        return gateway.aside(() -> held.with(gateway.machine().pastOf(user, PAST_SHOWN_MAX)));
+    }
+
+    /**
+     * The reservations of a user in the state at one moment.
+     *
+     * @param newest the last number that was given by then
+     */
+    public record Held(List<Reservation> live, int newest) {
+
+        public static Held of(SeatState state, UserId user) {
+            return new Held(state.reservationsOf(user), state.lastIds().reservation());
+        }
+
+        /**
+         * All of that moment, by number. The disk is read later, so it may say of one that was live then that it
+         * has ended, and may hold one that was made and has ended since: a caller must not see the end of one thing
+         * and miss what was done before it.
+         */
+        public List<Reservation> with(List<Reservation> past) {
+            SortedMap<ReservationId, Reservation> all = new TreeMap<>();
+            past.stream().filter(each -> each.id().value() <= newest).forEach(each -> all.put(each.id(), each));
+            live.forEach(each -> all.put(each.id(), each));
+            return new ArrayList<>(all.values());
+        }
+    }
+
+    private List<Reservation> shown(List<Reservation> all, Wanted wanted, Comparator<Reservation> order) {
+        Instant now = gateway.now();
+        return all.stream()
+                .filter(each -> wanted.statuses().isEmpty() || wanted.statuses().contains(each.status()))
+                .filter(each -> !wanted.upcomingOnly() || each.slot().end().isAfter(now))
+                .sorted(order)
+                .toList();
+    }
+
+    // Seats are never removed, so they are there.
+    public static Detail detail(SeatState state, Reservation reservation) {
+        return new Detail(
+                reservation,
+                state.seat(reservation.seat()).orElseThrow(),
+                state.accounts().orErased(reservation.user()),
+                guestsOf(state, reservation));
+    }
+
+    private static List<User> guestsOf(SeatState state, Reservation reservation) {
+        List<Guest> guests = reservation.party().guests();
+        return guests.isEmpty()
+                ? List.of()
+                : guests.stream()
+                        .flatMap(guest -> state.user(guest.user()).stream())
+                        .toList();
+    }
+
+    private static Result<Detail> permitted(Call call, Optional<Detail> found) {
+        if (found.isEmpty()) {
+            return Result.failed(new Failure.Rejected(Refusal.RESERVATION_UNKNOWN.rejected()));
+        }
+        return Inputs.check(Inputs.mayAskFor(call, found.get().user().id())).map(fine -> found.get());
+    }
+
+    /** @param text empty: any */
+    static Result<Set<Reservation.Status>> status(String text) {
+        if (text.isEmpty()) {
+            return Result.ok(Set.of());
+        }
+        return Arrays.stream(Reservation.Status.values())
+                .filter(each -> each.name().equals(text))
+                .findFirst()
+                .map(found -> Result.ok(Set.of(found)))
+                .orElseGet(() -> Result.failed(Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE,
+                        "status",
+                        "status is one of " + Arrays.toString(Reservation.Status.values()))));
+    }
+}

@@ -1,0 +1,146 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.OwnIds;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.auth.RateLimiter;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The guests of reservations, and their approval by staff. Any thread. */
+public final class Rooms {
+
+    /** The limit that is reported to somebody who has named too many guests who have no account. */
+    static final String UNKNOWN_GUESTS_MAX = "unknownGuestsMax";
+
+    private static final int UNKNOWN_AT_ONCE = 20;
+    private static final Duration UNKNOWN_EACH = Duration.ofSeconds(30);
+    private static final int ACCOUNTS_MAX = 100_000;
+    private static final int PEOPLE_MAX = 1_000;
+    private static final int INVITATIONS_SHOWN_MAX = 100;
+    private static final int APPROVALS_SHOWN_MAX = 1_000;
+
+    private final Gateway gateway;
+
+    // Else people could try out who has an account.
+    private final RateLimiter<UserId> unknownGuests =
+            new RateLimiter<>(System::nanoTime, UNKNOWN_AT_ONCE, UNKNOWN_EACH, ACCOUNTS_MAX);
+
+    public Rooms(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Finds the accounts of guests. @param people 0: the host and the guests @param named student IDs or addresses */
+    public CompletableFuture<Result<PartyWish>> wish(Call call, UserId host, int people, List<String> named) {
+        List<String> typed = named.stream()
+                .map(String::strip)
+                .filter(each -> !each.isEmpty())
+                .toList();
+        return Inputs.check(wrong(people, typed))
+                .then(fine -> typed.isEmpty()
+                        ? CompletableFuture.completedFuture(Result.ok(new PartyWish(people, List.of())))
+                        : guests(call, host, typed).thenApply(result -> result.map(all -> new PartyWish(people, all))));
+    }
+
+    private static Optional<Failure> wrong(int people, List<String> typed) {
+        if (people < 0 || people > PEOPLE_MAX) {
+            return Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "people", "people is 1 to " + PEOPLE_MAX));
+        }
+        if (typed.size() > PartyWish.GUESTS_MAX) {
+            return Optional.of(new Failure.Rejected(Refusal.limitReached("guestsMax", PartyWish.GUESTS_MAX)));
+        }
+        return typed.stream()
+                .flatMap(each -> Inputs.text(TextRule.GUEST, each).stream())
+                .findFirst();
+    }
+
+    private CompletableFuture<Result<List<Guest>>> guests(Call call, UserId host, List<String> typed) {
+        long waitMillis = unknownGuests.waitMillis(call.actor().user());
+        if (waitMillis > 0) {
+            return CompletableFuture.completedFuture(Result.failed(new Failure.Busy(UNKNOWN_GUESTS_MAX, waitMillis)));
+        }
+        return gateway.read(call, state -> Result.each(typed, each -> guest(call, state, host, each)))
+                .thenApply(result -> result.flatMap(found -> found).map(guests -> {
+                    var once = new LinkedHashMap<UserId, Guest>();
+                    guests.forEach(guest -> once.putIfAbsent(guest.user(), guest));
+                    return List.copyOf(once.values());
+                }));
+    }
+
+    private Result<Guest> guest(Call call, SeatState state, UserId host, String typed) {
+        Optional<User> byId = state.userByStudentId(typed);
+        Optional<Guest> guest = byId.or(() -> state.userWith(ProfileField.EMAIL, typed))
+                .filter(user -> !user.id().equals(host) && !user.isErased())
+                .filter(user -> !OwnIds.isProgram(user.studentId()) && !OwnIds.isScreen(user.studentId()))
+                .map(user -> Guest.invited(user.id(), byId.isEmpty()));
+        if (guest.isEmpty()) {
+            unknownGuests.spend(call.actor().user());
+        }
+        return guest.map(Result::ok)
+                .orElseGet(() -> Result.failed(new Failure.Rejected(Refusal.GUEST_UNKNOWN.rejected("guest", typed))));
+    }
+
+    public CompletableFuture<Result<Reservation>> change(Call call, ReservationId id, int people, List<String> named) {
+        return gateway.read(call, state -> state.reservation(id).map(Reservation::user))
+                .thenCompose(read -> read.flatMap(
+                                host -> Inputs.check(host.flatMap(each -> Inputs.mayAskFor(call, each)))
+                                        .map(fine -> host.orElse(call.actor().user())))
+                        .then(host -> wish(call, host, people, named)))
+                .thenCompose(result -> result.then(
+                        wish -> gateway.change(call, new PartyCommand.ChangeParty(id, wish), Reservation.class)));
+    }
+
+    /** The open reservations to which a user is invited, by start. */
+    public CompletableFuture<Result<List<Reservations.Detail>>> invitations(Call call, UserId guest) {
+        return Inputs.check(Inputs.mayAskFor(call, guest))
+                .then(fine -> gateway.read(
+                        call,
+                        state -> state.parties().invitationsOf(guest).stream()
+                                .sorted(Comparator.comparing(Reservation::slot, Slot.ORDER))
+                                .limit(INVITATIONS_SHOWN_MAX)
+                                .map(each -> Reservations.detail(state, each))
+                                .toList()));
+    }
+
+    public CompletableFuture<Result<Reservation>> answer(Call call, ReservationId id, UserId guest, boolean accepts) {
+        return gateway.change(call, new PartyCommand.AnswerInvitation(id, guest, accepts), Reservation.class);
+    }
+
+    /** The reservations of a branch that wait for approval, by their deadline. */
+    public CompletableFuture<Result<List<Reservations.Detail>>> approvals(Call call, String branch) {
+        return gateway.read(
+                        call,
+                        state -> state.places()
+                                .namedBranch(branch)
+                                .map(name -> state.parties()
+                                        .awaitingApproval()
+                                        .map(each -> Reservations.detail(state, each))
+                                        .filter(each -> each.seat().branch().equals(name))
+                                        .limit(APPROVALS_SHOWN_MAX)
+                                        .toList()))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+    }
+
+    public CompletableFuture<Result<Reservation>> decide(Call call, ReservationId id, boolean approves) {
+        return gateway.change(call, new PartyCommand.DecideApproval(id, approves), Reservation.class);
+    }
+}

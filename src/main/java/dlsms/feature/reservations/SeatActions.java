@@ -1,0 +1,149 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.rules.SlotRules;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Presence;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.net.gate.CallerAddress;
+import dlsms.service.Attempt;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Problem;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/**
+ * What somebody can do at a seat now, and why not. The rules say it that decide about the request itself, so the two
+ * never differ. Any thread.
+ */
+public final class SeatActions {
+
+    public static final Duration STAY = Duration.ofHours(1);
+    public static final Duration EXTENSION = Duration.ofMinutes(30);
+
+    /** The longest that can be had is found in such steps, which are also the least. */
+    private static final Duration STEP = Duration.ofMinutes(15);
+
+    private final Gateway gateway;
+
+    public SeatActions(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** The names stand in the API. */
+    public enum Action {
+        /** For an hour, or for as long as is possible. */
+        SIT_DOWN,
+        /** Or come back. */
+        CHECK_IN,
+        STEP_AWAY,
+        /** By half an hour, or by a quarter. */
+        EXTEND,
+        END,
+        CANCEL,
+        REPORT_EMPTY
+    }
+
+    /** @param refused absent: it can be done @param until when they would have the seat then; absent: that stays */
+    public record Possible(Action action, Optional<Problem> refused, Optional<Instant> until) {}
+
+    /** @param reservation theirs at the seat: the one of now, else the next; absent: they have none */
+    public record Actions(Optional<Reservation> reservation, List<Possible> all) {}
+
+    public CompletableFuture<Result<Actions>> at(Call call, UserId user, SeatId seat) {
+        Instant now = gateway.now();
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .then(fine -> gateway.read(call, state -> look(state, call.from(), user, seat, now)))
+                .thenApply(result -> result.flatMap(found -> found));
+    }
+
+    private Result<Actions> look(SeatState state, CallerAddress from, UserId id, SeatId seat, Instant now) {
+        Optional<User> user = state.user(id);
+        if (user.isEmpty() || state.seat(seat).isEmpty()) {
+            Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
+            return Result.failed(new Failure.Rejected(unknown.rejected()));
+        }
+        Optional<Reservation> theirs = state.schedule(seat).stream()
+                .flatMap(schedule -> schedule.after(now, Integer.MAX_VALUE).stream())
+                .filter(each -> each.user().equals(id) && each.status().isOpen())
+                .findFirst();
+        // Staff who ask for somebody want to know what that person can do.
+        var actor = new Actor(id, user.get().role(), user.get().name());
+        Proofs.Target target = Proofs.Target.of(state, seat, id, now).orElseThrow();
+        Optional<Proof> proof = target.byAddress(from);
+        Map<Action, List<? extends SeatCommand>> attempts =
+                theirs.map(each -> attempts(state, each, proof)).orElseGet(LinkedHashMap::new);
+        if (theirs.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {
+            attempts.put(
+                    Action.SIT_DOWN,
+                    ends(state, seat, id, now, STAY)
+                            .map(end -> new SeatCommand.SitDown(id, seat, end, proof))
+                            .toList());
+            if (Presence.of(target.rules()) != Presence.NONE) {
+                attempts.put(Action.REPORT_EMPTY, List.of(new PresenceCommand.ReportEmpty(seat, proof)));
+            }
+        }
+        List<Possible> all = new ArrayList<>();
+        attempts.forEach((action, commands) -> {
+            Attempt attempt = Attempt.firstPossible(gateway, state, actor, now, commands);
+            all.add(new Possible(
+                    action,
+                    attempt.refused().map(Problem::of),
+                    attempt.lacksAtMostProof() ? end(attempt.command()) : Optional.empty()));
+        });
+        return Result.ok(new Actions(theirs, all));
+    }
+
+    private static Optional<Instant> end(SeatCommand command) {
+        if (command instanceof SeatCommand.SitDown sit) {
+            return Optional.of(sit.end());
+        }
+        return command instanceof SeatCommand.ChangeEnd change ? Optional.of(change.end()) : Optional.empty();
+    }
+
+    /** The ends to try for a stay of up to {@code longest} after a moment, the best first. */
+    public static Stream<Instant> ends(SeatState state, SeatId seat, UserId user, Instant after, Duration longest) {
+        List<Instant> usual = Stream.iterate(longest, Duration::isPositive, length -> length.minus(STEP))
+                .map(after::plus)
+                .toList();
+        return state.seat(seat).map(found -> SlotRules.ends(state, found, user, after, usual)).orElse(usual).stream();
+    }
+
+    private static Map<Action, List<? extends SeatCommand>> attempts(
+            SeatState state, Reservation reservation, Optional<Proof> proof) {
+        Map<Action, List<? extends SeatCommand>> attempts = new LinkedHashMap<>();
+        attempts.put(Action.CHECK_IN, List.of(new SeatCommand.CheckIn(reservation.id(), proof)));
+        attempts.put(Action.STEP_AWAY, List.of(new SeatCommand.StepAway(reservation.id())));
+        attempts.put(
+                Action.EXTEND,
+                ends(
+                                state,
+                                reservation.seat(),
+                                reservation.user(),
+                                reservation.slot().end(),
+                                EXTENSION)
+                        .map(end -> new SeatCommand.ChangeEnd(reservation.id(), end))
+                        .toList());
+        attempts.put(Action.END, List.of(new SeatCommand.End(reservation.id())));
+        attempts.put(Action.CANCEL, List.of(new SeatCommand.Cancel(reservation.id())));
+        return attempts;
+    }
+}

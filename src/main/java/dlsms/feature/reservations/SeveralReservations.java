@@ -1,0 +1,94 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.SeatCommand.ReserveSeveral;
+import dlsms.core.seat.command.SeatCommand.SeatTime;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reserving several seats at once, or the same every week: all or none. Any thread. */
+public final class SeveralReservations {
+
+    private final Gateway gateway;
+
+    public SeveralReservations(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** @param weeks 1: once; 2: the same again a week later, and so on */
+    public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
+            Call call, UserId user, List<SeatTime> wanted, int weeks, PartyWish party) {
+        return Inputs.check(
+                        Inputs.mayAskFor(call, user),
+                        wrong(wanted, weeks),
+                        tooManyInvitations(wanted.size() * (long) weeks, party))
+                .then(fine -> gateway.read(call, state -> weekly(state, wanted, weeks)))
+                .thenCompose(result -> result.then(all -> gateway.propose(
+                        call,
+                        new SeatCommand.ReserveSeveral(user, all, party),
+                        Outcome.ReservedSeveral.class,
+                        Outcome.ReservedSeveral::reservations)))
+                .thenCompose(made -> gateway.readAfter(
+                        call,
+                        made,
+                        (state, reservations) -> reservations.stream()
+                                .map(each -> Reservations.detail(state, each))
+                                .toList()));
+    }
+
+    /** Each invitation is a message to somebody. */
+    private static Optional<Failure> tooManyInvitations(long reservations, PartyWish party) {
+        return reservations * party.guests().size() <= ReserveSeveral.MAX
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE,
+                        "guests",
+                        "guests times reservations is at most " + ReserveSeveral.MAX));
+    }
+
+    private static Optional<Failure> wrong(List<SeatTime> wanted, int weeks) {
+        if (wanted.isEmpty()) {
+            return Optional.of(Failure.Invalid.of(
+                    Failure.Flaw.BAD_VALUE, "reservations", "reservations must name at least one seat"));
+        }
+        return weeks >= 1 && (long) wanted.size() * weeks <= ReserveSeveral.MAX
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE,
+                        "weeks",
+                        "weeks is at least 1, and reservations times weeks at most " + ReserveSeveral.MAX));
+    }
+
+    /** At the same time of the day where the seat stands, also where clocks are changed in between. */
+    private static List<SeatTime> weekly(SeatState state, List<SeatTime> wanted, int weeks) {
+        return IntStream.range(0, weeks)
+                .boxed()
+                .flatMap(week -> wanted.stream().map(each -> later(state, each, week)))
+                .toList();
+    }
+
+    private static SeatTime later(SeatState state, SeatTime wanted, int weeks) {
+        ZoneOffsets zone = state.seat(wanted.seat())
+                .map(seat -> state.calendars().at(seat).zone())
+                .orElse(ZoneOffsets.UTC);
+        List<Instant> times = Stream.of(wanted.slot().start(), wanted.slot().end())
+                .map(time -> weeks == 0 ? time : zone.instant(zone.local(time).plusWeeks(weeks)))
+                .toList();
+        return new SeatTime(wanted.seat(), new Slot(times.getFirst(), times.getLast()));
+    }
+}

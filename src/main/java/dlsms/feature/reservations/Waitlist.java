@@ -1,0 +1,193 @@
+package dlsms.feature.reservations;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.TextRule;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Waiting for a seat. Any thread. */
+public final class Waitlist {
+
+    private static final Comparator<WaitlistEntry> NEWEST_FIRST = Comparator.comparing(WaitlistEntry::created)
+            .thenComparing(WaitlistEntry::id)
+            .reversed();
+
+    /** Further places are not counted. */
+    private static final int PLACE_MAX = 1_000;
+
+    private final Gateway gateway;
+
+    public Waitlist(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /**
+     * The seat or place for which somebody waits.
+     *
+     * @param branch empty: only the seat
+     * @param desiredTime empty: any time
+     * @param endTime until then the seat is wanted; empty: the desired time is enough
+     * @param area of the branch; empty: any
+     */
+    public record Wish(Optional<SeatId> seat, String branch, String desiredTime, String endTime, String area) {
+
+        public Wish(Optional<SeatId> seat, String branch, String desiredTime) {
+            this(seat, branch, desiredTime, "", "");
+        }
+    }
+
+    /** The waiter who was told that a seat is free. */
+    public record Told(UserId user, String studentId, String message) {}
+
+    public CompletableFuture<Result<WaitlistEntry>> join(Call call, UserId user, Wish wish) {
+        return Inputs.check(
+                        Inputs.mayAskFor(call, user),
+                        Inputs.text(TextRule.BRANCH, wish.branch()),
+                        Inputs.text(TextRule.AREA, wish.area()),
+                        seatOrBranch(wish))
+                .flatMap(fine -> command(user, wish))
+                .then(command ->
+                        gateway.propose(call, command, Outcome.WaitlistJoined.class, Outcome.WaitlistJoined::entry));
+    }
+
+    /** Whether there is such a branch, and the time isn't over. The original's clients may wait for anything. */
+    public CompletableFuture<Result<Inputs.Fine>> possible(Call call, Wish wish) {
+        return gateway.read(
+                        call, state -> wish.branch().isEmpty() || state.places().hasBranch(wish.branch()))
+                .thenApply(result -> result.flatMap(known -> known
+                        ? time("desired_time", wish.desiredTime()).flatMap(moment -> toCome(wish, moment))
+                        : Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected()))));
+    }
+
+    /** With an end, that one counts, and the rules look at it. */
+    private Result<Inputs.Fine> toCome(Wish wish, Optional<Instant> moment) {
+        boolean isOver = wish.endTime().isEmpty()
+                && moment.filter(gateway.now()::isAfter).isPresent();
+        return isOver
+                ? Result.failed(new Failure.Rejected(Refusal.ALREADY_OVER.rejected()))
+                : Result.ok(new Inputs.Fine());
+    }
+
+    /** An entry with its user, and their place among those who wait for the same. @param place 0: no longer waits */
+    public record Waiting(WaitlistEntry entry, User user, int place) {
+
+        public static Waiting of(SeatState state, WaitlistEntry entry) {
+            return new Waiting(entry, state.accounts().orErased(entry.user()), state.placeInQueue(entry, PLACE_MAX));
+        }
+    }
+
+    /** Those who wait in a branch or have an offer there, oldest first, for staff. @param after only later entries */
+    public CompletableFuture<Result<List<Waiting>>> inBranch(Call call, String typed, WaitlistId after, int max) {
+        return gateway.read(
+                        call,
+                        state -> state.places()
+                                .namedBranch(typed)
+                                .map(branch -> state.waitlistIn(branch, after, max).stream()
+                                        .map(entry -> Waiting.of(state, entry))
+                                        .toList()))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+    }
+
+    /** The removed entry. */
+    public CompletableFuture<Result<Waiting>> left(Call call, Result<WaitlistEntry> left) {
+        return gateway.readAfter(
+                call,
+                left,
+                (state, entry) -> new Waiting(entry, state.accounts().orErased(entry.user()), 0));
+    }
+
+    /** What somebody has just begun to wait for, with their place. */
+    public CompletableFuture<Result<Waiting>> placed(Call call, Result<WaitlistEntry> joined) {
+        return gateway.readAfter(
+                call,
+                joined,
+                (state, entry) ->
+                        Waiting.of(state, state.waitlistEntry(entry.id()).orElse(entry.notifiedAt(entry.created()))));
+    }
+
+    /** The same of all that a user waits for, newest first; what they were told of too. */
+    public CompletableFuture<Result<List<Waiting>>> placesOf(Call call, UserId user) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .then(fine -> gateway.read(
+                        call,
+                        state -> state.waitlistOf(user).stream()
+                                .sorted(NEWEST_FIRST)
+                                .map(entry -> Waiting.of(state, entry))
+                                .toList()));
+    }
+
+    /** A user's entries, newest first; those that were told too. */
+    public CompletableFuture<Result<List<WaitlistEntry>>> ofUser(Call call, UserId user) {
+        return Inputs.check(Inputs.mayAskFor(call, user))
+                .then(fine -> gateway.read(
+                        call,
+                        state -> state.waitlistOf(user).stream()
+                                .sorted(NEWEST_FIRST)
+                                .toList()));
+    }
+
+    public CompletableFuture<Result<WaitlistEntry>> leave(Call call, WaitlistId id) {
+        return gateway.propose(
+                call, new SeatCommand.LeaveWaitlist(id), Outcome.WaitlistLeft.class, Outcome.WaitlistLeft::entry);
+    }
+
+    /**
+     * Tells whoever has waited longest for the seat, or for its branch.
+     *
+     * @param message empty: the usual text
+     * @return empty: nobody waits
+     */
+    public CompletableFuture<Result<Optional<Told>>> tell(Call call, SeatId seat, String message) {
+        return Inputs.check(Inputs.text(TextRule.MESSAGE, message))
+                .then(fine ->
+                        gateway.propose(call, new SeatCommand.Notify(seat, message), Outcome.class, Waitlist::told));
+    }
+
+    private static Optional<Told> told(Outcome outcome) {
+        return outcome instanceof Outcome.Notified notified
+                ? Optional.of(new Told(notified.entry().user(), notified.studentId(), notified.message()))
+                : Optional.empty();
+    }
+
+    private static Optional<Failure> seatOrBranch(Wish wish) {
+        return wish.seat().isEmpty() && wish.branch().isBlank()
+                ? Optional.of(new Failure.Rejected(Refusal.SEAT_OR_BRANCH_NEEDED.rejected()))
+                : Optional.empty();
+    }
+
+    /** An end needs a start. */
+    private Result<SeatCommand.JoinWaitlist> command(UserId user, Wish wish) {
+        if (wish.desiredTime().isEmpty() && !wish.endTime().isEmpty()) {
+            return Result.failed(Failure.Invalid.of(
+                    Failure.Flaw.BAD_VALUE, "desired_time", "desired_time must be given where desired_end_time is"));
+        }
+        // During an upgrade people wait for the whole branch, as before it.
+        String area = gateway.tooNew(Level.TWO).isEmpty() ? wish.area() : "";
+        return time("desired_time", wish.desiredTime())
+                .flatMap(from -> time("desired_end_time", wish.endTime())
+                        .map(to -> new SeatCommand.JoinWaitlist(user, wish.seat(), wish.branch(), from, to, area)));
+    }
+
+    private static Result<Optional<Instant>> time(String field, String text) {
+        return text.isEmpty()
+                ? Result.ok(Optional.empty())
+                : Inputs.time(field, text).map(Optional::of);
+    }
+}

@@ -1,0 +1,141 @@
+package dlsms.feature.reservations;
+
+import com.google.protobuf.Timestamp;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Times;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.feature.account.Accounts;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Page;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.CreateWaitlistEntryRequest;
+import dlsms.wire.v1.DeleteWaitlistEntryRequest;
+import dlsms.wire.v1.ListBranchWaitlistRequest;
+import dlsms.wire.v1.ListBranchWaitlistResponse;
+import dlsms.wire.v1.ListWaitlistEntriesRequest;
+import dlsms.wire.v1.ListWaitlistEntriesResponse;
+import dlsms.wire.v1.NotifyNextRequest;
+import dlsms.wire.v1.NotifyNextResponse;
+import dlsms.wire.v1.WaitlistEntry;
+import dlsms.wire.v1.WaitlistServiceGrpc;
+import io.grpc.stub.StreamObserver;
+import java.util.List;
+import java.util.Optional;
+
+/** dlsms.v1.WaitlistService. */
+public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBase {
+
+    private static final int PAGE_MAX = 1_000;
+
+    private final Waitlist waitlist;
+    private final Accounts accounts;
+
+    public WaitlistApi(Waitlist waitlist, Accounts accounts) {
+        this.waitlist = waitlist;
+        this.accounts = accounts;
+    }
+
+    @Override
+    public void createWaitlistEntry(CreateWaitlistEntryRequest request, StreamObserver<WaitlistEntry> to) {
+        Optional<SeatId> seat =
+                Optional.of(request.getSeatId()).filter(id -> id != 0).map(SeatId::new);
+        Replies.send(
+                to,
+                incoming -> wish(request, seat)
+                        .then(wish -> waitlist.possible(incoming.read(), wish)
+                                .thenCompose(known ->
+                                        known.then(any -> accounts.resolve(incoming.read(), request.getUser())))
+                                .thenCompose(found -> found.then(user -> waitlist.join(incoming.call(""), user, wish)))
+                                .thenCompose(joined -> waitlist.placed(incoming.read(), joined))),
+                WaitlistApi::entry);
+    }
+
+    private static Result<Waitlist.Wish> wish(CreateWaitlistEntryRequest request, Optional<SeatId> seat) {
+        return text("desired_time", request.hasDesiredTime(), request.getDesiredTime())
+                .flatMap(from -> text("desired_end_time", request.hasDesiredEndTime(), request.getDesiredEndTime())
+                        .map(to -> new Waitlist.Wish(seat, request.getBranch(), from, to, request.getArea())));
+    }
+
+    private static Result<String> text(String field, boolean given, Timestamp time) {
+        return given ? Convert.instant(field, time).map(Times::format) : Result.ok("");
+    }
+
+    @Override
+    public void listWaitlistEntries(
+            ListWaitlistEntriesRequest request, StreamObserver<ListWaitlistEntriesResponse> to) {
+        Replies.sendList(
+                to,
+                incoming -> accounts.resolve(incoming.read(), request.getUser())
+                        .thenCompose(result -> result.then(user -> waitlist.placesOf(incoming.read(), user))),
+                entries -> ListWaitlistEntriesResponse.newBuilder()
+                        .addAllEntries(entries.stream().map(WaitlistApi::entry).toList())
+                        .build());
+    }
+
+    @Override
+    public void listBranchWaitlist(ListBranchWaitlistRequest request, StreamObserver<ListBranchWaitlistResponse> to) {
+        Replies.send(
+                to,
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_MAX, PAGE_MAX)
+                        .then(page -> page.afterNumber()
+                                .then(after -> waitlist.inBranch(
+                                        incoming.read(), request.getBranch(), new WaitlistId(after), page.size() + 1))
+                                .thenApply(result -> result.map(found -> list(page, found)))),
+                answer -> answer);
+    }
+
+    private static ListBranchWaitlistResponse list(Page page, List<Waitlist.Waiting> found) {
+        return ListBranchWaitlistResponse.newBuilder()
+                .addAllEntries(page.of(found).stream().map(WaitlistApi::entry).toList())
+                .setNextPageToken(page.next(found, each -> each.entry().id()))
+                .build();
+    }
+
+    @Override
+    public void deleteWaitlistEntry(DeleteWaitlistEntryRequest request, StreamObserver<WaitlistEntry> to) {
+        Replies.send(
+                to,
+                incoming -> waitlist.leave(incoming.call(""), new WaitlistId(request.getEntryId()))
+                        .thenCompose(left -> waitlist.left(incoming.read(), left)),
+                WaitlistApi::entry);
+    }
+
+    @Override
+    public void notifyNext(NotifyNextRequest request, StreamObserver<NotifyNextResponse> to) {
+        Replies.send(
+                to,
+                incoming -> waitlist.tell(incoming.call(""), new SeatId(request.getSeatId()), request.getMessage()),
+                told -> told.map(WaitlistApi::told).orElseGet(NotifyNextResponse::getDefaultInstance));
+    }
+
+    private static NotifyNextResponse told(Waitlist.Told told) {
+        return NotifyNextResponse.newBuilder()
+                .setUserId(told.user().value())
+                .setStudentId(told.studentId())
+                .setMessage(told.message())
+                .build();
+    }
+
+    public static WaitlistEntry entry(Waitlist.Waiting waiting) {
+        dlsms.core.seat.WaitlistEntry entry = waiting.entry();
+        var message = WaitlistEntry.newBuilder()
+                .setId(entry.id().value())
+                .setUserId(entry.user().value())
+                .setBranch(entry.branch())
+                .setArea(entry.area())
+                .setCreateTime(Convert.timestamp(entry.created()))
+                .setPlace(waiting.place())
+                .setStudentId(waiting.user().studentId())
+                .setUserName(waiting.user().name());
+        entry.seat().map(SeatId::value).ifPresent(message::setSeatId);
+        entry.desired().map(Convert::timestamp).ifPresent(message::setDesiredTime);
+        entry.end().map(Convert::timestamp).ifPresent(message::setDesiredEndTime);
+        entry.notified().map(Convert::timestamp).ifPresent(message::setNotifyTime);
+        entry.offer()
+                .ifPresent(offer -> message.setOfferedSeatId(offer.seat().value())
+                        .setOfferEndTime(Convert.timestamp(offer.until()))
+                        .setHeld(offer.held()));
+        return message.build();
+    }
+}

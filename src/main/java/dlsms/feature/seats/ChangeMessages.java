@@ -1,0 +1,119 @@
+package dlsms.feature.seats;
+
+import com.google.protobuf.Message;
+import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.LocalName;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatText;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.value.Slot;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.CreateSeatRequest;
+import dlsms.wire.v1.SeatClosing;
+import dlsms.wire.v1.SeatPosition;
+import dlsms.wire.v1.UpdateAreaRequest;
+import dlsms.wire.v1.UpdateBranchRequest;
+import dlsms.wire.v1.UpdateSeatRequest;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What requests want to change about branches, areas and seats. */
+final class ChangeMessages {
+
+    /** When a seat is closed that isn't. */
+    private static final Slot OPEN = new Slot(Instant.EPOCH, Instant.EPOCH);
+
+    private ChangeMessages() {}
+
+    static PlaceDetails.Change change(UpdateBranchRequest request) {
+        return new PlaceDetails.Change(
+                        Optional.of(request.getName()).filter(any -> request.hasName()),
+                        Optional.empty(),
+                        Optional.of(request.getContact()).filter(any -> request.hasContact()),
+                        Optional.empty())
+                .with(localNames(request));
+    }
+
+    static PlaceDetails.Change change(UpdateAreaRequest request) {
+        return new PlaceDetails.Change(
+                        Optional.of(request.getName()).filter(any -> request.hasName()),
+                        Optional.of(request.getFloor()).filter(any -> request.hasFloor()),
+                        Optional.of(request.getContact()).filter(any -> request.hasContact()),
+                        Optional.of(PlanMessages.plan(request.getPlan())).filter(any -> request.hasPlan()))
+                .with(localNames(request));
+    }
+
+    /** A name of nothing but spaces counts as empty, because nobody could read it. */
+    private static SortedMap<LocalName, String> localNames(Message request) {
+        SortedMap<LocalName, String> names = NamedFieldCodec.read(LocalName.values(), request);
+        names.replaceAll((language, name) -> name.strip());
+        return names;
+    }
+
+    static Result<SeatChange> change(UpdateSeatRequest request) {
+        return closing(request)
+                .map(closing -> new SeatChange(
+                        Optional.of(request.getLabel()).filter(any -> request.hasLabel()),
+                        Optional.of(request.getPower()).filter(any -> request.hasPower()),
+                        Optional.of(request.getMonitor()).filter(any -> request.hasMonitor()),
+                        Optional.of(request.getClosed()).filter(any -> request.hasClosed()),
+                        features(request),
+                        NamedFieldCodec.quantities(request),
+                        closing,
+                        position(request.hasPosition(), request.getPosition()),
+                        Optional.of(request.getRetired()).filter(any -> request.hasRetired()),
+                        Optional.of(request.getArea()).filter(any -> request.hasArea()),
+                        NamedFieldCodec.read(SeatText.values(), request)));
+    }
+
+    /** What there is to say of a new seat besides. */
+    static SeatChange details(CreateSeatRequest request) {
+        SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
+        request.getFeaturesList().stream()
+                .flatMap(name -> SeatFeature.of(name).stream())
+                .forEach(feature -> features.put(feature, true));
+        return new SeatChange(
+                Optional.of(request.getLabel()).filter(label -> !label.isEmpty()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                features,
+                NamedFieldCodec.quantities(request),
+                Optional.empty(),
+                position(request.hasPosition(), request.getPosition()),
+                Optional.empty(),
+                Optional.empty(),
+                NamedFieldCodec.read(SeatText.values(), request));
+    }
+
+    private static Optional<SeatDetails.Position> position(boolean isGiven, SeatPosition position) {
+        return isGiven ? Optional.of(new SeatDetails.Position(position.getX(), position.getY())) : Optional.empty();
+    }
+
+    private static SortedMap<SeatFeature, Boolean> features(UpdateSeatRequest request) {
+        SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
+        for (SeatFeature feature : SeatFeature.values()) {
+            var field = UpdateSeatRequest.getDescriptor().findFieldByName(feature.field());
+            if (request.hasField(field)) {
+                features.put(feature, (Boolean) request.getField(field));
+            }
+        }
+        return features;
+    }
+
+    private static Result<Optional<SeatDetails.Closing>> closing(UpdateSeatRequest request) {
+        SeatClosing closing = request.getClosing();
+        if (!request.hasClosing()) {
+            return Result.ok(Optional.empty());
+        }
+        Result<Slot> slot = closing.hasStartTime() || closing.hasEndTime()
+                ? Convert.ordered(closing.getStartTime(), closing.getEndTime())
+                : Result.ok(OPEN);
+        return slot.map(when -> Optional.of(new SeatDetails.Closing(when, closing.getReason())));
+    }
+}

@@ -1,0 +1,39 @@
+package dlsms.feature.seats;
+
+import dlsms.wire.v1.AreaPlan;
+import dlsms.wire.v1.PlanShape;
+import java.util.List;
+
+/** Converts the shapes on an area's plan to messages and back. */
+final class PlanMessages {
+
+    private PlanMessages() {}
+
+    static AreaPlan message(List<dlsms.core.seat.PlanShape> plan) {
+        var message = AreaPlan.newBuilder();
+        plan.forEach(shape -> message.addShapes(PlanShape.newBuilder()
+                .setKind(PlanShape.Kind.valueOf(shape.kind().name()))
+                .setX(shape.x())
+                .setY(shape.y())
+                .setWidth(shape.width())
+                .setHeight(shape.height())
+                .setText(shape.text())));
+        return message.build();
+    }
+
+    /** A shape of no kind is a wall. */
+    static List<dlsms.core.seat.PlanShape> plan(AreaPlan message) {
+        return message.getShapesList().stream()
+                .map(shape -> new dlsms.core.seat.PlanShape(
+                        shape.getKind().getNumber() > 0
+                                ? dlsms.core.seat.PlanShape.Kind.valueOf(
+                                        shape.getKind().name())
+                                : dlsms.core.seat.PlanShape.Kind.WALL,
+                        shape.getX(),
+                        shape.getY(),
+                        shape.getWidth(),
+                        shape.getHeight(),
+                        shape.getText()))
+                .toList();
+    }
+}

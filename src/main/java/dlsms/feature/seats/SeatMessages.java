@@ -1,0 +1,147 @@
+package dlsms.feature.seats;
+
+import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatDetails;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.Area;
+import dlsms.wire.v1.Availability;
+import dlsms.wire.v1.Branch;
+import dlsms.wire.v1.Seat;
+import dlsms.wire.v1.SeatClosing;
+import dlsms.wire.v1.SeatPosition;
+import dlsms.wire.v1.Taken;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Places as messages. The first name of a branch or an area is its id. */
+public final class SeatMessages {
+
+    static final String POWER = "power";
+    static final String MONITOR = "monitor";
+
+    private SeatMessages() {}
+
+    static Seat seat(Seats.SeatView view) {
+        dlsms.core.seat.Seat seat = view.seat();
+        SeatTimes times = view.times().orElseThrow();
+        var message = Seat.newBuilder()
+                .setId(seat.id().value())
+                .setBranch(seat.branch())
+                .setArea(seat.area())
+                .setLabel(seat.label())
+                .addAllFeatures(features(seat))
+                .setState(state(view))
+                .setLent(view.status() == Seats.Status.LENT)
+                .setAvailable(view.available())
+                .setRetired(seat.details().retired());
+        seat.details().closing().map(SeatMessages::closing).ifPresent(message::setClosing);
+        seat.details()
+                .position()
+                .ifPresent(position -> message.setPosition(
+                        SeatPosition.newBuilder().setX(position.x()).setY(position.y())));
+        NamedFieldCodec.writeQuantities(seat.details(), message);
+        NamedFieldCodec.write(seat.details().texts(), message);
+        if (view.available()) {
+            times.until().map(Convert::timestamp).ifPresent(message::setAvailableUntil);
+        }
+        times.taken().forEach(taken -> message.addTaken(taken(taken)));
+        seat.details()
+                .lent()
+                .forEach(slot -> message.addLentPeriods(taken(new SeatTimes.Taken(slot, SeatTimes.Why.LENT))));
+        times.moreFrom().map(Convert::timestamp).ifPresent(message::setMoreTakenFrom);
+        return message.build();
+    }
+
+    private static List<String> features(dlsms.core.seat.Seat seat) {
+        var features = new ArrayList<String>(2);
+        if (seat.power()) {
+            features.add(POWER);
+        }
+        if (seat.monitor()) {
+            features.add(MONITOR);
+        }
+        seat.details().features().forEach(feature -> features.add(feature.field()));
+        return features;
+    }
+
+    private static Seat.State state(Seats.SeatView view) {
+        return switch (view.status()) {
+            case MAINTENANCE, LENT -> Seat.State.CLOSED;
+            case OCCUPIED -> Seat.State.OCCUPIED;
+            case AVAILABLE -> view.times().orElseThrow().held() ? Seat.State.RESERVED : Seat.State.FREE;
+        };
+    }
+
+    private static SeatClosing closing(SeatDetails.Closing closing) {
+        return SeatClosing.newBuilder()
+                .setStartTime(Convert.timestamp(closing.slot().start()))
+                .setEndTime(Convert.timestamp(closing.slot().end()))
+                .setReason(closing.reason())
+                .build();
+    }
+
+    static Taken taken(SeatTimes.Taken taken) {
+        return Taken.newBuilder()
+                .setStartTime(Convert.timestamp(taken.slot().start()))
+                .setEndTime(Convert.timestamp(taken.slot().end()))
+                .setCheckedIn(taken.why() == SeatTimes.Why.PRESENT)
+                .setOffered(taken.why() == SeatTimes.Why.OFFERED)
+                .setClosed(taken.why() == SeatTimes.Why.CLOSED || taken.why() == SeatTimes.Why.LENT)
+                .setLent(taken.why() == SeatTimes.Why.LENT)
+                .build();
+    }
+
+    static Availability availability(Seats.Plan plan) {
+        var message =
+                Availability.newBuilder().setSeatId(plan.seat().id().value()).setAvailable(plan.available());
+        Stream.concat(plan.conflicts().stream().map(SeatTimes.Taken::of), plan.blocked().stream())
+                .sorted(Comparator.comparing(each -> each.slot().start()))
+                .forEach(each -> message.addConflicts(taken(each)));
+        plan.nextFree().map(Convert::timestamp).ifPresent(message::setNextStartTime);
+        return message.build();
+    }
+
+    static Branch branch(Seats.Branch branch, Map<Scope, PlaceDetails> details) {
+        var message = Branch.newBuilder()
+                .setId(branch.name())
+                .setName(branch.name())
+                .setSeatCount(branch.seats())
+                .putFeatureCounts(POWER, branch.withPower())
+                .putFeatureCounts(MONITOR, branch.withMonitor());
+        Optional.ofNullable(details.get(new Scope(branch.name(), ""))).ifPresent(known -> {
+            message.setName(known.shown()).setContact(known.contact());
+            NamedFieldCodec.write(known.localNames(), message);
+        });
+        return message.build();
+    }
+
+    /** Returns the names of a place by the codes of their languages. */
+    public static Map<String, String> localNames(PlaceDetails place) {
+        var names = new TreeMap<String, String>();
+        place.localNames().forEach((local, name) -> names.put(local.language(), name));
+        return names;
+    }
+
+    static Area area(Scope area, long seats, Map<Scope, PlaceDetails> details) {
+        var message = Area.newBuilder()
+                .setId(area.area())
+                .setName(area.area())
+                .setBranch(area.branch())
+                .setSeatCount((int) seats);
+        Optional.ofNullable(details.get(area)).ifPresent(known -> {
+            message.setName(known.shown()).setFloor(known.floor()).setContact(known.contact());
+            NamedFieldCodec.write(known.localNames(), message);
+            if (!known.plan().isEmpty()) {
+                message.setPlan(PlanMessages.message(known.plan()));
+            }
+        });
+        return message.build();
+    }
+}

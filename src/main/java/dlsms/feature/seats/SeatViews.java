@@ -1,0 +1,96 @@
+package dlsms.feature.seats;
+
+import dlsms.core.seat.Holding;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Slot;
+import dlsms.integration.cache.CachedAnswer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** How seats look to a caller whose time is {@code now}. Any thread. */
+record SeatViews(Instant now, Calendars calendars) {
+
+    /** Seats as they are now, with their times. */
+    List<Seats.SeatView> timed(List<SeatSchedule> seats) {
+        var open = new Openings(calendars, now, Optional.empty());
+        return seats.stream()
+                .map(seat -> view(
+                        seat,
+                        seat.held(now),
+                        Optional.empty(),
+                        Optional.of(SeatTimes.of(seat, now, Optional.empty())),
+                        open.isOpen(seat.seat())))
+                .toList();
+    }
+
+    private Seats.SeatView view(
+            SeatSchedule schedule, Holding held, Optional<Slot> window, Optional<SeatTimes> times, boolean open) {
+        Seat seat = schedule.seat();
+        boolean taken = window.map(schedule::isTaken).orElseGet(() -> held.by().isPresent() || schedule.isBlocked(now));
+        return new Seats.SeatView(seat, status(seat, held), open && !taken && !seat.maintenance(), times);
+    }
+
+    private Seats.Status status(Seat seat, Holding held) {
+        if (seat.isClosed(new Slot(now, now.plusNanos(1)))) {
+            boolean isClosedByStaff = seat.maintenance()
+                    || seat.details().closing().stream()
+                            .anyMatch(closing -> closing.slot().contains(now));
+            return isClosedByStaff ? Seats.Status.MAINTENANCE : Seats.Status.LENT;
+        }
+        boolean occupied = held.by()
+                .filter(reservation -> reservation.status() == Reservation.Status.CHECKED_IN)
+                .isPresent();
+        return occupied ? Seats.Status.OCCUPIED : Seats.Status.AVAILABLE;
+    }
+
+    /** Those that fit, by id; right until one of them is taken or given back, or its place opens or closes. */
+    CachedAnswer<SeatList> find(Timetable all, SeatQuery.Find query, long version) {
+        var found = new ArrayList<Seats.SeatView>();
+        Instant from = Instant.MIN;
+        Instant until = Instant.MAX;
+        var open = new Openings(calendars, now, query.window());
+        for (SeatSchedule seat : all.seats()) {
+            if (!query.filter().fits(seat.seat())) {
+                continue;
+            }
+            Holding held = seat.held(now);
+            Slot unchanged = held.unchanged();
+            from = unchanged.start().isAfter(from) ? unchanged.start() : from;
+            until = unchanged.end().isBefore(until) ? unchanged.end() : until;
+            Optional<SeatTimes> times =
+                    query.times() ? Optional.of(SeatTimes.of(seat, now, query.window())) : Optional.empty();
+            Seats.SeatView view = view(seat, held, query.window(), times, open.isOpen(seat.seat()));
+            if (view.available() || !query.filter().availableOnly()) {
+                found.add(view);
+            }
+        }
+        if (open.until().isBefore(until)) {
+            from = now;
+            until = open.until();
+        }
+        return new CachedAnswer<>(new SeatList.Found(List.copyOf(found)), version, from, until);
+    }
+
+    /** All of them, by name; right until a seat is added. */
+    static CachedAnswer<SeatList> branches(Timetable all, long version) {
+        SortedMap<String, Seats.Branch> branches = new TreeMap<>();
+        for (SeatSchedule each : all.seats()) {
+            Seat seat = each.seat();
+            if (seat.details().retired()) {
+                continue;
+            }
+            var before = branches.getOrDefault(seat.branch(), new Seats.Branch(seat.branch(), 0, 0, 0));
+            branches.put(seat.branch(), before.and(seat));
+        }
+        var found = new SeatList.Branches(List.copyOf(branches.values()));
+        return new CachedAnswer<>(found, version, Instant.MIN, Instant.MAX);
+    }
+}

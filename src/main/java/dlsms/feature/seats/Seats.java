@@ -1,0 +1,364 @@
+package dlsms.feature.seats;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.rules.BookingRuleChecks;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.Calendars;
+import dlsms.core.seat.state.PlaceNames;
+import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.TextRule;
+import dlsms.integration.cache.AnswerCache;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Finding seats, and adding them. Any thread. */
+public final class Seats {
+
+    /** The next time at which a seat can be had is looked for in so many days. */
+    private static final Duration PLAN_AHEAD = Duration.ofDays(100);
+
+    private static final Duration LABEL_TIMEOUT = Duration.ofSeconds(5);
+
+    private final Gateway gateway;
+    private final SeatLists lists;
+
+    /** @param cache of answers about many seats */
+    public Seats(Gateway gateway, AnswerCache<SeatList> cache) {
+        this.gateway = gateway;
+        this.lists = new SeatLists(gateway, cache, gateway.later(SeatLists.PAUSE_MILLIS));
+    }
+
+    /** Which seats. @param branch empty: any @param area empty: any @param retired those, instead of all others */
+    public record Filter(
+            String branch,
+            String area,
+            Optional<Boolean> power,
+            Optional<Boolean> monitor,
+            boolean availableOnly,
+            List<SeatFeature> features,
+            boolean retired) {
+
+        Filter with(PlaceNames names) {
+            return new Filter(
+                    branch.isEmpty() ? "" : names.branch(branch),
+                    area.isEmpty() ? "" : names.area(area),
+                    power,
+                    monitor,
+                    availableOnly,
+                    features,
+                    retired);
+        }
+
+        boolean fits(Seat seat) {
+            return (branch.isEmpty() || branch.equals(seat.branch()))
+                    && (area.isEmpty() || area.equals(seat.area()))
+                    && power.map(wanted -> wanted == seat.power()).orElse(true)
+                    && monitor.map(wanted -> wanted == seat.monitor()).orElse(true)
+                    && seat.details().features().containsAll(features)
+                    && retired == seat.details().retired();
+        }
+    }
+
+    /** How a seat stands now. */
+    public enum Status {
+        AVAILABLE,
+        OCCUPIED,
+        MAINTENANCE,
+        /** It is on long loan or set aside for an allocation, and not closed. */
+        LENT
+    }
+
+    /**
+     * A seat as it is shown.
+     *
+     * @param available in the whole window that was asked for, or now
+     * @param times absent where nobody asked for them
+     */
+    public record SeatView(Seat seat, Status status, boolean available, Optional<SeatTimes> times) {}
+
+    /** Whether a seat is free. @param window absent: now @param conflicts what is in the way, by start */
+    public record Availability(SeatId seat, boolean available, Optional<Slot> window, List<Reservation> conflicts) {}
+
+    /** A branch and how many seats it has. */
+    public record Branch(String name, int seats, int withPower, int withMonitor) {
+
+        Branch and(Seat seat) {
+            return new Branch(
+                    name, seats + 1, withPower + (seat.power() ? 1 : 0), withMonitor + (seat.monitor() ? 1 : 0));
+        }
+    }
+
+    /** Seats by id. @param start empty, with {@code end}: available means now */
+    public CompletableFuture<Result<List<SeatView>>> find(Call call, Filter filter, String start, String end) {
+        return Inputs.window(start, end).then(window -> find(call, new SeatQuery.Find(filter, window, false)));
+    }
+
+    /** Seats by id, with their times. @param window absent: available means now */
+    public CompletableFuture<Result<List<SeatView>>> timed(Call call, Filter filter, Optional<Slot> window) {
+        var found = new SeatQuery.Find(filter, window, true);
+        return window.map(asked -> reservable(call, new Scope(filter.branch(), filter.area()), asked)
+                        .thenCompose(fine -> fine.then(reservable -> find(call, found))))
+                .orElseGet(() -> find(call, found));
+    }
+
+    // For a time that the user can never reserve, no seat must look free.
+    private CompletableFuture<Result<Slot>> reservable(Call call, Scope scope, Slot window) {
+        return gateway.read(call, state -> refused(state, call.actor(), scope, window))
+                .thenApply(result -> result.flatMap(refused -> unless(refused, () -> window)));
+    }
+
+    private static <T> Result<T> unless(Optional<Outcome.Rejected> refused, Supplier<T> answer) {
+        return refused.<Result<T>>map(why -> Result.failed(new Failure.Rejected(why)))
+                .orElseGet(() -> Result.ok(answer.get()));
+    }
+
+    private Optional<Outcome.Rejected> refused(SeatState state, Actor actor, Scope typed, Slot window) {
+        Optional<Scope> place = state.places().find(typed);
+        Instant now = gateway.now();
+        return gateway.machine()
+                .policy()
+                .refuses(window, state.calendars().at(place.orElse(typed)), now)
+                .or(() -> place.filter(known -> !actor.staff())
+                        .flatMap(known ->
+                                BookingRuleChecks.refused(state, known, state.user(actor.user()), window, now)));
+    }
+
+    private CompletableFuture<Result<List<SeatView>>> find(Call call, SeatQuery.Find query) {
+        return lists.ask(call, query).thenApply(result -> result.map(Seats::seats));
+    }
+
+    /** One seat, with its times. */
+    public CompletableFuture<Result<SeatView>> get(Call call, SeatId id) {
+        return look(call, id)
+                .thenApply(result -> result.map(found -> new SeatViews(gateway.now(), found.calendars())
+                        .timed(List.of(found.seat()))
+                        .getFirst()));
+    }
+
+    /** Returns what is written on a desk. Anybody may ask, so it comes from this node's state and costs no messages. */
+    public CompletableFuture<Result<String>> label(SeatId id) {
+        return gateway.read(
+                        Call.bySystem("", LABEL_TIMEOUT).here(0),
+                        state -> state.seat(id).filter(seat -> !seat.details().retired()))
+                .thenApply(result -> result.flatMap(Seats::known).map(Seat::shown));
+    }
+
+    /** Whether a seat is free in a window, and when it is. */
+    public CompletableFuture<Result<Plan>> plan(Call call, SeatId id, Slot window) {
+        return gateway.read(
+                        call,
+                        state -> state.schedule(id)
+                                .map(seat -> new Asked(
+                                        new Look(seat, state.calendars()),
+                                        refused(state, call.actor(), Scope.of(seat.seat()), window))))
+                .thenApply(result -> result.flatMap(Seats::known)
+                        .flatMap(asked -> unless(asked.refused(), () -> Plan.of(asked.look(), window))));
+    }
+
+    /** A seat as it was at one moment, and the opening hours. */
+    private record Look(SeatSchedule seat, Calendars calendars) {
+
+        Calendar calendar() {
+            return calendars.at(seat.seat());
+        }
+    }
+
+    /** @param refused why whoever asks can't have the seat for such a time at all */
+    private record Asked(Look look, Optional<Outcome.Rejected> refused) {}
+
+    private CompletableFuture<Result<Look>> look(Call call, SeatId id) {
+        return gateway.read(call, state -> state.schedule(id).map(seat -> new Look(seat, state.calendars())))
+                .thenApply(result -> result.flatMap(Seats::known));
+    }
+
+    /**
+     * How a window fits a seat.
+     *
+     * @param conflicts what is in the way, by start
+     * @param blocked when nobody has reserved it, and nobody can
+     * @param nextFree the first start at which the seat can be had for as long; absent: not in the next months
+     */
+    public record Plan(
+            Seat seat, List<Reservation> conflicts, List<SeatTimes.Taken> blocked, Optional<Instant> nextFree) {
+
+        private static Plan of(Look look, Slot window) {
+            SeatSchedule schedule = look.seat();
+            List<Reservation> conflicts = schedule.after(window.start(), SeatTimes.TAKEN_MAX).stream()
+                    .filter(each -> each.slot().start().isBefore(window.end()))
+                    .toList();
+            Seat seat = schedule.seat();
+            return new Plan(
+                    seat,
+                    conflicts,
+                    Stream.concat(
+                                    SeatTimes.blocked(schedule)
+                                            .filter(each -> each.slot().overlaps(window)),
+                                    closed(look.calendar(), window).stream())
+                            .toList(),
+                    seat.maintenance() ? Optional.empty() : nextFree(look, window, window));
+        }
+
+        /** When the place is closed within the window, for the first time. */
+        private static Optional<SeatTimes.Taken> closed(Calendar calendar, Slot window) {
+            Instant from = calendar.openUntil(window.start(), window.end());
+            if (!from.isBefore(window.end())) {
+                return Optional.empty();
+            }
+            Instant until =
+                    calendar.nextOpening(from).filter(window.end()::isAfter).orElse(window.end());
+            return Optional.of(new SeatTimes.Taken(new Slot(from, until), SeatTimes.Why.CLOSED));
+        }
+
+        /** Free and open for as long. @param from as long as {@code wanted}, and not before it */
+        private static Optional<Instant> nextFree(Look look, Slot wanted, Slot from) {
+            Instant free = look.seat().nextFree(from);
+            return look.calendar()
+                    .openFor(wanted.length(), free)
+                    .filter(open -> open.isBefore(wanted.start().plus(PLAN_AHEAD)))
+                    .flatMap(open -> open.equals(free)
+                            ? Optional.of(free)
+                            : nextFree(look, wanted, new Slot(open, open.plus(wanted.length()))));
+        }
+
+        public boolean available() {
+            return conflicts.isEmpty() && blocked.isEmpty() && !seat.maintenance();
+        }
+    }
+
+    /** @param start empty, with {@code end}: now */
+    public CompletableFuture<Result<Availability>> availability(Call call, SeatId id, String start, String end) {
+        return Inputs.window(start, end)
+                .then(window -> look(call, id).thenApply(result -> result.map(seat -> availability(seat, window))));
+    }
+
+    private Availability availability(Look schedule, Optional<Slot> window) {
+        Instant now = gateway.now();
+        Plan plan = Plan.of(schedule, window.orElseGet(() -> new Slot(now, now.plus(1, ChronoUnit.MICROS))));
+        return new Availability(plan.seat().id(), plan.available(), window, plan.conflicts());
+    }
+
+    /** By name. */
+    public CompletableFuture<Result<List<Branch>>> branches(Call call) {
+        return lists.ask(call, new SeatQuery.Branches()).thenApply(result -> result.map(Seats::branches));
+    }
+
+    /**
+     * Adds a seat.
+     *
+     * @param details what else there is to say of it. That is an entry of its own: where it fails, the seat is there
+     *     without, and the same request id does the rest
+     */
+    public CompletableFuture<Result<SeatView>> add(Call call, SeatCommand.AddSeat command, SeatChange details) {
+        if (details.equals(SeatChange.NONE)) {
+            return add(call, command);
+        }
+        String part = call.requestId().isEmpty()
+                ? ""
+                : UUID.nameUUIDFromBytes((call.requestId() + "details").getBytes(StandardCharsets.UTF_8))
+                        .toString();
+        return wrong(details)
+                .or(() -> gateway.tooNew(details.since()))
+                .<CompletableFuture<Result<SeatView>>>map(
+                        failure -> CompletableFuture.completedFuture(Result.failed(failure)))
+                .orElseGet(() -> add(call, command)
+                        .thenCompose(result -> result.then(added ->
+                                change(call.as(part), added.seat().id(), details, SeatCommand.WhenReserved.REFUSE))));
+    }
+
+    /** Adds a seat. */
+    public CompletableFuture<Result<SeatView>> add(Call call, SeatCommand.AddSeat command) {
+        return Inputs.check(
+                        Inputs.required(TextRule.BRANCH, command.branch()),
+                        Inputs.required(TextRule.AREA, command.area()))
+                .then(fine -> gateway.propose(call, command, Outcome.SeatAdded.class, added -> view(added.seat())));
+    }
+
+    /** Changes a seat. @param reserved what becomes of the reservations of a seat that is closed by it */
+    public CompletableFuture<Result<SeatView>> change(
+            Call call, SeatId id, SeatChange change, SeatCommand.WhenReserved reserved) {
+        String reason = change.closing().map(SeatDetails.Closing::reason).orElse("");
+        return Inputs.check(wrong(change))
+                .then(fine -> gateway.propose(
+                        call.actor().reason().isEmpty() ? call.because(reason) : call,
+                        new SeatCommand.ChangeSeat(id, change, reserved),
+                        Outcome.Changed.class,
+                        Outcome.Changed::record))
+                .thenCompose(result -> result.thenShow(changed -> get(call.here(result.index()), id)));
+    }
+
+    private static Optional<Failure> wrong(SeatChange change) {
+        return change.label()
+                .flatMap(label -> Inputs.text(TextRule.LABEL, label))
+                .or(() -> change.area().flatMap(area -> Inputs.required(TextRule.AREA, area)))
+                .or(() -> Inputs.texts(change.texts()))
+                .or(() -> change.closing().flatMap(closing -> Inputs.text(TextRule.REASON, closing.reason())))
+                .or(() -> change.position()
+                        .filter(position -> !position.isOnPlan())
+                        .filter(position -> !position.equals(SeatDetails.Position.NONE))
+                        .map(outside -> bad("position", "x and y of the position are", SeatDetails.Position.MAX)))
+                .or(() -> change.quantities().entrySet().stream()
+                        .filter(set -> set.getValue() < 1
+                                || set.getValue() > set.getKey().max())
+                        .map(Map.Entry::getKey)
+                        .findFirst()
+                        .map(quantity -> bad(quantity.field(), quantity.field() + " is", quantity.max())));
+    }
+
+    private static Failure bad(String field, String text, int max) {
+        return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text + " 1 to " + max);
+    }
+
+    // A seat that was just added is nobody's yet.
+    private static SeatView view(Seat added) {
+        return new SeatView(
+                added,
+                added.maintenance() ? Status.MAINTENANCE : Status.AVAILABLE,
+                !added.maintenance(),
+                Optional.of(SeatTimes.NONE));
+    }
+
+    private static List<SeatView> seats(SeatList list) {
+        return switch (list) {
+            case SeatList.Found(List<SeatView> seats) -> seats;
+            case SeatList.Branches all -> throw new IllegalStateException("asked for seats, given branches");
+        };
+    }
+
+    private static List<Branch> branches(SeatList list) {
+        return switch (list) {
+            case SeatList.Branches(List<Branch> branches) -> branches;
+            case SeatList.Found found -> throw new IllegalStateException("asked for branches, given seats");
+        };
+    }
+
+    /** Absent: there is no such seat. */
+    public static <T> Result<T> known(Optional<T> found) {
+        return Result.of(found, Refusal.SEAT_UNKNOWN);
+    }
+}

@@ -1,0 +1,123 @@
+package dlsms.feature.settings;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.RuleText;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.RuleBook;
+import dlsms.core.seat.value.TextRule;
+import dlsms.net.gate.Network;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** What staff have set for booking: for all seats, a branch or an area. Any thread. */
+public final class BookingSettings {
+
+    /** Nodes know only the first half of a caller's IPv6 address. */
+    private static final int PREFIX_BITS_MAX = 64;
+
+    private final Gateway gateway;
+
+    public BookingSettings(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Everything that is set, place by place. */
+    public CompletableFuture<Result<List<BookingRules>>> all(Call call) {
+        return gateway.read(call, state -> List.copyOf(state.rules().all()));
+    }
+
+    /**
+     * What counts there, wherever it was set.
+     *
+     * @param scope without a group: for the caller's own
+     * @param day absent: today
+     */
+    public CompletableFuture<Result<RuleBook.InEffect>> at(Call call, Scope scope, Optional<LocalDate> day) {
+        return gateway.read(
+                        call,
+                        state -> state.places()
+                                .find(
+                                        scope.group().isEmpty()
+                                                ? scope.of(User.groupOf(
+                                                        state.user(call.actor().user())))
+                                                : scope)
+                                .map(place -> state.rules()
+                                        .asked(
+                                                place,
+                                                day.orElseGet(
+                                                        () -> state.rules().day(place, gateway.now())))))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+    }
+
+    /** Sets all rules of a place at once. Those that are left out are as in the wider place. */
+    public CompletableFuture<Result<BookingRules>> set(Call call, SeatCommand.SetBookingRules typed) {
+        return checked(typed).then(command -> gateway.change(call, command, BookingRules.class));
+    }
+
+    /** Returns the command with its texts as they are stored, or why it can't be carried out. */
+    static Result<SeatCommand.SetBookingRules> checked(SeatCommand.SetBookingRules typed) {
+        RuleTerms terms = typed.terms();
+        var texts = new TreeMap<BookingRule, String>();
+        return Inputs.check(
+                        Inputs.place(typed.scope()),
+                        outOfRange(typed.values()),
+                        Inputs.text(TextRule.EXPLANATION, terms.explanation()),
+                        terms.days()
+                                .filter(days -> days.last().isBefore(days.first()))
+                                .map(days -> Inputs.bad("last_day", "last_day must not lie before first_day")))
+                .flatMap(fine -> Result.each(
+                        List.copyOf(terms.texts().keySet()),
+                        rule -> clean(rule, terms.texts().get(rule))
+                                .map(text -> texts.computeIfAbsent(rule, any -> text))))
+                .map(all -> new SeatCommand.SetBookingRules(
+                        typed.scope(),
+                        typed.values(),
+                        new RuleTerms(texts, terms.days(), terms.explanation().strip())));
+    }
+
+    private static Result<String> clean(BookingRule rule, String typed) {
+        RuleText form = rule.text().orElseThrow();
+        String most = form == RuleText.PRESENCE ? "" : ", with at most " + RuleText.ITEMS_MAX + " items";
+        return form.clean(typed)
+                .map(text -> Inputs.check(form == RuleText.NETWORKS ? wrongNetwork(text) : Optional.empty())
+                        .map(fine -> text))
+                .orElseGet(() ->
+                        Result.failed(Inputs.bad(rule.field(), rule.field() + " must be " + form.expected() + most)));
+    }
+
+    private static Optional<Failure> wrongNetwork(String list) {
+        String field = BookingRule.NETWORKS.field();
+        try {
+            return RuleText.items(list).stream()
+                    .filter(item -> Network.parse(item).prefixBits() > PREFIX_BITS_MAX)
+                    .findFirst()
+                    .map(item -> Inputs.bad(field, field + ": '" + item + "' must end in /0 to /" + PREFIX_BITS_MAX));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(Inputs.bad(field, field + ": " + e.getMessage()));
+        }
+    }
+
+    private static Optional<Failure> outOfRange(SortedMap<BookingRule, Integer> values) {
+        return values.entrySet().stream()
+                .filter(each -> each.getValue() < each.getKey().min()
+                        || each.getValue() > each.getKey().max())
+                .map(Map.Entry::getKey)
+                .map(rule -> Inputs.bad(rule.field(), rule.field() + " is " + rule.min() + " to " + rule.max()))
+                .findFirst();
+    }
+}

@@ -1,0 +1,137 @@
+package dlsms.feature.settings;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.state.SeatState;
+import dlsms.integration.sheet.HolidayFile;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** Closes places on the holidays of a calendar file. Any thread. */
+public final class Holidays {
+
+    /** Days: people reserve a year ahead, and calendars are published for a year or two. */
+    private static final int AHEAD_DAYS = 800;
+
+    private final Gateway gateway;
+    private final OpeningSettings settings;
+
+    Holidays(Gateway gateway, OpeningSettings settings) {
+        this.gateway = gateway;
+        this.settings = settings;
+    }
+
+    /**
+     * Whole days of a calendar, from today on.
+     *
+     * @param leftOut so many events begin or end within a day
+     */
+    public record Found(List<Day> days, int leftOut) {}
+
+    /**
+     * A day of a calendar.
+     *
+     * @param kind what it probably is, by its name in the API
+     * @param looksClosed whether libraries are usually closed on such a day
+     * @param closes whether the place would be closed then if nobody chose: not where staff have set some hours
+     */
+    public record Day(LocalDate date, String reason, String kind, boolean looksClosed, boolean closes) {
+
+        private static final String OPENED = "OPENED";
+
+        private static Day of(HolidayFile.Day day, Set<LocalDate> opened) {
+            boolean isOpened = opened.contains(day.date());
+            boolean looksClosed = day.guess().closes();
+            String kind = isOpened ? OPENED : day.guess().name();
+            return new Day(day.date(), day.reason(), kind, looksClosed, looksClosed && !isOpened);
+        }
+    }
+
+    /** Looks only. */
+    public CompletableFuture<Result<Found>> find(Call call, Scope scope, byte[] calendar) {
+        return Inputs.check(Inputs.place(scope))
+                .then(fine -> gateway.read(call, state -> here(state, scope))
+                        .thenCompose(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN))
+                                .then(here -> gateway.aside(() -> read(here, calendar)))));
+    }
+
+    /** @param opened special days with hours */
+    private record Here(Calendar calendar, Set<LocalDate> opened) {}
+
+    private static Optional<Here> here(SeatState state, Scope typed) {
+        return state.places()
+                .find(typed)
+                .map(scope -> new Here(
+                        state.calendars().at(scope),
+                        state.calendars().get(scope).stream()
+                                .flatMap(set -> set.hours().special().entrySet().stream())
+                                .filter(day -> !day.getValue().open().isEmpty())
+                                .map(day -> day.getKey())
+                                .collect(Collectors.toSet())));
+    }
+
+    private Result<Found> read(Here here, byte[] calendar) {
+        LocalDate today = here.calendar().day(gateway.now());
+        var window = new HolidayFile.Window(
+                today, today.plusDays(AHEAD_DAYS), here.calendar().zone());
+        return switch (HolidayFile.read(calendar, window)) {
+            case HolidayFile.Unreadable(String why) -> bad("file", why);
+            case HolidayFile.Found(List<HolidayFile.Day> days, int leftOut) ->
+                days.isEmpty()
+                        ? bad("file", "the calendar has no event that lasts whole days from today on")
+                        : Result.ok(new Found(
+                                days.stream()
+                                        .map(day -> Day.of(day, here.opened()))
+                                        .toList(),
+                                leftOut));
+        };
+    }
+
+    private static <T> Result<T> bad(String field, String text) {
+        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
+    }
+
+    /**
+     * Closes a place.
+     *
+     * @param dates of the calendar; empty: those that probably are holidays, except where staff have set some hours
+     * @param cancelReservations of these days; else it is refused where there are any
+     */
+    public CompletableFuture<Result<OpeningHours>> close(
+            Call call, Scope scope, byte[] calendar, SortedSet<LocalDate> dates, boolean cancelReservations) {
+        return find(call, scope, calendar)
+                .thenCompose(result -> result.flatMap(found -> chosen(found, dates))
+                        .then(days -> settings.setSpecial(call, scope, days, new TreeSet<>(), cancelReservations)));
+    }
+
+    private static Result<SortedMap<LocalDate, SpecialDay>> chosen(Found found, SortedSet<LocalDate> dates) {
+        SortedMap<LocalDate, SpecialDay> chosen = new TreeMap<>();
+        found.days().stream()
+                .filter(day -> dates.isEmpty() ? day.closes() : dates.contains(day.date()))
+                .forEach(day -> chosen.put(day.date(), new SpecialDay(List.of(), day.reason())));
+        Optional<LocalDate> unknown =
+                dates.stream().filter(date -> !chosen.containsKey(date)).findFirst();
+        if (unknown.isPresent()) {
+            return bad("dates", "the calendar has no event on " + unknown.get());
+        }
+        return found.days().stream().noneMatch(day -> dates.contains(day.date()) || day.looksClosed())
+                ? bad("dates", "no event of the calendar looks like a holiday: say on which dates it is closed")
+                : Result.ok(chosen);
+    }
+}

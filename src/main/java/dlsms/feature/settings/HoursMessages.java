@@ -1,0 +1,168 @@
+package dlsms.feature.settings;
+
+import dlsms.core.hours.ClockTime;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.wire.v1.FindHolidaysResponse;
+import dlsms.wire.v1.Holiday;
+import dlsms.wire.v1.OpenTime;
+import dlsms.wire.v1.OpeningHours;
+import dlsms.wire.v1.SpecialDay;
+import dlsms.wire.v1.Weekday;
+import dlsms.wire.v1.WeeklyHours;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** Opening hours as messages, and back. */
+public final class HoursMessages {
+
+    private HoursMessages() {}
+
+    static <T> CompletableFuture<Result<T>> later(Result<T> result) {
+        return CompletableFuture.completedFuture(result);
+    }
+
+    static OpeningHours message(dlsms.core.seat.OpeningHours set) {
+        var message = OpeningHours.newBuilder()
+                .setBranch(set.scope().branch())
+                .setArea(set.scope().area())
+                .setTimeZone(set.zone().map(ZoneOffsets::zone).orElse(""))
+                .setClosedAllWeek(!set.hours().week().isEmpty()
+                        && set.hours().week().values().stream().allMatch(List::isEmpty));
+        week(set.hours().week())
+                .forEach((open, days) -> message.addWeek(WeeklyHours.newBuilder()
+                        .addAllDays(days)
+                        .setOpens(ClockTime.text(open.from()))
+                        .setCloses(ClockTime.text(open.until()))));
+        set.hours()
+                .special()
+                .forEach((date, day) -> message.addSpecialDays(SpecialDay.newBuilder()
+                        .setDate(date.toString())
+                        .setReason(day.reason())
+                        .addAllOpenTimes(OpenSpan.inOrder(day.open()).stream()
+                                .map(HoursMessages::time)
+                                .toList())));
+        return message.build();
+    }
+
+    /** Days with the same hours together. */
+    private static Map<OpenSpan, List<Weekday>> week(SortedMap<DayOfWeek, List<OpenSpan>> week) {
+        var together = new LinkedHashMap<OpenSpan, List<Weekday>>();
+        week.forEach((day, spans) -> OpenSpan.inOrder(spans)
+                .forEach(span -> together.computeIfAbsent(span, open -> new ArrayList<>())
+                        .add(Weekday.forNumber(day.getValue()))));
+        return together;
+    }
+
+    private static OpenTime time(OpenSpan span) {
+        return OpenTime.newBuilder()
+                .setOpens(ClockTime.text(span.from()))
+                .setCloses(ClockTime.text(span.until()))
+                .build();
+    }
+
+    /** A time of opening, and on which days. */
+    private record Weekly(OpenSpan open, List<Weekday> days) {}
+
+    /** Days without a time of opening are absent, unless all are closed. */
+    static Result<SortedMap<DayOfWeek, List<OpenSpan>>> week(OpeningHours hours) {
+        if (hours.getClosedAllWeek() && hours.getWeekCount() > 0) {
+            return Convert.badValue(
+                    "closed_all_week", "closed_all_week is for places without a time of opening: leave out week");
+        }
+        return Result.each(hours.getWeekList(), HoursMessages::weekly).map(all -> {
+            SortedMap<DayOfWeek, List<OpenSpan>> week = new TreeMap<>();
+            if (hours.getClosedAllWeek()) {
+                Stream.of(DayOfWeek.values()).forEach(day -> week.put(day, List.of()));
+            }
+            all.forEach(weekly -> weekly.days()
+                    .forEach(day -> week.merge(DayOfWeek.of(day.getNumber()), List.of(weekly.open()), OpenSpan::both)));
+            return week;
+        });
+    }
+
+    private static Result<Weekly> weekly(WeeklyHours hours) {
+        boolean noDays = hours.getDaysList().isEmpty()
+                || hours.getDaysList().contains(Weekday.WEEKDAY_UNSPECIFIED)
+                || hours.getDaysList().contains(Weekday.UNRECOGNIZED);
+        return noDays
+                ? Convert.badValue("days", "days must name some of MONDAY to SUNDAY")
+                : span(hours.getOpens(), hours.getCloses()).map(open -> new Weekly(open, hours.getDaysList()));
+    }
+
+    private record Dated(LocalDate date, dlsms.core.hours.SpecialDay day) {}
+
+    static Result<SortedMap<LocalDate, dlsms.core.hours.SpecialDay>> special(List<SpecialDay> days) {
+        return Result.each(days, HoursMessages::dated).map(all -> {
+            SortedMap<LocalDate, dlsms.core.hours.SpecialDay> special = new TreeMap<>();
+            all.forEach(each -> special.put(each.date(), each.day()));
+            return special;
+        });
+    }
+
+    private static Result<Dated> dated(SpecialDay day) {
+        return date("date", day.getDate())
+                .flatMap(date -> Result.each(day.getOpenTimesList(), time -> span(time.getOpens(), time.getCloses()))
+                        .map(open -> new Dated(
+                                date, new dlsms.core.hours.SpecialDay(OpenSpan.inOrder(open), day.getReason()))));
+    }
+
+    static FindHolidaysResponse message(Holidays.Found found) {
+        var message = FindHolidaysResponse.newBuilder().setLeftOutCount(found.leftOut());
+        found.days()
+                .forEach(day -> message.addHolidays(Holiday.newBuilder()
+                        .setDate(day.date().toString())
+                        .setReason(day.reason())
+                        .setClosed(day.closes())
+                        .setKind(Holiday.Kind.valueOf(day.kind()))));
+        return message.build();
+    }
+
+    static Result<SortedSet<LocalDate>> dates(String field, List<String> texts) {
+        return Result.each(texts, text -> date(field, text)).map(TreeSet::new);
+    }
+
+    public static Result<LocalDate> date(String field, String text) {
+        try {
+            return Result.ok(LocalDate.parse(text.strip()));
+        } catch (DateTimeParseException e) {
+            return Convert.badValue(field, "'" + text + "' is no date, such as 2026-12-25");
+        }
+    }
+
+    private static Result<OpenSpan> span(String opens, String closes) {
+        return time("opens", opens)
+                .flatMap(from -> time("closes", closes)
+                        .flatMap(until -> from == 24 * 60
+                                ? Convert.badValue("opens", "opens is 00:00 to 23:59")
+                                : Result.ok(OpenSpan.of(from, until))));
+    }
+
+    /** A time of day, in minutes after midnight. */
+    static Result<Integer> time(String field, String text) {
+        OptionalInt minutes = ClockTime.minutes(text);
+        return minutes.isPresent()
+                ? Result.ok(minutes.getAsInt())
+                : Convert.badValue(field, "'" + text + "' is no time of day, such as 08:30");
+    }
+
+    /** A date that may be left out. */
+    public static Result<Optional<LocalDate>> optionalDate(String field, String text) {
+        return text.isEmpty() ? Result.ok(Optional.empty()) : date(field, text).map(Optional::of);
+    }
+}

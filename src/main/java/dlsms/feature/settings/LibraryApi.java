@@ -1,0 +1,58 @@
+package dlsms.feature.settings;
+
+import dlsms.core.codec.NamedFieldCodec;
+import dlsms.core.seat.LibraryDetail;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.service.grpc.Masks;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.GetLibraryRequest;
+import dlsms.wire.v1.Library;
+import dlsms.wire.v1.LibraryServiceGrpc;
+import dlsms.wire.v1.UpdateLibraryRequest;
+import io.grpc.stub.StreamObserver;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** dlsms.v1.LibraryService. */
+public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase {
+
+    private final Places places;
+
+    public LibraryApi(Places places) {
+        this.places = places;
+    }
+
+    @Override
+    public void getLibrary(GetLibraryRequest request, StreamObserver<Library> to) {
+        Replies.send(to, incoming -> places.library(incoming.read()), LibraryApi::library);
+    }
+
+    @Override
+    public void updateLibrary(UpdateLibraryRequest request, StreamObserver<Library> to) {
+        Replies.send(
+                to,
+                incoming -> Masks.applied(request)
+                        .then(changed -> places.changeLibrary(incoming.call(""), change(changed))),
+                LibraryApi::library);
+    }
+
+    private static PlaceDetails.Change change(UpdateLibraryRequest request) {
+        return new PlaceDetails.Change(
+                Optional.of(request.getName()).filter(any -> request.hasName()),
+                Optional.empty(),
+                Optional.of(request.getContact()).filter(any -> request.hasContact()),
+                Optional.empty(),
+                NamedFieldCodec.read(LibraryDetail.shown(), request),
+                Collections.emptySortedMap());
+    }
+
+    private static Library library(PlaceDetails details) {
+        var message = Library.newBuilder().setName(details.name()).setContact(details.contact());
+        var shown = new TreeMap<>(details.library());
+        shown.keySet().retainAll(List.of(LibraryDetail.shown()));
+        NamedFieldCodec.write(shown, message);
+        return message.build();
+    }
+}

@@ -1,0 +1,149 @@
+package dlsms.feature.settings;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.Scope;
+import dlsms.service.Result;
+import dlsms.service.grpc.Convert;
+import dlsms.service.grpc.Replies;
+import dlsms.wire.v1.FindHolidaysRequest;
+import dlsms.wire.v1.FindHolidaysResponse;
+import dlsms.wire.v1.ImportHolidaysRequest;
+import dlsms.wire.v1.ListOpenDaysRequest;
+import dlsms.wire.v1.ListOpenDaysResponse;
+import dlsms.wire.v1.ListOpeningHoursRequest;
+import dlsms.wire.v1.ListOpeningHoursResponse;
+import dlsms.wire.v1.OpenDay;
+import dlsms.wire.v1.OpenPeriod;
+import dlsms.wire.v1.OpeningHours;
+import dlsms.wire.v1.OpeningHoursServiceGrpc.OpeningHoursServiceImplBase;
+import dlsms.wire.v1.SetSpecialDaysRequest;
+import io.grpc.stub.StreamObserver;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** dlsms.v1.OpeningHoursService. */
+public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
+
+    private static final int DAYS_USUAL = 7;
+    private static final int DAYS_MAX = 62;
+
+    private final OpeningSettings settings;
+
+    public OpeningHoursApi(OpeningSettings settings) {
+        this.settings = settings;
+    }
+
+    @Override
+    public void listOpeningHours(ListOpeningHoursRequest request, StreamObserver<ListOpeningHoursResponse> to) {
+        Replies.send(
+                to,
+                incoming -> settings.all(incoming.read()),
+                all -> ListOpeningHoursResponse.newBuilder()
+                        .addAllOpeningHours(
+                                all.stream().map(HoursMessages::message).toList())
+                        .build());
+    }
+
+    @Override
+    public void listOpenDays(ListOpenDaysRequest request, StreamObserver<ListOpenDaysResponse> to) {
+        int days = request.getDayCount() == 0 ? DAYS_USUAL : request.getDayCount();
+        Replies.send(
+                to,
+                incoming -> days < 1 || days > DAYS_MAX
+                        ? HoursMessages.later(Convert.badValue("day_count", "day_count is 1 to " + DAYS_MAX))
+                        : settings.at(incoming.read(), request.getBranch(), request.getArea())
+                                .thenApply(result -> result.flatMap(here -> first(request.getFromDate(), here)
+                                        .map(first -> days(here.calendar(), first, days)))),
+                response -> response);
+    }
+
+    private static Result<LocalDate> first(String date, OpeningSettings.Here here) {
+        return date.isEmpty() ? Result.ok(here.today()) : HoursMessages.date("from_date", date);
+    }
+
+    private static ListOpenDaysResponse days(Calendar calendar, LocalDate first, int count) {
+        return ListOpenDaysResponse.newBuilder()
+                .setTimeZone(calendar.zone().zone())
+                .addAllDays(Stream.iterate(first, day -> day.plusDays(1))
+                        .limit(count)
+                        .map(day -> day(calendar, day))
+                        .toList())
+                .build();
+    }
+
+    private static OpenDay day(Calendar calendar, LocalDate day) {
+        ZoneOffsets zone = calendar.zone();
+        List<OpenSpan> open = calendar.open(day);
+        return OpenDay.newBuilder()
+                .setDate(day.toString())
+                .setStartTime(Convert.timestamp(calendar.begin(day)))
+                .setEndTime(Convert.timestamp(calendar.begin(day.plusDays(1))))
+                .addAllOpenPeriods(open.stream()
+                        .map(span -> OpenPeriod.newBuilder()
+                                .setStartTime(Convert.timestamp(span.begin(day, zone)))
+                                .setEndTime(Convert.timestamp(span.end(day, zone)))
+                                .build())
+                        .toList())
+                .setReason(calendar.special(day)
+                        .map(dlsms.core.hours.SpecialDay::reason)
+                        .orElse(""))
+                .build();
+    }
+
+    @Override
+    public void setOpeningHours(OpeningHours request, StreamObserver<OpeningHours> to) {
+        var scope = new Scope(request.getBranch(), request.getArea());
+        Replies.send(
+                to,
+                incoming -> HoursMessages.week(request)
+                        .then(week -> HoursMessages.special(request.getSpecialDaysList())
+                                .then(special -> settings.set(
+                                        incoming.call("").because(request.getReason()),
+                                        scope,
+                                        new OpeningSettings.Usual(request.getTimeZone(), week),
+                                        special,
+                                        request.getCancelReservations()))),
+                HoursMessages::message);
+    }
+
+    @Override
+    public void importHolidays(ImportHolidaysRequest request, StreamObserver<OpeningHours> to) {
+        var scope = new Scope(request.getBranch(), request.getArea());
+        Replies.send(
+                to,
+                incoming -> HoursMessages.dates("dates", request.getDatesList())
+                        .then(dates -> settings.holidays()
+                                .close(
+                                        incoming.call(""),
+                                        scope,
+                                        request.getFile().toByteArray(),
+                                        dates,
+                                        request.getCancelReservations())),
+                HoursMessages::message);
+    }
+
+    @Override
+    public void findHolidays(FindHolidaysRequest request, StreamObserver<FindHolidaysResponse> to) {
+        var scope = new Scope(request.getBranch(), request.getArea());
+        Replies.send(
+                to,
+                incoming -> settings.holidays()
+                        .find(incoming.read(), scope, request.getFile().toByteArray()),
+                HoursMessages::message);
+    }
+
+    @Override
+    public void setSpecialDays(SetSpecialDaysRequest request, StreamObserver<OpeningHours> to) {
+        var scope = new Scope(request.getBranch(), request.getArea());
+        Replies.send(
+                to,
+                incoming -> HoursMessages.special(request.getSpecialDaysList())
+                        .then(special -> HoursMessages.dates("usual_dates", request.getUsualDatesList())
+                                .then(usual -> settings.setSpecial(
+                                        incoming.call(""), scope, special, usual, request.getCancelReservations()))),
+                HoursMessages::message);
+    }
+}

@@ -1,0 +1,133 @@
+package dlsms.feature.settings;
+
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.TextRule;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+
+/** When places are open. Any thread. */
+public final class OpeningSettings {
+
+    private static final int SPANS_MAX = 12;
+
+    private final Gateway gateway;
+
+    public OpeningSettings(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** Closes places on the holidays of a calendar file. */
+    public Holidays holidays() {
+        return new Holidays(gateway, this);
+    }
+
+    /** Everything that is set, place by place. */
+    public CompletableFuture<Result<List<OpeningHours>>> all(Call call) {
+        return gateway.read(call, state -> List.copyOf(state.calendars().all()));
+    }
+
+    /** The calendar of a place, and which day it is there. */
+    public record Here(Calendar calendar, LocalDate today) {}
+
+    /** What counts there, wherever it was set. @param area empty: what counts in the whole branch */
+    public CompletableFuture<Result<Here>> at(Call call, String branch, String area) {
+        return gateway.read(
+                        call,
+                        state -> state.places()
+                                .find(new Scope(branch, area))
+                                .map(state.calendars()::at)
+                                .map(calendar -> new Here(calendar, calendar.day(gateway.now()))))
+                .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
+    }
+
+    /** @param zone empty: as in the wider place */
+    public record Usual(String zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
+
+    /**
+     * Sets zone and week of a place at once.
+     *
+     * @param cancelReservations that fall into closed times by it; else it is refused where there are any
+     */
+    public CompletableFuture<Result<OpeningHours>> set(
+            Call call, Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special, boolean cancelReservations) {
+        Optional<ZoneOffsets> table = TimeZones.table(usual.zone(), gateway.now());
+        return Inputs.check(
+                        unknownZone(usual.zone(), table),
+                        tooMany("week", usual.week().values()))
+                .then(fine -> set(
+                        call,
+                        new SeatCommand.SetOpeningHours(
+                                scope,
+                                Optional.of(new SeatCommand.UsualHours(table, usual.week())),
+                                special,
+                                new TreeSet<>(),
+                                cancelReservations)));
+    }
+
+    private static Optional<Failure> unknownZone(String zone, Optional<ZoneOffsets> found) {
+        return found.isPresent() || zone.isBlank()
+                ? Optional.empty()
+                : Optional.of(Inputs.bad("time_zone", "'" + zone + "' is no time zone, such as Europe/Berlin"));
+    }
+
+    /**
+     * Days that are not like others of their weekday. Those that were set before stay.
+     *
+     * @param usualAgain these days are like others again
+     * @param cancelReservations that fall into closed times by it; else it is refused where there are any
+     */
+    public CompletableFuture<Result<OpeningHours>> setSpecial(
+            Call call,
+            Scope scope,
+            SortedMap<LocalDate, SpecialDay> special,
+            SortedSet<LocalDate> usualAgain,
+            boolean cancelReservations) {
+        String reasons = special.values().stream()
+                .map(SpecialDay::reason)
+                .filter(reason -> !reason.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return set(
+                call.because(TextRule.REASON.problem(reasons).isEmpty() ? reasons : ""),
+                new SeatCommand.SetOpeningHours(scope, Optional.empty(), special, usualAgain, cancelReservations));
+    }
+
+    private CompletableFuture<Result<OpeningHours>> set(Call call, SeatCommand.SetOpeningHours command) {
+        var special = new TreeMap<>(command.special());
+        return Inputs.check(
+                        Inputs.place(command.scope()),
+                        tooMany(
+                                "special_days",
+                                special.values().stream().map(SpecialDay::open).toList()),
+                        special.values().stream()
+                                .flatMap(day -> Inputs.text(TextRule.REASON, day.reason()).stream())
+                                .findFirst())
+                .then(fine -> gateway.change(call, command, OpeningHours.class));
+    }
+
+    private static Optional<Failure> tooMany(String field, java.util.Collection<List<OpenSpan>> days) {
+        return days.stream().anyMatch(open -> open.size() > SPANS_MAX)
+                ? Optional.of(Inputs.bad(field, "a day has at most " + SPANS_MAX + " times of opening"))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,108 @@
+package dlsms.feature.settings;
+
+import dlsms.core.seat.LibraryDetail;
+import dlsms.core.seat.LocalName;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlanShape;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.TextRule;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** What staff say of the library, its branches and areas. Any thread. */
+public final class Places {
+
+    private final Gateway gateway;
+
+    public Places(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** By place; those that are absent have nothing but their ids. */
+    public CompletableFuture<Result<Map<Scope, PlaceDetails>>> all(Call call) {
+        return gateway.read(call, state -> state.places().details().all())
+                .thenApply(result -> result.map(
+                        all -> all.stream().collect(Collectors.toMap(PlaceDetails::scope, Function.identity()))));
+    }
+
+    private static Optional<Failure> wrong(List<PlanShape> plan) {
+        if (plan.size() > PlanShape.SHAPES_MAX) {
+            return Optional.of(new Failure.Invalid(
+                    Failure.Flaw.BAD_VALUE,
+                    "plan",
+                    "a plan has at most " + PlanShape.SHAPES_MAX + " shapes",
+                    OptionalLong.of(PlanShape.SHAPES_MAX)));
+        }
+        return plan.stream()
+                .filter(shape -> !shape.isOnPlan())
+                .findFirst()
+                .map(shape -> (Failure) Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE, "plan", "the shape " + shape + " does not lie on the plan"))
+                .or(() -> plan.stream()
+                        .flatMap(shape -> Inputs.text(TextRule.LABEL, shape.text()).stream())
+                        .findFirst());
+    }
+
+    /** Returns the details of the whole library. */
+    public CompletableFuture<Result<PlaceDetails>> library(Call call) {
+        return gateway.read(
+                call, state -> state.places().details().get(Scope.ALL).orElse(PlaceDetails.none(0, Scope.ALL)));
+    }
+
+    public CompletableFuture<Result<PlaceDetails>> changeLibrary(Call call, PlaceDetails.Change change) {
+        return Inputs.check(
+                        change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
+                        change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
+                        wrong(change.library()))
+                .then(fine -> gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
+    }
+
+    private static Optional<Failure> wrong(Map<LibraryDetail, String> library) {
+        return library.entrySet().stream()
+                .flatMap(each -> each.getKey().problem(each.getValue()).stream().map(text -> (Failure)
+                        Failure.Invalid.of(Failure.Flaw.BAD_VALUE, each.getKey().field(), text)))
+                .findFirst();
+    }
+
+    private static Optional<Failure> wrongName(Map<LocalName, String> names) {
+        return names.entrySet().stream()
+                .flatMap(each -> Inputs.text(TextRule.BRANCH, each.getValue()).stream()
+                        .map(failure -> about(each.getKey(), failure)))
+                .findFirst();
+    }
+
+    /** The rule for names knows only the field {@code branch}, but the caller must learn which name is wrong. */
+    private static Failure about(LocalName name, Failure failure) {
+        return failure instanceof Failure.Invalid(Failure.Flaw flaw, String field, String text, OptionalLong max)
+                ? new Failure.Invalid(flaw, name.field(), text.replace(field, name.field()), max)
+                : failure;
+    }
+
+    /** Changes what is said of a branch or an area. */
+    public CompletableFuture<Result<PlaceDetails>> change(Call call, Scope scope, PlaceDetails.Change change) {
+        if (scope.branch().isEmpty()) {
+            return CompletableFuture.completedFuture(
+                    Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected())));
+        }
+        return Inputs.check(
+                        Inputs.place(scope),
+                        change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
+                        wrongName(change.localNames()),
+                        change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
+                        change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
+                        change.plan().flatMap(Places::wrong))
+                .then(fine -> gateway.change(call, new SeatCommand.ChangePlace(scope, change), PlaceDetails.class));
+    }
+}

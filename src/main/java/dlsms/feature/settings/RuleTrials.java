@@ -1,0 +1,196 @@
+package dlsms.feature.settings;
+
+import dlsms.core.rules.RuleTrial;
+import dlsms.core.rules.SeatRules;
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.Profile;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.state.Timetable;
+import dlsms.core.seat.value.Level;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Inputs;
+import dlsms.service.PastReservations;
+import dlsms.service.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+
+/** What rules for booking would have changed in the past weeks. Any thread. */
+public final class RuleTrials {
+
+    /** Looked back so far at most. */
+    public static final int DAYS_MAX = 100;
+
+    /** Where the caller doesn't say how far to look back. */
+    private static final int DAYS_USUAL = 28;
+
+    /** The number of the newest reservations that are tried. */
+    static final int TRIED_MAX = 100_000;
+
+    private static final int PROPOSALS_MAX = 101;
+
+    private final Gateway gateway;
+
+    public RuleTrials(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /**
+     * What came of it. Reservations that were cancelled are in no number.
+     *
+     * @param since no older ones were looked at
+     * @param minutes of all {@code reservations}
+     * @param freed minutes of those that would have been refused
+     * @param reasons how often each
+     */
+    public record Trial(
+            Instant since, int reservations, long minutes, long freed, SortedMap<Refusal, Integer> reasons) {
+
+        public int refused() {
+            return reasons.values().stream().mapToInt(Integer::intValue).sum();
+        }
+    }
+
+    /** @param proposals are tried together @param days looked back; 0: four weeks */
+    public CompletableFuture<Result<Trial>> run(Call call, List<SeatCommand.SetBookingRules> proposals, int days) {
+        return Result.each(proposals, BookingSettings::checked)
+                .flatMap(checked ->
+                        Inputs.check(tooMany(checked), outOfRange(days)).map(fine -> checked))
+                .then(checked -> gateway.read(call, Moment::of)
+                        .thenCompose(result -> result.then(moment -> gateway.aside(() -> run(moment, checked, days)))));
+    }
+
+    private static Optional<Failure> tooMany(List<SeatCommand.SetBookingRules> proposals) {
+        return proposals.size() <= PROPOSALS_MAX
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE,
+                        "more_booking_rules",
+                        "rules of at most " + PROPOSALS_MAX + " places can be tried together"));
+    }
+
+    private static Optional<Failure> outOfRange(int days) {
+        return days >= 0 && days <= DAYS_MAX
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(
+                        Failure.Flaw.BAD_VALUE, "day_count", "day_count is 1 to " + DAYS_MAX + ", or 0 for 28"));
+    }
+
+    /** The input of a trial from the state. @param places rules, hours @param last the newest reservation's number */
+    private record Moment(List<User> users, Timetable seats, List<PlaceRecord> places, Level level, int last) {
+
+        static Moment of(SeatState state) {
+            return new Moment(
+                    List.copyOf(state.users()),
+                    state.timetable(),
+                    Stream.<PlaceRecord>concat(state.rules().all().stream(), state.calendars().all().stream())
+                            .toList(),
+                    state.level(),
+                    state.lastIds().reservation());
+        }
+    }
+
+    private Result<Trial> run(Moment moment, List<SeatCommand.SetBookingRules> proposals, int days) {
+        var state = new SeatState(gateway.machine().policy());
+        state.restore(moment.level());
+        moment.seats().seats().forEach(seat -> state.restore(seat.seat()));
+        moment.places().forEach(state::restore);
+        moment.users().forEach(user -> state.restore(fresh(user)));
+        var rules = new SeatRules(gateway.machine().policy());
+        List<Scope> scopes = new ArrayList<>();
+        for (SeatCommand.SetBookingRules proposal : proposals) {
+            var decision = rules.decide(state, Actor.SYSTEM, gateway.now(), proposal);
+            if (decision.outcome() instanceof Outcome.Rejected rejected) {
+                return Result.failed(new Failure.Rejected(rejected));
+            }
+            decision.events().forEach(state::apply);
+            scopes.add(state.places().find(proposal.scope()).orElseThrow());
+        }
+        Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_USUAL : days));
+        return Result.ok(run(state, scopes, made(moment, since), since));
+    }
+
+    /** As if they had never reserved anything. */
+    private static User fresh(User user) {
+        String group = user.standing().group();
+        var standing = new AccountStanding(
+                Profile.of(field -> field == ProfileField.GROUP ? group : ""),
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                AccountHistory.NONE,
+                List.of(),
+                List.of());
+        return new User(user.id(), user.studentId(), "", "", user.role(), user.created(), standing);
+    }
+
+    /** In the order in which they were made. */
+    private List<Reservation> made(Moment moment, Instant since) {
+        var found = new TreeMap<Integer, Reservation>();
+        moment.seats().seats().stream()
+                .flatMap(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).stream())
+                .filter(each -> !each.created().isBefore(since))
+                .forEach(each -> found.put(each.number(), each));
+        PastReservations.show(gateway.machine(), moment.last(), TRIED_MAX, piece -> {
+            piece.stream()
+                    .filter(each -> each.status() != Reservation.Status.CANCELLED)
+                    .filter(each -> !each.created().isBefore(since))
+                    .forEach(each -> found.putIfAbsent(each.number(), each));
+            return piece.stream().anyMatch(each -> each.endsSearchSince(since));
+        });
+        return found.values().stream()
+                .sorted(Comparator.comparing(Reservation::created))
+                .toList();
+    }
+
+    private static Trial run(SeatState state, List<Scope> scopes, List<Reservation> made, Instant since) {
+        var trial = new RuleTrial(state);
+        var reasons = new TreeMap<Refusal, Integer>();
+        int number = 0;
+        long minutes = 0;
+        long freed = 0;
+        for (Reservation each : made) {
+            Optional<Outcome.Rejected> refused = trial.refused(each);
+            if (scopes.stream().anyMatch(scope -> isMeant(state, scope, each))) {
+                number += 1;
+                minutes += each.slot().length().toMinutes();
+                if (refused.isPresent()) {
+                    freed += each.slot().length().toMinutes();
+                    reasons.merge(refused.get().refusal(), 1, Integer::sum);
+                }
+            }
+        }
+        return new Trial(since, number, minutes, freed, reasons);
+    }
+
+    /** Whether it is one for which the proposed rules would count. */
+    private static boolean isMeant(SeatState state, Scope scope, Reservation reservation) {
+        Optional<Seat> seat = state.seat(reservation.seat());
+        String group = User.groupOf(state.user(reservation.user()));
+        return seat.filter(scope::has).isPresent()
+                && (scope.group().isEmpty() || scope.group().equals(group));
+    }
+}

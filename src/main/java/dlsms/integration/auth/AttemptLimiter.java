@@ -1,0 +1,242 @@
+package dlsms.integration.auth;
+
+import dlsms.core.seat.value.TypedText;
+import dlsms.net.gate.CallerAddress;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+
+/**
+ * Slows down guessing of passwords and mass registration. Only failures count, so a whole campus may log in from one
+ * address. If an account was used from an address before, attempts of others can't block its owner there: each of the
+ * owner's passwords is checked, but after many wrong ones the answer is delayed. Thread-safe.
+ */
+public final class AttemptLimiter {
+
+    /** Longer than any student id. Longer ids belong to nobody and share one key. */
+    private static final int STUDENT_ID_CHARS_MAX = 64;
+
+    /** The accounts and addresses remembered in each table, which take a few megabytes. */
+    private static final int KEYS_MAX = 50_000;
+
+    /** The delay of the answer to a wrong password that isn't refused although there were many. */
+    public static final Duration LATE = Duration.ofSeconds(2);
+
+    private static final long BUSY_RETRY_MILLIS = 500;
+
+    private final RateLimiter<CallerAddress> failuresOfAddress;
+    private final RateLimiter<Pair> failuresOfPair;
+    private final RateLimiter<String> failuresOfAccount;
+    private final RateLimiter<CallerAddress> registrations;
+    private final RateLimiter.RecentKeys<Pair, Boolean> used = new RateLimiter.RecentKeys<>(KEYS_MAX);
+    private final Map<Object, Integer> underWay = new ConcurrentHashMap<>();
+    private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
+
+    /** The limits, by their names in docs/api.md. */
+    public enum Limit {
+        /** Wrong passwords for one account from one address. */
+        LOGIN_FAILURES("loginFailuresMax", 10, Duration.ofSeconds(30)),
+        /** Wrong passwords from one address. */
+        LOGIN_FAILURES_PER_ADDRESS("loginFailuresPerAddressMax", 100, Duration.ofSeconds(3)),
+        /** Wrong passwords for one account. */
+        LOGIN_FAILURES_PER_ACCOUNT("loginFailuresPerAccountMax", 100, Duration.ofSeconds(10)),
+        /** New accounts from one address. */
+        REGISTRATIONS_PER_ADDRESS("registrationsPerAddressMax", 200, Duration.ofSeconds(30)),
+        /**
+         * Passwords from one address that are being checked at the same time. An account that was used there has a
+         * separate count.
+         */
+        PASSWORDS_PER_ADDRESS("passwordsPerAddressMax", 12, Duration.ZERO);
+
+        private final String text;
+        private final int atOnce;
+        private final Duration each;
+
+        Limit(String text, int atOnce, Duration each) {
+            this.text = text;
+            this.atOnce = atOnce;
+            this.each = each;
+        }
+
+        public String text() {
+            return text;
+        }
+
+        public int atOnce() {
+            return atOnce;
+        }
+
+        /** The interval after which another attempt is allowed. */
+        public Duration each() {
+            return each;
+        }
+    }
+
+    private record Pair(String studentId, CallerAddress address) {
+
+        /** Uses the same key for all ways to write an id. */
+        static Pair of(String studentId, CallerAddress address) {
+            return new Pair(studentId.length() > STUDENT_ID_CHARS_MAX ? "" : TypedText.key(studentId), address);
+        }
+    }
+
+    /** @param nanoClock a clock like {@link System#nanoTime} */
+    public AttemptLimiter(LongSupplier nanoClock) {
+        failuresOfAddress = budget(nanoClock, Limit.LOGIN_FAILURES_PER_ADDRESS);
+        failuresOfPair = budget(nanoClock, Limit.LOGIN_FAILURES);
+        failuresOfAccount = budget(nanoClock, Limit.LOGIN_FAILURES_PER_ACCOUNT);
+        registrations = budget(nanoClock, Limit.REGISTRATIONS_PER_ADDRESS);
+        for (Limit limit : Limit.values()) {
+            refused.put(limit, new LongAdder());
+        }
+    }
+
+    private static <K> RateLimiter<K> budget(LongSupplier nanoClock, Limit limit) {
+        return new RateLimiter<>(nanoClock, limit.atOnce(), limit.each(), KEYS_MAX);
+    }
+
+    /** The decision whether an attempt is allowed. */
+    public sealed interface Begun {}
+
+    /** @param retryMillis delay after which it may be tried again */
+    public record Refused(Limit limit, long retryMillis) implements Begun {}
+
+    /** An allowed attempt. Must be closed when it has ended. */
+    public final class Try implements Begun, AutoCloseable {
+
+        private final Pair pair;
+        private final boolean isKnown;
+        private final boolean isFirst;
+        private volatile boolean isLookedAt;
+
+        private Try(Pair pair, boolean isKnown) {
+            this.pair = pair;
+            this.isKnown = isKnown;
+            this.isFirst = isKnown && failuresOfPair.waitMillis(pair) == 0;
+        }
+
+        /** Whether it has priority, because the account was used from there before and has few failures. */
+        public boolean isFirst() {
+            return isFirst;
+        }
+
+        /**
+         * Records that the expensive check begins.
+         *
+         * @return true
+         */
+        public boolean look() {
+            isLookedAt = true;
+            return true;
+        }
+
+        /** Whether the expensive check has begun. */
+        public boolean isLookedAt() {
+            return isLookedAt;
+        }
+
+        public void succeeded() {
+            uses(pair.studentId(), pair.address());
+        }
+
+        /**
+         * Records a failure, unless the password was never checked. Returns whether the answer must be delayed by
+         * {@link #LATE}.
+         */
+        public boolean failed() {
+            if (!isLookedAt) {
+                return false;
+            }
+            boolean many = failuresOfPair.waitMillis(pair) > 0;
+            failuresOfPair.spend(pair);
+            if (!isKnown) {
+                failuresOfAddress.spend(pair.address());
+                failuresOfAccount.spend(pair.studentId());
+            }
+            return many;
+        }
+
+        @Override
+        public void close() {
+            underWay.computeIfPresent(key(pair, isKnown), (key, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    private static Object key(Pair pair, boolean isKnown) {
+        return isKnown ? pair : pair.address();
+    }
+
+    /** Decides about an attempt to log in, before the expensive check of the password. */
+    public Begun logIn(String studentId, CallerAddress from) {
+        var pair = Pair.of(studentId, from);
+        boolean isKnown = isUsed(pair);
+        if (!isKnown) {
+            long ofPair = failuresOfPair.waitMillis(pair);
+            long ofAddress = failuresOfAddress.waitMillis(from);
+            long ofAccount = failuresOfAccount.waitMillis(pair.studentId());
+            if (ofPair > 0) {
+                return refuse(Limit.LOGIN_FAILURES, ofPair);
+            }
+            if (ofAddress > 0) {
+                return refuse(Limit.LOGIN_FAILURES_PER_ADDRESS, ofAddress);
+            }
+            if (ofAccount > 0) {
+                return refuse(Limit.LOGIN_FAILURES_PER_ACCOUNT, ofAccount);
+            }
+        }
+        return begin(pair, isKnown);
+    }
+
+    private Begun begin(Pair pair, boolean isKnown) {
+        int max = Limit.PASSWORDS_PER_ADDRESS.atOnce();
+        int now = underWay.merge(key(pair, isKnown), 1, Integer::sum);
+        var begun = new Try(pair, isKnown);
+        if (now > max) {
+            begun.close();
+            return refuse(Limit.PASSWORDS_PER_ADDRESS, BUSY_RETRY_MILLIS);
+        }
+        return begun;
+    }
+
+    /** Decides about a registration, before the password is hashed, which is as expensive. */
+    public Begun register(CallerAddress from) {
+        long millis = registrations.waitMillis(from);
+        if (millis > 0) {
+            return refuse(Limit.REGISTRATIONS_PER_ADDRESS, millis);
+        }
+        Begun begun = begin(new Pair("", from), false);
+        if (begun instanceof Try) {
+            registrations.spend(from);
+        }
+        return begun;
+    }
+
+    private Refused refuse(Limit limit, long retryMillis) {
+        refused.get(limit).increment();
+        return new Refused(limit, retryMillis);
+    }
+
+    /**
+     * Records that a logged-in user called from this address. The log-in may have been at another node, or a day ago.
+     */
+    public void uses(String studentId, CallerAddress from) {
+        var pair = Pair.of(studentId, from);
+        synchronized (used) {
+            used.put(pair, true);
+        }
+    }
+
+    private boolean isUsed(Pair pair) {
+        synchronized (used) {
+            return used.get(pair) != null;
+        }
+    }
+
+    /** The number of refusals because of this limit since the start. */
+    public long refused(Limit limit) {
+        return refused.get(limit).sum();
+    }
+}

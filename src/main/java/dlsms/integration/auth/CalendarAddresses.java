@@ -1,0 +1,51 @@
+package dlsms.integration.auth;
+
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.UserId;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Secret names for users' calendars. A user gets a new name after signing out everywhere or setting a new password. So
+ * whoever knows the old name learns nothing more.
+ */
+public final class CalendarAddresses {
+
+    private static final int KEY_BYTES = 16;
+    private static final Pattern ADDRESS = Pattern.compile("([1-9][0-9]{0,9})-[0-9a-f]{32}\\.ics");
+
+    private final byte[] secret;
+
+    /** @param secret the cluster's secret */
+    public CalendarAddresses(byte[] secret) {
+        this.secret = secret.clone();
+    }
+
+    /** The name of the user's calendar. */
+    public String of(User user) {
+        long since = user.standing().signedOut().map(Micros::of).orElse(0L);
+        byte[] key = Hmac.of(secret, "calendar\n" + user.number() + "\n" + since);
+        return user.number() + "-" + HexFormat.of().formatHex(key, 0, KEY_BYTES) + ".ics";
+    }
+
+    /** Returns the user whose calendar this may be; {@link #isOf} verifies it. */
+    public static Optional<UserId> user(String address) {
+        Matcher parts = ADDRESS.matcher(address);
+        return parts.matches()
+                ? Optional.of(Long.parseLong(parts.group(1)))
+                        .filter(number -> number <= Integer.MAX_VALUE)
+                        .map(number -> new UserId(number.intValue()))
+                : Optional.empty();
+    }
+
+    /** Whether this is the name of the user's calendar. Takes the same time for a wrong name. */
+    public boolean isOf(User user, String address) {
+        return MessageDigest.isEqual(
+                of(user).getBytes(StandardCharsets.US_ASCII), address.getBytes(StandardCharsets.US_ASCII));
+    }
+}

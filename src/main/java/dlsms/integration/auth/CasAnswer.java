@@ -1,0 +1,106 @@
+package dlsms.integration.auth;
+
+import dlsms.integration.auth.UniversityAccounts.Refused;
+import java.io.ByteArrayInputStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+
+/**
+ * Reads the answer of a CAS server to a ticket (CAS protocol 3, appendix A). Attributes are elements with a name of
+ * their own, or {@code attribute} elements with a name and a value, as older servers send them.
+ */
+final class CasAnswer {
+
+    /** The person's name at the CAS server. No attribute can replace it. */
+    static final String USER = "user";
+
+    private static final String SUCCESS = "serviceResponse/authenticationSuccess";
+    private static final String FAILURE = "serviceResponse/authenticationFailure";
+
+    /** Marks a name that stands in an {@code attribute} element. No element's own name begins with it. */
+    private static final String NAMED = "@";
+
+    /** Names of the open elements, the outermost first. */
+    private final Deque<String> open = new ArrayDeque<>();
+
+    private final StringBuilder text = new StringBuilder();
+    private final List<String> users = new ArrayList<>();
+    private final Map<String, List<String>> attributes = new TreeMap<>();
+    private String code = "";
+
+    private CasAnswer() {}
+
+    /**
+     * Returns the values of the person's attributes, among them {@link #USER}.
+     *
+     * @throws Refused if the server doesn't confirm the ticket, or this is no answer of a CAS server
+     */
+    static Map<String, Object> attributes(byte[] xml) throws Refused {
+        XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        var answer = new CasAnswer();
+        try {
+            XMLStreamReader reader = factory.createXMLStreamReader(new ByteArrayInputStream(xml));
+            while (reader.hasNext()) {
+                answer.take(reader, reader.next());
+            }
+        } catch (XMLStreamException e) {
+            throw new Refused("the answer of --cas is no XML: " + e.getMessage());
+        }
+        return answer.told();
+    }
+
+    private void take(XMLStreamReader reader, int event) throws Refused {
+        switch (event) {
+            case XMLStreamConstants.DTD -> throw new Refused("the answer of --cas has a DTD");
+            case XMLStreamConstants.START_ELEMENT -> begin(reader);
+            case XMLStreamConstants.CHARACTERS, XMLStreamConstants.CDATA -> text.append(reader.getText());
+            case XMLStreamConstants.END_ELEMENT ->
+                end(open.removeLast(), text.toString().strip());
+            default -> {} // comments and white space
+        }
+    }
+
+    private void begin(XMLStreamReader reader) {
+        Optional<String> name = Optional.ofNullable(reader.getAttributeValue(null, "name"));
+        open.addLast(name.map(NAMED::concat).orElse(reader.getLocalName()));
+        text.setLength(0);
+        Optional.ofNullable(reader.getAttributeValue(null, "value")).ifPresent(text::append);
+        code = Optional.ofNullable(reader.getAttributeValue(null, "code")).orElse(code);
+    }
+
+    private void end(String name, String value) throws Refused {
+        text.setLength(0);
+        String parent = String.join("/", open);
+        if ((parent + "/" + name).equals(FAILURE)) {
+            throw new Refused("--cas says " + code + ": " + value);
+        }
+        if (parent.equals(SUCCESS) && name.equals(USER)) {
+            users.add(value);
+        } else if (parent.equals(SUCCESS + "/attributes") || parent.equals(SUCCESS) && name.startsWith(NAMED)) {
+            attributes
+                    .computeIfAbsent(name.replaceFirst("^" + NAMED, ""), none -> new ArrayList<>())
+                    .add(value);
+        }
+    }
+
+    private Map<String, Object> told() throws Refused {
+        // Two names mean that a server copied somebody's text into its answer without escaping it.
+        if (users.size() != 1 || users.getFirst().isEmpty()) {
+            throw new Refused("the answer of --cas names " + users.size() + " people. Is it a CAS server's address?");
+        }
+        Map<String, Object> told = new TreeMap<>(attributes);
+        told.put(USER, users);
+        return told;
+    }
+}

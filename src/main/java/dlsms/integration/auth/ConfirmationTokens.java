@@ -1,0 +1,121 @@
+package dlsms.integration.auth;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.MACVerifier;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Role;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Statements of a node that a sign-in service of the university has confirmed a person. CreateSession accepts them
+ * where it accepts an ID token, so all ways of signing in share one path to a session. They are signed with keys made
+ * from the token secrets: every node can read them, and they are no tokens for calls. Thread-safe.
+ */
+public final class ConfirmationTokens {
+
+    /** The node calls CreateSession at once, so this only covers a slow cluster. */
+    static final Duration LIFETIME = Duration.ofSeconds(60);
+
+    /** For people who must type the password of an account before it is linked to them. */
+    public static final Duration TYPING = Duration.ofMinutes(10);
+
+    private static final String PURPOSE = "confirmation of a person by the university";
+    private static final String ISSUER = "identity_issuer";
+    private static final String SUBJECT = "identity_subject";
+    private static final String STUDENT_ID = "student_id";
+    private static final String NAME = "name";
+    private static final String GROUP = "group";
+    private static final String ROLE = "role";
+    private static final String EMAIL = "email";
+
+    private final Supplier<List<byte[]>> secrets;
+    private final InstantSource clock;
+
+    /** @param secrets the token secrets: the first one signs, all verify */
+    ConfirmationTokens(Supplier<List<byte[]>> secrets, InstantSource clock) {
+        this.secrets = secrets;
+        this.clock = clock;
+    }
+
+    /** Empty if there is no secret yet. */
+    public Optional<String> issue(Person person) {
+        return issue(person, LIFETIME);
+    }
+
+    /** @param lifetime after which the statement is no longer accepted */
+    public Optional<String> issue(Person person, Duration lifetime) {
+        var claims = new JWTClaimsSet.Builder()
+                .claim(STUDENT_ID, person.studentId())
+                .claim(NAME, person.name())
+                .expirationTime(Date.from(clock.instant().plus(lifetime)));
+        person.identity()
+                .ifPresent(identity -> claims.claim(ISSUER, identity.issuer()).claim(SUBJECT, identity.subject()));
+        person.group().ifPresent(group -> claims.claim(GROUP, group));
+        person.role().ifPresent(role -> claims.claim(ROLE, role.name()));
+        person.email().ifPresent(email -> claims.claim(EMAIL, email));
+        return secrets.get().stream().findFirst().map(secret -> signed(claims.build(), secret));
+    }
+
+    private static String signed(JWTClaimsSet claims, byte[] secret) {
+        var token = new SignedJWT(new JWSHeader(JWSAlgorithm.HS256), claims);
+        try {
+            token.sign(new MACSigner(key(secret)));
+        } catch (JOSEException e) {
+            throw new IllegalStateException("HS256 is in every JDK", e);
+        }
+        return token.serialize();
+    }
+
+    private static byte[] key(byte[] secret) {
+        return Hmac.of(secret, PURPOSE);
+    }
+
+    /** Returns the confirmed person. Empty if the text is something else, such as an ID token, or has expired. */
+    public Optional<Person> read(String text) {
+        try {
+            var token = SignedJWT.parse(text);
+            if (!JWSAlgorithm.HS256.equals(token.getHeader().getAlgorithm()) || !isOurs(token)) {
+                return Optional.empty();
+            }
+            JWTClaimsSet claims = token.getJWTClaimsSet();
+            return clock.instant().isBefore(claims.getExpirationTime().toInstant())
+                    ? Optional.of(person(claims))
+                    : Optional.empty();
+        } catch (ParseException | JOSEException e) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean isOurs(SignedJWT token) throws JOSEException {
+        for (byte[] secret : secrets.get()) {
+            if (token.verify(new MACVerifier(key(secret)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Person person(JWTClaimsSet claims) throws ParseException {
+        String issuer = claims.getStringClaim(ISSUER);
+        return new Person(
+                issuer == null
+                        ? Optional.empty()
+                        : Optional.of(new ExternalIdentity(issuer, claims.getStringClaim(SUBJECT))),
+                claims.getStringClaim(STUDENT_ID),
+                claims.getStringClaim(NAME),
+                Optional.ofNullable(claims.getStringClaim(GROUP)),
+                Optional.ofNullable(claims.getStringClaim(ROLE)).map(Role::valueOf),
+                Optional.ofNullable(claims.getStringClaim(EMAIL)));
+    }
+}

@@ -1,0 +1,68 @@
+package dlsms.integration.auth;
+
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Writes and reads the keys of screens and gates. They are no tokens, so no other method accepts them. All keys of a
+ * device end when its account is signed out everywhere. Thread-safe.
+ */
+public final class DeviceKeys {
+
+    private static final int PARTS = 5;
+
+    private final SignedTexts texts;
+
+    public DeviceKeys(Supplier<byte[]> secret) {
+        this.texts = new SignedTexts(secret, "device key");
+    }
+
+    /** The names stand in the API. */
+    public enum Kind {
+        SCREEN,
+        GATE
+    }
+
+    /** The content of a key. */
+    public record Device(Kind kind, User account, Scope place, Instant until) {}
+
+    public String write(Device device) {
+        return texts.write(
+                List.of(
+                        device.kind().name(),
+                        device.account().id().toString(),
+                        Long.toString(device.until().getEpochSecond()),
+                        device.place().branch(),
+                        device.place().area()),
+                signedOut(device.account()));
+    }
+
+    private static String signedOut(User account) {
+        return account.standing().signedOut().map(Instant::toString).orElse("");
+    }
+
+    /** Empty unless it is a valid key of this kind. */
+    public Optional<Device> read(String typed, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
+        String key = typed.strip();
+        List<String> parts = SignedTexts.read(key);
+        if (parts.size() != PARTS
+                || !parts.get(0).equals(kind.name())
+                || !parts.get(1).matches("[1-9][0-9]{0,8}")) {
+            return Optional.empty();
+        }
+        return accounts.apply(new UserId(Integer.parseInt(parts.get(1))))
+                .filter(account -> texts.isSigned(key, signedOut(account)))
+                .map(account -> new Device(
+                        kind,
+                        account,
+                        new Scope(parts.get(3), parts.get(4)),
+                        Instant.ofEpochSecond(Long.parseLong(parts.get(2)))))
+                .filter(device -> now.isBefore(device.until()));
+    }
+}

@@ -1,0 +1,33 @@
+package dlsms.integration.auth;
+
+import dlsms.integration.auth.UniversityAccounts.Refused;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+
+/** Runs calls that wait for a service of the university, each on a thread of its own. Thread-safe. */
+final class ServiceCalls {
+
+    /** The most people who may wait for the service at once; further ones are refused. */
+    private static final int WAITING_MAX = 64;
+
+    private final Semaphore places = new Semaphore(WAITING_MAX);
+
+    <T> CompletableFuture<T> run(Callable<T> call) {
+        var result = new CompletableFuture<T>();
+        if (!places.tryAcquire()) {
+            result.completeExceptionally(new Refused("more than " + WAITING_MAX + " people wait for it"));
+            return result;
+        }
+        Thread.ofVirtual().start(() -> {
+            try {
+                result.complete(call.call());
+            } catch (Exception | Error e) {
+                result.completeExceptionally(e);
+            } finally {
+                places.release();
+            }
+        });
+        return result;
+    }
+}

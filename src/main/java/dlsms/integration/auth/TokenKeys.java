@@ -1,0 +1,87 @@
+package dlsms.integration.auth;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSSigner;
+import com.nimbusds.jose.JWSVerifier;
+import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.crypto.MACVerifier;
+import com.nimbusds.jwt.SignedJWT;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+
+/**
+ * The current secrets and the tokens verified with them. Other secrets start with an empty cache. Thread-safe.
+ *
+ * @param keys at least one; the first one signs, all verify
+ */
+record TokenKeys(List<Key> keys, ConcurrentMap<String, TokenStatus.Valid> verified) {
+
+    private static final int PRINT_BYTES = 8;
+
+    /** No token has this text, so its signature is useless to others. */
+    private static final String PRINTED = "fingerprint of a dlsms token secret";
+
+    /**
+     * A secret.
+     *
+     * @param print identifies the secret without revealing it
+     */
+    record Key(byte[] secret, JWSSigner signer, JWSVerifier verifier, String print) {
+
+        static Key of(byte[] secret) {
+            try {
+                return new Key(secret.clone(), new MACSigner(secret), new MACVerifier(secret), printOf(secret));
+            } catch (JOSEException e) {
+                throw new IllegalArgumentException(
+                        "a token secret has at least " + Tokens.SECRET_BYTES_MIN + " bytes, not " + secret.length, e);
+            }
+        }
+
+        private static String printOf(byte[] secret) {
+            return HexFormat.of().formatHex(Hmac.of(secret, PRINTED), 0, PRINT_BYTES);
+        }
+
+        @Override
+        public String toString() {
+            return "Key(" + print + ")";
+        }
+    }
+
+    static TokenKeys of(List<byte[]> secrets) {
+        return new TokenKeys(secrets.stream().map(Key::of).toList(), new ConcurrentHashMap<>());
+    }
+
+    boolean areOf(List<byte[]> others) {
+        if (others.size() != keys.size()) {
+            return false;
+        }
+        for (int i = 0; i < keys.size(); i++) {
+            if (!Arrays.equals(keys.get(i).secret(), others.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    JWSSigner signer() {
+        return keys.getFirst().signer();
+    }
+
+    /** Whether one of the secrets signed the token. */
+    boolean haveSigned(SignedJWT token) throws JOSEException {
+        for (Key key : keys) {
+            if (token.verify(key.verifier())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public String toString() {
+        return "TokenKeys" + keys;
+    }
+}

@@ -1,0 +1,202 @@
+package dlsms.integration.auth;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.JWSHeader;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import java.text.ParseException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** Issues and checks bearer tokens: JWT with HS256, valid for a day. Thread-safe. */
+public final class Tokens {
+
+    /** How long a token is valid. */
+    public static final Duration LIFETIME = Duration.ofHours(24);
+
+    /** HS256 needs a secret at least as long as its hash. */
+    public static final int SECRET_BYTES_MIN = 32;
+
+    /** Longer texts are rejected without a check. */
+    public static final int TOKEN_CHARS_MAX = 8_192;
+
+    /** The most verified tokens in the cache, which is cleared when it is full. */
+    static final int VERIFIED_MAX = 10_000;
+
+    /** The claim that marks a user confirmed by the university. */
+    private static final String BY_UNIVERSITY = "by_university";
+
+    private static final JWSHeader HEADER = new JWSHeader(JWSAlgorithm.HS256);
+
+    private final Supplier<List<byte[]>> secrets;
+    private final InstantSource clock;
+    private final AtomicReference<Optional<TokenKeys>> keys = new AtomicReference<>(Optional.empty());
+    private final TokenKeyFingerprints prints = new TokenKeyFingerprints(this::ownPrints);
+    private final ConfirmationTokens confirmations;
+
+    /**
+     * @param secrets the first one signs, all verify; empty if there is none yet. Called each time, so secrets may
+     *     change; each has at least {@link #SECRET_BYTES_MIN} bytes
+     * @param clock wall time
+     */
+    public Tokens(Supplier<List<byte[]>> secrets, InstantSource clock) {
+        this.secrets = secrets;
+        this.clock = clock;
+        this.confirmations = new ConfirmationTokens(secrets, clock);
+    }
+
+    /** Issues a token for a user. Empty if there is no secret yet. */
+    public Optional<String> issue(User user) {
+        return issue(Actor.of(user), user.studentId());
+    }
+
+    /** Issues a token for a user whom the university has confirmed. */
+    public Optional<String> issueByUniversity(User user) {
+        return keys().map(current -> sign(current, Actor.of(user), user.studentId(), end(LIFETIME), true));
+    }
+
+    /** Issues a token for any actor, even without an account. Empty if there is no secret yet. */
+    public Optional<String> issue(Actor actor, String studentId) {
+        return keys().map(current -> sign(current, actor, studentId, end(LIFETIME), false));
+    }
+
+    /** A token with the end of its validity. */
+    public record Lasting(String text, Instant until) {}
+
+    /** Issues a token with another lifetime. Empty if there is no secret yet. */
+    public Optional<Lasting> issue(User user, Duration lifetime) {
+        Instant end = end(lifetime);
+        return keys().map(current -> new Lasting(sign(current, Actor.of(user), user.studentId(), end, false), end));
+    }
+
+    private Instant end(Duration lifetime) {
+        return clock.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS); // the precision of times in tokens
+    }
+
+    /** Checks a token. Never throws an exception, whatever the text is. */
+    public TokenStatus verify(String token) {
+        return keys().map(current -> verify(current, token)).orElseGet(TokenStatus.NoSecret::new);
+    }
+
+    /** Statements about people whom the university has confirmed, signed with the same secrets. */
+    public ConfirmationTokens confirmations() {
+        return confirmations;
+    }
+
+    /** Names for the sessions of people who came from a CAS server, signed with the same secrets. */
+    public CasSessions casSessions() {
+        return new CasSessions(secrets, clock);
+    }
+
+    /** Compares the secrets of the nodes. */
+    public TokenKeyFingerprints prints() {
+        return prints;
+    }
+
+    private List<String> ownPrints() {
+        return keys().map(current ->
+                        current.keys().stream().map(TokenKeys.Key::print).toList())
+                .orElse(List.of());
+    }
+
+    /** The number of verified tokens in the cache. */
+    int remembered() {
+        return keys.get().map(current -> current.verified().size()).orElse(0);
+    }
+
+    private Optional<TokenKeys> keys() {
+        List<byte[]> now = secrets.get();
+        Optional<TokenKeys> known = keys.get();
+        if (known.isPresent() && known.get().areOf(now)) {
+            return known;
+        }
+        Optional<TokenKeys> fresh = now.isEmpty() ? Optional.empty() : Optional.of(TokenKeys.of(now));
+        keys.set(fresh);
+        return fresh;
+    }
+
+    private String sign(TokenKeys current, Actor actor, String studentId, Instant end, boolean byUniversity) {
+        var claims = new JWTClaimsSet.Builder()
+                .claim("user_id", actor.user().value())
+                .claim("student_id", studentId)
+                .claim("name", actor.name())
+                .claim("staff", actor.staff())
+                .issueTime(Date.from(clock.instant()))
+                .expirationTime(Date.from(end));
+        if (byUniversity) {
+            claims.claim(BY_UNIVERSITY, true);
+        }
+        var token = new SignedJWT(HEADER, claims.build());
+        try {
+            token.sign(current.signer());
+        } catch (JOSEException e) {
+            throw new IllegalStateException("HS256 is in every JDK", e);
+        }
+        return token.serialize();
+    }
+
+    private TokenStatus verify(TokenKeys current, String token) {
+        TokenStatus.Valid remembered = current.verified().get(token);
+        if (remembered != null) {
+            return unlessExpired(remembered);
+        }
+        TokenStatus verdict = examine(current, token);
+        if (verdict instanceof TokenStatus.Valid valid) {
+            if (current.verified().size() >= VERIFIED_MAX) {
+                current.verified().clear();
+            }
+            current.verified().put(token, valid);
+        }
+        return verdict;
+    }
+
+    private TokenStatus examine(TokenKeys current, String token) {
+        if (token.length() > TOKEN_CHARS_MAX) {
+            return new TokenStatus.Invalid();
+        }
+        try {
+            var jwt = SignedJWT.parse(token);
+            // The algorithm is fixed and not taken from the token. Otherwise anybody could forge a token with "none".
+            if (!JWSAlgorithm.HS256.equals(jwt.getHeader().getAlgorithm()) || !current.haveSigned(jwt)) {
+                return new TokenStatus.Invalid();
+            }
+            return read(jwt.getJWTClaimsSet());
+        } catch (ParseException | JOSEException | IllegalArgumentException | IllegalStateException e) {
+            return new TokenStatus.Invalid();
+        }
+    }
+
+    private TokenStatus read(JWTClaimsSet claims) throws ParseException {
+        Long user = claims.getLongClaim("user_id");
+        String studentId = claims.getStringClaim("student_id");
+        Date expires = claims.getExpirationTime();
+        if (user == null || user < 0 || user > Integer.MAX_VALUE || expires == null) {
+            return new TokenStatus.Invalid();
+        }
+        var role = Role.of(Boolean.TRUE.equals(claims.getBooleanClaim("staff")));
+        String name = Optional.ofNullable(claims.getStringClaim("name")).orElse("");
+        var actor = new Actor(new UserId(user.intValue()), role, name);
+        String student = Optional.ofNullable(studentId).orElse("");
+        Instant made = Optional.ofNullable(claims.getIssueTime())
+                .map(Date::toInstant)
+                .orElse(expires.toInstant().minus(LIFETIME));
+        return unlessExpired(new TokenStatus.Valid(
+                actor, student, made, expires.toInstant(), Boolean.TRUE.equals(claims.getBooleanClaim(BY_UNIVERSITY))));
+    }
+
+    private TokenStatus unlessExpired(TokenStatus.Valid valid) {
+        return clock.instant().isBefore(valid.expires()) ? valid : new TokenStatus.Expired();
+    }
+}

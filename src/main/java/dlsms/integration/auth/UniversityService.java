@@ -1,0 +1,196 @@
+package dlsms.integration.auth;
+
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.KeySourceException;
+import com.nimbusds.jose.jwk.JWKMatcher;
+import com.nimbusds.jose.jwk.JWKSelector;
+import com.nimbusds.jose.jwk.KeyType;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.jwk.source.JWKSourceBuilder;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.DefaultResourceRetriever;
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.GeneralException;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.TokenResponse;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthentication;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.Issuer;
+import com.nimbusds.oauth2.sdk.token.AccessToken;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponseParser;
+import com.nimbusds.openid.connect.sdk.Prompt;
+import com.nimbusds.openid.connect.sdk.UserInfoRequest;
+import com.nimbusds.openid.connect.sdk.UserInfoResponse;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.validators.IDTokenValidator;
+import dlsms.integration.auth.UniversityAccounts.Refused;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The university's account service over the network: its description, keys and answers. Methods wait for the service.
+ * Thread-safe.
+ */
+final class UniversityService {
+
+    private static final int ANSWER_MILLIS_MAX = 5_000;
+    private static final int CLOCKS_DIFFER_SECONDS_MAX = 30;
+    private static final int KEYS_BYTES_MAX = 1 << 20;
+    private static final String GOOGLE = "https://accounts.google.com";
+
+    /** The service as it describes itself, and its present keys. */
+    private record Known(OIDCProviderMetadata provider, JWKSource<SecurityContext> keys) {}
+
+    private final UniversityClient client;
+    private volatile Optional<Known> known = Optional.empty();
+
+    UniversityService(UniversityClient client) {
+        this.client = client;
+    }
+
+    ClientID id() {
+        return new ClientID(client.id());
+    }
+
+    OIDCProviderMetadata provider() throws GeneralException, IOException {
+        return known().provider();
+    }
+
+    /** Google refuses the request for it, and doesn't list what it supports as others do. */
+    boolean asksForPasswordsAgain() throws GeneralException, IOException {
+        List<Prompt.Type> supported = provider().getPromptTypes();
+        return supported == null
+                ? !GOOGLE.equals(provider().getIssuer().getValue())
+                : supported.contains(Prompt.Type.LOGIN);
+    }
+
+    private Known known() throws GeneralException, IOException {
+        if (known.isEmpty()) {
+            OIDCProviderMetadata provider = OIDCProviderMetadata.resolve(new Issuer(client.issuer()), this::prepare);
+            var retriever = new DefaultResourceRetriever(
+                    ANSWER_MILLIS_MAX,
+                    ANSWER_MILLIS_MAX,
+                    KEYS_BYTES_MAX,
+                    false,
+                    client.connections().orElse(null));
+            known = Optional.of(new Known(
+                    provider,
+                    JWKSourceBuilder.create(provider.getJWKSetURI().toURL(), retriever)
+                            .refreshAheadCache(false) // would need a thread
+                            .build()));
+        }
+        return known.get();
+    }
+
+    private void prepare(HTTPRequest request) {
+        request.setConnectTimeout(ANSWER_MILLIS_MAX);
+        request.setReadTimeout(ANSWER_MILLIS_MAX);
+        client.connections().ifPresent(request::setSSLSocketFactory);
+    }
+
+    HTTPResponse send(HTTPRequest request) throws IOException {
+        prepare(request);
+        return request.send();
+    }
+
+    /** Asks for the tokens of a person who came back with a code. */
+    TokenResponse tokens(AuthorizationCodeGrant grant) throws GeneralException, IOException {
+        URI endpoint = provider().getTokenEndpointURI();
+        var request = client.secret().isPresent()
+                ? new TokenRequest.Builder(
+                        endpoint, authentication(new Secret(client.secret().get())), grant)
+                : new TokenRequest.Builder(endpoint, id(), grant);
+        return OIDCTokenResponseParser.parse(send(request.build().toHTTPRequest()));
+    }
+
+    /** Sends the secret in the header, as services support by default, unless this one names other methods only. */
+    private ClientAuthentication authentication(Secret secret) throws GeneralException, IOException {
+        List<ClientAuthenticationMethod> known = provider().getTokenEndpointAuthMethods();
+        return known == null
+                        || known.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC)
+                        || !known.contains(ClientAuthenticationMethod.CLIENT_SECRET_POST)
+                ? new ClientSecretBasic(id(), secret)
+                : new ClientSecretPost(id(), secret);
+    }
+
+    /** Whether the service has an asymmetric key, with which it can sign. */
+    boolean hasKeys() throws GeneralException, IOException {
+        try {
+            var any = new JWKMatcher.Builder()
+                    .keyTypes(KeyType.RSA, KeyType.EC, KeyType.OKP)
+                    .build();
+            return !known().keys().get(new JWKSelector(any), null).isEmpty();
+        } catch (KeySourceException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Checks an ID token. @param nonce of the visit for which the service made it, if it is known */
+    JWTClaimsSet idToken(JWT token, Optional<Nonce> nonce) throws Exception {
+        var validator = new IDTokenValidator(provider().getIssuer(), id(), keys(token, "the ID token"), null);
+        validator.setMaxClockSkew(CLOCKS_DIFFER_SECONDS_MAX);
+        return validator.validate(token, nonce.orElse(null)).toJWTClaimsSet();
+    }
+
+    /** Accepts only asymmetric keys of the service, whose private halves nobody else has. */
+    private JWSVerificationKeySelector<SecurityContext> keys(JWT token, String what) throws Exception {
+        if (token.getHeader().getAlgorithm() instanceof JWSAlgorithm algorithm
+                && JWSAlgorithm.Family.SIGNATURE.contains(algorithm)) {
+            return new JWSVerificationKeySelector<>(algorithm, known().keys());
+        }
+        throw new Refused(what + " is not signed with a key of the service, but protected by "
+                + token.getHeader().getAlgorithm() + ": choose RS256 there");
+    }
+
+    /**
+     * Returns what the UserInfo endpoint says about a person (OpenID Connect Core, section 5.3). Empty if there is no
+     * such endpoint.
+     *
+     * @param subject of the ID token. Answers about anybody else are refused, because an access token may have been
+     *     exchanged for another one
+     */
+    Map<String, Object> userInfo(AccessToken access, String subject) throws Exception {
+        if (provider().getUserInfoEndpointURI() == null) {
+            return Map.of();
+        }
+        var request = new UserInfoRequest(provider().getUserInfoEndpointURI(), access);
+        UserInfoResponse answer = UserInfoResponse.parse(send(request.toHTTPRequest()));
+        if (!answer.indicatesSuccess()) {
+            var error = answer.toErrorResponse().getErrorObject();
+            throw new Refused("the UserInfo endpoint says: " + error.getHTTPStatusCode() + " " + error.getCode());
+        }
+        JWT signed = answer.toSuccessResponse().getUserInfoJWT();
+        JWTClaimsSet told =
+                signed == null ? answer.toSuccessResponse().getUserInfo().toJWTClaimsSet() : userInfo(signed);
+        if (!subject.equals(told.getSubject())) {
+            throw new Refused("the UserInfo endpoint describes another person than the ID token");
+        }
+        return told.getClaims();
+    }
+
+    private JWTClaimsSet userInfo(JWT signed) throws Exception {
+        var processor = new DefaultJWTProcessor<>();
+        processor.setJWSKeySelector(keys(signed, "the answer of the UserInfo endpoint"));
+        JWTClaimsSet told = processor.process(signed, null);
+        boolean isFromHere = told.getIssuer() == null
+                || told.getIssuer().equals(provider().getIssuer().getValue());
+        if (!isFromHere || !(told.getAudience().isEmpty() || told.getAudience().contains(client.id()))) {
+            throw new Refused("the answer of the UserInfo endpoint was made by or for somebody else");
+        }
+        return told;
+    }
+}

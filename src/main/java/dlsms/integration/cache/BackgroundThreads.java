@@ -1,0 +1,17 @@
+package dlsms.integration.cache;
+
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+
+/** Threads for background work. */
+final class BackgroundThreads {
+
+    private BackgroundThreads() {}
+
+    /** Tasks submitted after shutdown are dropped silently. */
+    static ScheduledExecutorService thread(String name) {
+        return new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name(name).daemon().factory(), new ThreadPoolExecutor.DiscardPolicy());
+    }
+}

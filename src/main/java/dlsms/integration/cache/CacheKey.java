@@ -1,0 +1,56 @@
+package dlsms.integration.cache;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/**
+ * The key of an answer. Equal keys have equal answers, within the time for which these are valid.
+ *
+ * @param cluster id of the cluster, because other clusters have other histories
+ * @param scope what the answer depends on, see {@link #branch}
+ * @param version index of the last entry that changed the scope
+ * @param query the query in its canonical form
+ */
+public record CacheKey(String cluster, String scope, long version, String query) {
+
+    /** The scope of all branches: their seats and all reservations. */
+    public static final String ALL = "*";
+
+    /** The scope of the seats themselves, without reservations. */
+    public static final String CATALOGUE = "@";
+
+    private static final String PREFIX = "dlsms:";
+    private static final int HASH_BYTES = 16;
+
+    /** The scope of one branch. The encoding ensures that it can't equal {@link #ALL} or {@link #CATALOGUE}. */
+    public static String branch(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("*", "%2A");
+    }
+
+    /** The common prefix of a scope's keys in Redis. */
+    static String prefix(String cluster, String scope) {
+        return PREFIX + cluster + ":" + scope + ":";
+    }
+
+    /** The key in Redis for the set of a scope's keys. */
+    static String index(String cluster, String scope) {
+        return prefix(cluster, scope) + "keys";
+    }
+
+    /** The key in Redis. */
+    String text() {
+        return prefix(cluster, scope) + version + ":" + hash(query);
+    }
+
+    private static String hash(String query) {
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(query.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is in every JDK", e);
+        }
+    }
+}

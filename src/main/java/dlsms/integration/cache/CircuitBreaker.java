@@ -1,0 +1,75 @@
+package dlsms.integration.cache;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/**
+ * Stops calls to a service that fails. After {@link #FAILURES_MAX} consecutive failures no calls are made for a while
+ * (open). Then a single call is tried (half open): if it succeeds, calls continue; otherwise the next pause is twice as
+ * long. Thread-safe.
+ */
+final class CircuitBreaker {
+
+    static final int FAILURES_MAX = 5;
+    static final Duration PAUSE_MIN = Duration.ofMillis(250);
+    static final Duration PAUSE_MAX = Duration.ofSeconds(4);
+
+    private final LongSupplier nanos;
+    private State state = State.CLOSED;
+    private int failuresInARow;
+    private long pauseNanos = PAUSE_MIN.toNanos();
+    private long nextTryNanos;
+
+    /** @param nanos a clock that never goes back */
+    CircuitBreaker(LongSupplier nanos) {
+        this.nanos = nanos;
+    }
+
+    /** The order determines the metric's values. */
+    enum State {
+        CLOSED,
+        HALF_OPEN,
+        OPEN
+    }
+
+    /** Whether the caller may make a call. If so, it must report the outcome. */
+    synchronized boolean allows() {
+        if (state == State.CLOSED) {
+            return true;
+        }
+        if (nanos.getAsLong() - nextTryNanos < 0) {
+            return false;
+        }
+        // If the outcome of this call is never reported, another one is allowed after the pause.
+        state = State.HALF_OPEN;
+        nextTryNanos = nanos.getAsLong() + pauseNanos;
+        return true;
+    }
+
+    synchronized void succeeded() {
+        state = State.CLOSED;
+        failuresInARow = 0;
+        pauseNanos = PAUSE_MIN.toNanos();
+    }
+
+    /** @return the number of consecutive failures; calls that started before the breaker opened are not counted */
+    synchronized int failed() {
+        if (state == State.OPEN) {
+            return failuresInARow;
+        }
+        failuresInARow += 1;
+        if (failuresInARow < FAILURES_MAX) {
+            return failuresInARow;
+        }
+        if (state == State.HALF_OPEN) {
+            pauseNanos = Math.min(2 * pauseNanos, PAUSE_MAX.toNanos());
+        }
+        state = State.OPEN;
+        nextTryNanos = nanos.getAsLong() + pauseNanos;
+        return failuresInARow;
+    }
+
+    synchronized State state() {
+        return state;
+    }
+}

@@ -1,0 +1,88 @@
+package dlsms.integration.cache;
+
+import java.time.Instant;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Optional;
+
+/**
+ * The answers in this process. For each query it stores the answer of the newest version, and drops the least recently
+ * used ones when memory is full. Any thread except the loop's, which must never wait for a lock.
+ */
+final class LocalAnswers<T> {
+
+    /** An answer may use at most one in this many parts of the memory. */
+    private static final int ANSWERS_MIN = 8;
+
+    private final long bytesMax;
+    private final LinkedHashMap<Question, Held<T>> byUse = new LinkedHashMap<>(16, 0.75f, true);
+    private long bytes;
+
+    LocalAnswers(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    /** A key without its version. */
+    private record Question(String cluster, String scope, String query) {
+
+        static Question of(CacheKey key) {
+            return new Question(key.cluster(), key.scope(), key.query());
+        }
+    }
+
+    private record Held<T>(long version, CachedAnswer<T> answer, long bytes) {}
+
+    /** Returns the answer if it is stored and valid at that time. */
+    synchronized Optional<CachedAnswer<T>> get(CacheKey key, Instant now) {
+        return Optional.ofNullable(byUse.get(Question.of(key)))
+                .filter(held -> held.version() == key.version())
+                .map(Held::answer)
+                .filter(answer -> answer.holdsAt(now));
+    }
+
+    /** Returns the previous answer to the same query, even if it is outdated. */
+    synchronized Optional<T> last(CacheKey key) {
+        return Optional.ofNullable(byUse.get(Question.of(key)))
+                .map(held -> held.answer().value());
+    }
+
+    /** Stores an answer in place of an older one, unless it is too large or older itself. */
+    synchronized void put(CacheKey key, CachedAnswer<T> answer, long answerBytes) {
+        Question question = Question.of(key);
+        Held<T> before = byUse.get(question);
+        if (answerBytes > bytesMax / ANSWERS_MIN || (before != null && before.version() > key.version())) {
+            return;
+        }
+        forget(question);
+        byUse.put(question, new Held<>(key.version(), answer, answerBytes));
+        bytes += answerBytes;
+        Iterator<Held<T>> oldest = byUse.values().iterator();
+        while (bytes > bytesMax) {
+            bytes -= oldest.next().bytes();
+            oldest.remove();
+        }
+    }
+
+    /** Drops a scope's answers of versions earlier than {@code before}. */
+    synchronized void drop(String scope, long before) {
+        byUse.entrySet().removeIf(entry -> {
+            boolean goes =
+                    entry.getKey().scope().equals(scope) && entry.getValue().version() < before;
+            bytes -= goes ? entry.getValue().bytes() : 0;
+            return goes;
+        });
+    }
+
+    /** The approximate memory of all answers. */
+    synchronized long bytes() {
+        return bytes;
+    }
+
+    synchronized int size() {
+        return byUse.size();
+    }
+
+    private void forget(Question question) {
+        Optional.ofNullable(byUse.remove(question)).ifPresent(held -> bytes -= held.bytes());
+    }
+}

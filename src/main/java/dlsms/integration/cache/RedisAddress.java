@@ -1,0 +1,122 @@
+package dlsms.integration.cache;
+
+import io.lettuce.core.RedisURI;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The address of Redis in the form {@code redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]}, or {@code rediss://…} for
+ * TLS. Its text never contains the password.
+ */
+public final class RedisAddress {
+
+    private static final String FORM = "redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE] or rediss://...";
+    private static final String SECURE = "rediss";
+    private static final int DATABASE_DIGITS_MAX = 4;
+
+    private final URI url;
+    private final Optional<String> user;
+    private final Optional<String> password;
+    private final Optional<Path> authority;
+
+    private RedisAddress(URI url, Optional<String> user, Optional<String> password, Optional<Path> authority) {
+        this.url = url;
+        this.user = user;
+        this.password = password;
+        this.authority = authority;
+    }
+
+    /**
+     * @param password a password that isn't in the URL
+     * @throws IllegalArgumentException describes the problem without quoting the URL, which may contain a secret
+     */
+    public static RedisAddress of(String text, Optional<String> password) {
+        URI url = url(text);
+        String[] credentials =
+                Optional.ofNullable(url.getRawUserInfo()).orElse("").split(":", 2);
+        Optional<String> user = decoded(credentials[0]);
+        Optional<String> inUrl = credentials.length == 2 ? decoded(credentials[1]) : Optional.empty();
+        if (inUrl.isPresent() && password.isPresent()) {
+            throw new IllegalArgumentException("there are two passwords: one in the URL, one in the file");
+        }
+        if (user.isPresent() && inUrl.isEmpty() && password.isEmpty()) {
+            throw new IllegalArgumentException("there is a user without a password");
+        }
+        return new RedisAddress(url, user, inUrl.or(() -> password), Optional.empty());
+    }
+
+    /**
+     * Returns a copy for TLS with a certificate authority that Java doesn't know.
+     *
+     * @throws IllegalArgumentException without TLS
+     */
+    public RedisAddress signedBy(Path certificate) {
+        if (!url.getScheme().equals(SECURE)) {
+            throw new IllegalArgumentException("only " + SECURE + "://... speaks TLS");
+        }
+        return new RedisAddress(url, user, password, Optional.of(certificate));
+    }
+
+    Optional<Path> authority() {
+        return authority;
+    }
+
+    private static URI url(String text) {
+        try {
+            URI url = new URI(text);
+            boolean scheme = "redis".equals(url.getScheme()) || SECURE.equals(url.getScheme());
+            String path = Optional.ofNullable(url.getRawPath()).orElse("");
+            boolean database = path.matches("/?|/[0-9]{1," + DATABASE_DIGITS_MAX + "}");
+            boolean port = url.getPort() == -1 || (url.getPort() >= 1 && url.getPort() <= 65_535);
+            if (scheme && url.getHost() != null && port && database && url.getQuery() == null) {
+                return url;
+            }
+        } catch (URISyntaxException e) {
+            // The exception's message would contain the password.
+        }
+        throw new IllegalArgumentException("must be " + FORM);
+    }
+
+    private static Optional<String> decoded(String part) {
+        return Optional.of(URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8))
+                .filter(text -> !text.isEmpty());
+    }
+
+    /** @param handshake time limit for establishing a connection */
+    RedisURI uri(Duration handshake) {
+        var uri = RedisURI.Builder.redis(host(), port())
+                .withSsl(url.getScheme().equals(SECURE))
+                .withDatabase(database())
+                .withTimeout(handshake);
+        if (user.isPresent()) {
+            uri.withAuthentication(user.get(), password.orElse(""));
+        } else {
+            password.ifPresent(uri::withPassword);
+        }
+        return uri.build();
+    }
+
+    private String host() {
+        String host = url.getHost();
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    private int port() {
+        return url.getPort() == -1 ? RedisURI.DEFAULT_REDIS_PORT : url.getPort();
+    }
+
+    private int database() {
+        String digits = Optional.ofNullable(url.getRawPath()).orElse("").replace("/", "");
+        return digits.isEmpty() ? 0 : Integer.parseInt(digits);
+    }
+
+    @Override
+    public String toString() {
+        return url.getScheme() + "://" + url.getHost() + ":" + port() + "/" + database();
+    }
+}

@@ -1,0 +1,19 @@
+package dlsms.integration.cache;
+
+/** A command to Redis failed. Never leaves this package. */
+final class RedisTroubleException extends RuntimeException {
+
+    private static final long serialVersionUID = 1;
+
+    RedisTroubleException(String why) {
+        super(why);
+    }
+
+    RedisTroubleException(Throwable why) {
+        super(why.toString(), why);
+    }
+
+    boolean isOfAnotherType() {
+        return getCause() != null && RedisAnswers.isOfAnotherType(getCause());
+    }
+}

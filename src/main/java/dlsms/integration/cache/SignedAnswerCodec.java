@@ -1,0 +1,101 @@
+package dlsms.integration.cache;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Encodes answers for Redis with a MAC over key and value, whose secret only the cluster's nodes know. So values that
+ * were damaged, forged or copied from another key (for example of an older version) are rejected. Thread-safe.
+ *
+ * <p>The format: version (1 byte), from and until (seconds 8, nanoseconds 4, each), length of the query (4), query,
+ * answer, MAC (32).
+ */
+final class SignedAnswerCodec {
+
+    private static final byte FORMAT = 1;
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final String PURPOSE = "dlsms cache " + FORMAT;
+    private static final int MAC_BYTES = 32;
+    private static final int HEAD_BYTES = 1 + 2 * (Long.BYTES + Integer.BYTES) + Integer.BYTES;
+
+    private final SecretKeySpec secret;
+
+    /** @param clusterSecret the MAC's secret is derived from it, so that it reveals nothing about tokens */
+    SignedAnswerCodec(byte[] clusterSecret) {
+        var from = new SecretKeySpec(clusterSecret, ALGORITHM);
+        this.secret = new SecretKeySpec(mac(from).doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
+    }
+
+    byte[] close(CacheKey key, CachedAnswer<byte[]> answer) {
+        byte[] query = key.query().getBytes(StandardCharsets.UTF_8);
+        var value = ByteBuffer.allocate(HEAD_BYTES + query.length + answer.value().length + MAC_BYTES)
+                .put(FORMAT);
+        put(value, answer.from());
+        put(value, answer.until());
+        value.putInt(query.length).put(query).put(answer.value());
+        return value.put(mac(key, value.array(), value.position())).array();
+    }
+
+    /** Returns an empty result if the value was not written by a node of the cluster for this key. */
+    Optional<CachedAnswer<byte[]>> open(CacheKey key, byte[] bytes) {
+        int length = bytes.length - MAC_BYTES;
+        if (length < HEAD_BYTES || bytes[0] != FORMAT || !hasMac(key, bytes, length)) {
+            return Optional.empty();
+        }
+        try {
+            var value = ByteBuffer.wrap(bytes, 1, length - 1);
+            Instant from = instant(value);
+            Instant until = instant(value);
+            byte[] query = new byte[value.getInt()];
+            value.get(query);
+            byte[] answer = new byte[value.remaining()];
+            value.get(answer);
+            // The key contains only a hash of the query.
+            return key.query().equals(new String(query, StandardCharsets.UTF_8))
+                    ? Optional.of(new CachedAnswer<>(answer, key.version(), from, until))
+                    : Optional.empty();
+        } catch (BufferUnderflowException | NegativeArraySizeException | DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void put(ByteBuffer to, Instant moment) {
+        to.putLong(moment.getEpochSecond()).putInt(moment.getNano());
+    }
+
+    private static Instant instant(ByteBuffer from) {
+        return Instant.ofEpochSecond(from.getLong(), from.getInt());
+    }
+
+    private boolean hasMac(CacheKey key, byte[] bytes, int length) {
+        var found = new byte[MAC_BYTES];
+        System.arraycopy(bytes, length, found, 0, MAC_BYTES);
+        return MessageDigest.isEqual(found, mac(key, bytes, length));
+    }
+
+    private byte[] mac(CacheKey key, byte[] bytes, int length) {
+        Mac mac = mac(secret);
+        mac.update(key.text().getBytes(StandardCharsets.UTF_8));
+        mac.update((byte) 0); // separates key and value, because no key contains this byte
+        mac.update(bytes, 0, length);
+        return mac.doFinal();
+    }
+
+    private static Mac mac(SecretKeySpec secret) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            mac.init(secret);
+            return mac;
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(ALGORITHM + " is in every JDK", e);
+        }
+    }
+}

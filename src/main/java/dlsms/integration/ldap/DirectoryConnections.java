@@ -1,0 +1,118 @@
+package dlsms.integration.ldap;
+
+import com.unboundid.ldap.sdk.ExtendedResult;
+import com.unboundid.ldap.sdk.LDAPConnection;
+import com.unboundid.ldap.sdk.LDAPConnectionOptions;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.LDAPURL;
+import com.unboundid.ldap.sdk.ResultCode;
+import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
+import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
+import dlsms.net.tls.ServerTrust;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.security.NoSuchAlgorithmException;
+import javax.net.SocketFactory;
+import javax.net.ssl.SSLContext;
+
+/** Opens connections to the directory, each to the first of its servers that can be reached. Thread-safe. */
+final class DirectoryConnections {
+
+    private static final int ANSWER_MILLIS_MAX = 5_000;
+    private static final int ANSWER_BYTES_MAX = 1 << 20;
+
+    private final DirectorySettings.Servers servers;
+
+    DirectoryConnections(DirectorySettings.Servers servers) {
+        this.servers = servers;
+    }
+
+    /** Whether passwords are encrypted on their way. @param plainWhy why not; empty if they are */
+    record Opened(LDAPConnection connection, String plainWhy) implements AutoCloseable {
+
+        boolean isLoopback() {
+            return connection.getConnectedInetAddress().isLoopbackAddress();
+        }
+
+        @Override
+        public void close() {
+            connection.close();
+        }
+    }
+
+    /** Fails as the last server did if none can be reached. */
+    Opened open() throws LDAPException {
+        var failure = new LDAPException(ResultCode.CONNECT_ERROR, "the name of the host has no address");
+        for (LDAPURL server : servers.urls()) {
+            for (InetAddress address : addresses(server.getHost())) {
+                try {
+                    return open(server, address);
+                } catch (LDAPException e) {
+                    failure = e;
+                }
+            }
+        }
+        throw failure;
+    }
+
+    /** The name of an Active Directory domain has the addresses of all its domain controllers. */
+    private static InetAddress[] addresses(String host) {
+        try {
+            return InetAddress.getAllByName(host);
+        } catch (UnknownHostException e) {
+            return new InetAddress[0];
+        }
+    }
+
+    private Opened open(LDAPURL server, InetAddress address) throws LDAPException {
+        SSLContext tls = tls();
+        if (server.getScheme().equals("ldaps")) {
+            return new Opened(connected(server, address, tls.getSocketFactory()), "");
+        }
+        LDAPConnection connection = connected(server, address, SocketFactory.getDefault());
+        String plainWhy;
+        try {
+            ExtendedResult answer = connection.processExtendedOperation(new StartTLSExtendedRequest(tls));
+            if (answer.getResultCode() == ResultCode.SUCCESS) {
+                return new Opened(connection, "");
+            }
+            plainWhy = "the directory refuses StartTLS: " + answer.getResultCode();
+        } catch (LDAPException e) {
+            plainWhy = "StartTLS failed: " + e.getMessage();
+        }
+        connection.close();
+        if (servers.encrypted() || servers.authority().isPresent()) {
+            throw new LDAPException(ResultCode.CONFIDENTIALITY_REQUIRED, plainWhy);
+        }
+        return new Opened(connected(server, address, SocketFactory.getDefault()), plainWhy);
+    }
+
+    private static LDAPConnection connected(LDAPURL server, InetAddress address, SocketFactory sockets)
+            throws LDAPException {
+        var options = new LDAPConnectionOptions();
+        options.setUseSynchronousMode(true); // needs no thread for each connection
+        options.setConnectTimeoutMillis(ANSWER_MILLIS_MAX);
+        options.setResponseTimeoutMillis(ANSWER_MILLIS_MAX);
+        options.setMaxMessageSize(ANSWER_BYTES_MAX);
+        options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
+        var connection = new LDAPConnection(sockets, options);
+        try {
+            connection.connect(server.getHost(), address, server.getPort(), ANSWER_MILLIS_MAX);
+            return connection;
+        } catch (LDAPException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** Reads the file each time, so that a renewed certificate needs no restart. */
+    private SSLContext tls() throws LDAPException {
+        try {
+            return servers.authority().isPresent()
+                    ? ServerTrust.in(servers.authority().get())
+                    : SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException | IllegalArgumentException e) {
+            throw new LDAPException(ResultCode.LOCAL_ERROR, e.getMessage(), e);
+        }
+    }
+}

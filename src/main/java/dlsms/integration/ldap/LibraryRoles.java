@@ -1,0 +1,115 @@
+package dlsms.integration.ldap;
+
+import com.unboundid.ldap.sdk.Attribute;
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.Filter;
+import com.unboundid.ldap.sdk.LDAPConnection;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.SearchRequest;
+import com.unboundid.ldap.sdk.SearchResultEntry;
+import com.unboundid.ldap.sdk.SearchScope;
+import dlsms.core.seat.value.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds a person's role in the library by the groups of the directory. */
+final class LibraryRoles {
+
+    /** Where a person's entry names its groups. FreeIPA and 389 list groups of groups too. */
+    static final String GROUPS = "memberOf";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LibraryRoles.class);
+
+    /** A group names its members by their DN, or by their account name. */
+    private static final List<String> MEMBERS = List.of("member", "uniqueMember");
+
+    private static final String MEMBER_NAMES = "memberUid";
+
+    /** LDAP_MATCHING_RULE_TRANSITIVE_EVAL ([MS-ADTS] 3.1.1.3.4.4.3). */
+    private static final String NESTED = "1.2.840.113556.1.4.1941";
+
+    private final DirectorySettings.Details details;
+
+    LibraryRoles(DirectorySettings.Details details) {
+        this.details = details;
+    }
+
+    /**
+     * Returns the role, or nothing if the directory doesn't say it clearly: then the person keeps the one they have.
+     *
+     * @param connection of somebody who may read the groups
+     */
+    Optional<Role> role(LDAPConnection connection, SearchResultEntry own) {
+        if (details.staff().isEmpty() && details.operator().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(
+                    Role.of(isMember(connection, own, details.staff()), isMember(connection, own, details.operator())));
+        } catch (LDAPException | UnclearException e) {
+            LOG.warn("event=directory-group-unclear why=\"{}\"", e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private boolean isMember(LDAPConnection connection, SearchResultEntry own, Optional<String> group)
+            throws LDAPException, UnclearException {
+        if (group.isEmpty()) {
+            return false;
+        }
+        var name = new DN(group.get());
+        String[] groups = own.getAttributeValues(GROUPS);
+        if (groups != null && Stream.of(groups).anyMatch(each -> isSame(name, each))) {
+            return true;
+        }
+        var request = new SearchRequest(name.toString(), SearchScope.BASE, member(own), SearchRequest.NO_ATTRIBUTES);
+        if (connection.searchForEntry(request) != null) {
+            return true;
+        }
+        requireVisibleMembers(connection, name);
+        return false;
+    }
+
+    private static boolean isSame(DN name, String other) {
+        try {
+            return name.equals(new DN(other));
+        } catch (LDAPException e) {
+            return false;
+        }
+    }
+
+    private Filter member(SearchResultEntry own) {
+        List<Filter> ways = new ArrayList<>();
+        MEMBERS.forEach(each -> ways.add(Filter.createEqualityFilter(each, own.getDN())));
+        if (details.nested()) {
+            ways.add(Filter.createExtensibleMatchFilter(MEMBERS.getFirst(), NESTED, false, own.getDN()));
+        }
+        Optional.ofNullable(own.getAttribute("uid"))
+                .filter(uid -> uid.size() == 1)
+                .map(Attribute::getValue)
+                .ifPresent(uid -> ways.add(Filter.createEqualityFilter(MEMBER_NAMES, uid)));
+        return Filter.createORFilter(ways);
+    }
+
+    /** To a caller who may not read a group, it looks as if it had no members. */
+    private static void requireVisibleMembers(LDAPConnection connection, DN group)
+            throws LDAPException, UnclearException {
+        var request = new SearchRequest(
+                group.toString(),
+                SearchScope.BASE,
+                Filter.createPresenceFilter("objectClass"),
+                MEMBERS.getFirst(),
+                MEMBERS.getLast(),
+                MEMBER_NAMES);
+        request.setTypesOnly(true);
+        SearchResultEntry found = connection.searchForEntry(request);
+        if (found == null || found.getAttributes().isEmpty()) {
+            throw new UnclearException("the group " + group + " "
+                    + (found == null ? "doesn't exist, or may not be read" : "shows no members"));
+        }
+    }
+}

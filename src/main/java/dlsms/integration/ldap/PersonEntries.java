@@ -1,0 +1,119 @@
+package dlsms.integration.ldap;
+
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.Filter;
+import com.unboundid.ldap.sdk.LDAPConnection;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.LDAPSearchException;
+import com.unboundid.ldap.sdk.ResultCode;
+import com.unboundid.ldap.sdk.SearchRequest;
+import com.unboundid.ldap.sdk.SearchResultEntry;
+import com.unboundid.ldap.sdk.SearchScope;
+import com.unboundid.ldap.sdk.extensions.WhoAmIExtendedRequest;
+import com.unboundid.ldap.sdk.extensions.WhoAmIExtendedResult;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds people's entries. A name that more than one entry has finds none of them. */
+final class PersonEntries {
+
+    /** The domain and account name of an entry in Active Directory: {@code DOMAIN\name}. */
+    static final String PRINCIPAL = "msDS-PrincipalName";
+
+    private static final String ENTRY = "dn:";
+    private static final String USER = "u:";
+
+    /** Enough to see that a name belongs to more than one entry. */
+    private static final int ENTRIES_MAX = 2;
+
+    private final LDAPConnection connection;
+    private final DN base;
+    private final String[] attributes;
+
+    PersonEntries(LDAPConnection connection, DN base, List<String> attributes) {
+        this.connection = connection;
+        this.base = base;
+        this.attributes = attributes.toArray(String[]::new);
+    }
+
+    /** Returns the entry that matches; empty if none does. */
+    Optional<SearchResultEntry> matching(Filter filter) throws LDAPException, UnclearException {
+        var request = new SearchRequest(base.toString(), SearchScope.SUB, filter, attributes);
+        request.setSizeLimit(ENTRIES_MAX);
+        List<SearchResultEntry> found;
+        try {
+            found = connection.search(request).getSearchEntries();
+        } catch (LDAPSearchException e) {
+            if (e.getResultCode() != ResultCode.SIZE_LIMIT_EXCEEDED) {
+                throw e;
+            }
+            found = e.getSearchEntries();
+        }
+        if (found.size() > 1) {
+            throw new UnclearException("more than one entry below '" + base + "' matches " + filter);
+        }
+        return found.stream().findFirst();
+    }
+
+    /**
+     * Returns the entry of the person who has signed in on the connection. Directories know people by several names,
+     * and one person's sign-in name may be another one's account name. So the directory itself is asked who has signed
+     * in ("Who am I?", RFC 4532); what was typed says nothing about that.
+     *
+     * @param loginName name with which the person signed in
+     */
+    SearchResultEntry boundAs(String loginName) throws LDAPException, UnclearException {
+        String identity = whoAmI(loginName);
+        if (identity.startsWith(ENTRY)) {
+            return entry(identity.substring(ENTRY.length()).strip());
+        }
+        if (identity.startsWith(USER)) {
+            return user(identity.substring(USER.length()));
+        }
+        throw new UnclearException("the directory accepted the password, but answers to 'Who am I?': '" + identity
+                + "'; name a search account with --ldap-search-login");
+    }
+
+    /** Directories without "Who am I?" can only have accepted the entry that was named. */
+    private String whoAmI(String loginName) throws LDAPException {
+        String why;
+        try {
+            var answer = (WhoAmIExtendedResult) connection.processExtendedOperation(new WhoAmIExtendedRequest());
+            if (answer.getResultCode() == ResultCode.SUCCESS && answer.getAuthorizationID() != null) {
+                return answer.getAuthorizationID();
+            }
+            why = answer.getResultCode().toString();
+        } catch (LDAPException e) {
+            if (!connection.isConnected()) {
+                throw e;
+            }
+            why = e.getMessage();
+        }
+        return DN.isValidDN(loginName) ? ENTRY + loginName : why;
+    }
+
+    private SearchResultEntry entry(String name) throws LDAPException, UnclearException {
+        SearchResultEntry found = name.isEmpty() ? null : connection.getEntry(name, attributes);
+        if (found == null) {
+            throw new UnclearException("people may not read their own entry '" + name
+                    + "': allow it, or name a search account with --ldap-search-login");
+        }
+        return found;
+    }
+
+    /** Active Directory names the domain and the account, or the account's SID ([MS-ADTS] 3.1.1.3.4.2.4). */
+    private SearchResultEntry user(String name) throws LDAPException, UnclearException {
+        int domainEnd = name.indexOf('\\');
+        var found = matching(
+                        domainEnd < 0
+                                ? Filter.createEqualityFilter("objectSid", name)
+                                : Filter.createEqualityFilter("sAMAccountName", name.substring(domainEnd + 1)))
+                .orElseThrow(() -> new UnclearException(name + " signed in, but has no entry below '" + base + "'"));
+        String principal = found.getAttributeValue(PRINCIPAL);
+        // Account names are unique in a domain, not in a forest.
+        if (domainEnd >= 0 && principal != null && !principal.equalsIgnoreCase(name)) {
+            throw new UnclearException(name + " signed in, but below the base DN there is only " + principal);
+        }
+        return found;
+    }
+}

@@ -1,0 +1,147 @@
+package dlsms.integration.projection;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dlsms.core.seat.Cause;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * One row of the audit log, for readers.
+ *
+ * @param user the number of who did it; 0: no user
+ * @param before as JSON
+ * @param after as JSON
+ * @param otherSeat the seat of the other row of a move, which has one row for each seat; 0 for other events
+ */
+public record AuditEntry(
+        AuditQuery.LogPosition place,
+        Instant at,
+        int user,
+        String actor,
+        String event,
+        Optional<String> before,
+        Optional<String> after,
+        String reason,
+        int otherSeat) {
+
+    /** The fields of an account that say who somebody is. */
+    private static final List<String> PERSONAL = List.of("student_id", "name", "card", "email");
+
+    /** Returns the number of the record that has changed. */
+    public Optional<Integer> record() {
+        return number(latest(), "id");
+    }
+
+    /** Returns the number of the user whose record has changed. */
+    public Optional<Integer> person() {
+        JsonObject record = latest();
+        return number(record, isAccount(record) ? "id" : "user_id");
+    }
+
+    /** Returns the seat that the event is about; for a move it is the new one. */
+    public Optional<Integer> seat() {
+        if (otherSeat != 0 && before.isPresent()) {
+            return Optional.of(otherSeat);
+        }
+        JsonObject record = latest();
+        return number(record, record.has("has_power") ? "id" : "freed_seat_id")
+                .or(() -> number(record, "offered_seat_id"))
+                .or(() -> before.flatMap(old -> number(json(old), "offered_seat_id")))
+                .or(() -> number(record, "seat_id"));
+    }
+
+    /** Returns the place for loans that the event is about, or that an applicant had before it. */
+    public Optional<Integer> loanPlace() {
+        JsonObject record = latest();
+        return number(record, record.has("out_of_order") ? "id" : "place_id")
+                .or(() -> before.flatMap(old -> number(json(old), "place_id")))
+                .or(() -> Optional.ofNullable(record.get("last_change"))
+                        .filter(JsonElement::isJsonPrimitive)
+                        .filter(any -> event.equals(Cause.ALLOCATION_CHANGED.label()))
+                        .map(change -> Integer.valueOf(change.getAsString().split(" ")[1])));
+    }
+
+    /** Returns the allocation that the event is about. */
+    public Optional<Integer> allocation() {
+        JsonObject record = latest();
+        return number(record, record.has("apply_until_at") ? "id" : "allocation_id");
+    }
+
+    /** Returns the seat that somebody had before a move. */
+    public Optional<Integer> previousSeat() {
+        if (otherSeat == 0) {
+            return Optional.empty();
+        }
+        return before.isPresent() ? number(latest(), "seat_id") : Optional.of(otherSeat);
+    }
+
+    /** Returns the entry as it is in PostgreSQL once the erasure of these users has arrived there. */
+    public AuditEntry without(Predicate<Integer> erased) {
+        boolean isAboutErased = person().filter(erased).isPresent();
+        UnaryOperator<String> cleaned = isAboutErased ? AuditEntry::impersonal : UnaryOperator.identity();
+        return new AuditEntry(
+                place,
+                at,
+                user,
+                erased.test(user) ? "" : actor,
+                event,
+                before.map(cleaned),
+                after.map(cleaned),
+                isAboutErased ? "" : reason,
+                otherSeat);
+    }
+
+    private static String impersonal(String record) {
+        JsonObject json = json(record);
+        PERSONAL.forEach(json::remove);
+        return json.toString();
+    }
+
+    private JsonObject latest() {
+        return after.or(() -> before).map(AuditEntry::json).orElseGet(JsonObject::new);
+    }
+
+    // An erased account has lost its student ID, but every account has this field.
+    private static boolean isAccount(JsonObject record) {
+        return record.has("staff");
+    }
+
+    private static Optional<Integer> number(JsonObject record, String field) {
+        return Optional.ofNullable(record.get(field))
+                .filter(JsonElement::isJsonPrimitive)
+                .map(JsonElement::getAsInt);
+    }
+
+    /** The fields that have changed, or all fields of a new record. */
+    public String text() {
+        JsonObject old = before.map(AuditEntry::json).orElseGet(JsonObject::new);
+        JsonObject now = after.map(AuditEntry::json).orElseGet(JsonObject::new);
+        String changes = now.entrySet().stream()
+                .filter(each -> !each.getKey().equals("id"))
+                .filter(each -> !each.getValue().equals(old.get(each.getKey())))
+                .filter(each -> before.isPresent() || !isNothing(each.getValue()))
+                .map(each -> each.getKey() + ": "
+                        + (old.has(each.getKey()) ? value(old.get(each.getKey())) + " → " : "")
+                        + value(each.getValue()))
+                .collect(Collectors.joining(", "));
+        return now.has("id") ? "id " + value(now.get("id")) + (changes.isEmpty() ? "" : ", " + changes) : changes;
+    }
+
+    private static JsonObject json(String text) {
+        return JsonParser.parseString(text).getAsJsonObject();
+    }
+
+    private static boolean isNothing(JsonElement value) {
+        return value.isJsonNull() || value(value).isEmpty() || value(value).equals("false");
+    }
+
+    private static String value(JsonElement value) {
+        return value.isJsonNull() ? "nothing" : value.isJsonPrimitive() ? value.getAsString() : value.toString();
+    }
+}

@@ -1,0 +1,38 @@
+package dlsms.integration.projection;
+
+import dlsms.core.seat.StateRecord;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A column of a {@link RecordTable}. @param value is an Integer, a String, a Boolean or an Instant */
+record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value) {
+
+    Column(String name, Function<R, Optional<?>> value) {
+        this(name, false, value);
+    }
+
+    Column<StateRecord> of(Class<R> type) {
+        return new Column<>(name, isTime, record -> value.apply(type.cast(record)));
+    }
+
+    static <R> Column<R> number(String name, Function<R, Integer> value) {
+        return new Column<>(name, record -> Optional.of(value.apply(record)));
+    }
+
+    static <R> Column<R> text(String name, Function<R, String> value) {
+        return new Column<>(name, record -> Optional.of(Cells.text(value.apply(record))));
+    }
+
+    static <R> Column<R> flag(String name, Function<R, Boolean> value) {
+        return new Column<>(name, record -> Optional.of(value.apply(record)));
+    }
+
+    static <R> Column<R> time(String name, Function<R, Instant> value) {
+        return optionalTime(name, value.andThen(Optional::of));
+    }
+
+    static <R> Column<R> optionalTime(String name, Function<R, Optional<Instant>> value) {
+        return new Column<>(name, true, record -> value.apply(record).map(Cells::moment));
+    }
+}

@@ -1,0 +1,151 @@
+package dlsms.integration.projection;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.WaitlistEntry;
+import java.util.List;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.PreparedBatch;
+
+/**
+ * Writes audit_log and notifications. A row that is there stays: what an entry did never changes. Only who somebody was
+ * goes, once they are erased. One thread, within a transaction.
+ */
+final class HistoryWriter {
+
+    private static final String AUDIT = """
+            INSERT INTO projection.audit_log
+                (cluster, log_index, ordinal, term, at, actor_user_id, actor_staff, actor, event, before, after,
+                 reason, number, seal)
+            VALUES (:cluster, :index, :ordinal, :term, :at, :user, :staff, :actor, :event,
+                :before::jsonb, :after::jsonb, :reason, :number, :seal)
+            ON CONFLICT (cluster, log_index, ordinal) DO NOTHING""";
+
+    private static final String NOTIFICATIONS = """
+            INSERT INTO projection.notifications
+                (cluster, log_index, ordinal, at, waitlist_id, user_id, seat_id, message)
+            VALUES (:cluster, :index, :ordinal, :at, :entry, :user, :seat, :message)
+            ON CONFLICT (cluster, log_index, ordinal) DO NOTHING""";
+
+    /** Only records of users have a student id. */
+    private static final String FORGET = """
+            UPDATE projection.audit_log
+            SET before = before - '{student_id,name,card,email,language,messages}'::text[],
+                after = after - '{student_id,name,card,email,language,messages}'::text[]
+            WHERE cluster = :cluster AND (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id')""";
+
+    private static final String FORGET_ACTOR =
+            "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = ANY(:users)";
+
+    /** What staff wrote of somebody may say who it is. It stands at all that the same entry did. */
+    private static final String FORGET_REASONS = """
+            UPDATE projection.audit_log SET reason = '' WHERE cluster = :cluster AND reason <> '' AND log_index IN (
+                SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND reason <> '' AND (
+                    (after->>'user_id')::integer = ANY(:users)
+                    OR (after->>'id')::integer = ANY(:users) AND jsonb_exists(after, 'student_id')))""";
+
+    private final Handle handle;
+    private final int cluster;
+    private final Optional<AuditSeals> seals;
+
+    /** @param seal absent: an older release may write the next rows, and knows of none */
+    HistoryWriter(Handle handle, int cluster, Optional<AuditSeal> seal) {
+        this.handle = handle;
+        this.cluster = cluster;
+        this.seals = seal.map(known -> new AuditSeals(handle, cluster, known));
+    }
+
+    /** @return how many rows that was */
+    int write(List<OutboxEntry> entries) {
+        List<AuditRow> rows = AuditRow.of(entries);
+        audit(rows);
+        notifications(entries);
+        OldNames.droppedBefore(entries).ifPresent(before -> OldNames.advance(handle, before));
+        forget(entries.stream()
+                .flatMap(entry -> entry.events().stream())
+                .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() == Cause.USER_ERASED)
+                .map(changed -> changed.record().number())
+                .toList());
+        return rows.size();
+    }
+
+    /** What happened stays; who it was goes. Each statement reads the whole log, so it takes all users at once. */
+    private void forget(List<Integer> users) {
+        if (users.isEmpty()) {
+            return;
+        }
+        List<Long> sound = seals.map(known -> known.soundOf(users)).orElse(List.of());
+        for (String sql : List.of(FORGET_REASONS, FORGET, FORGET_ACTOR)) {
+            handle.createUpdate(sql)
+                    .bind("cluster", cluster)
+                    .bindArray("users", Integer.class, users)
+                    .execute();
+        }
+        seals.ifPresent(known -> known.renew(sound));
+    }
+
+    void audit(List<AuditRow> rows) {
+        if (rows.isEmpty()) {
+            return;
+        }
+        seals.ifPresent(known -> known.prepare(rows));
+        try (PreparedBatch batch = handle.prepareBatch(AUDIT)) {
+            for (AuditRow row : rows) {
+                Optional<AuditSeals.Sealed> sealed = seals.flatMap(known -> known.next(row));
+                batch.bind("number", sealed.map(AuditSeals.Sealed::number))
+                        .bind("seal", sealed.map(AuditSeals.Sealed::seal).orElse(null))
+                        .bind("cluster", cluster)
+                        .bind("index", row.position().index())
+                        .bind("ordinal", row.ordinal())
+                        .bind("term", row.position().term())
+                        .bind("at", Cells.time(row.at()))
+                        .bind("user", row.actor().user().value())
+                        .bind("staff", row.actor().staff())
+                        .bind("actor", Cells.text(row.actor().name()))
+                        .bind("reason", Cells.text(row.actor().reason()))
+                        .bind("event", row.event().name())
+                        .bind("before", row.event().before())
+                        .bind("after", row.event().after())
+                        .add();
+                if (batch.size() == RowWriter.ROWS_AT_ONCE) {
+                    batch.execute();
+                }
+            }
+            if (batch.size() > 0) {
+                batch.execute();
+            }
+        }
+    }
+
+    private void notifications(List<OutboxEntry> entries) {
+        try (PreparedBatch batch = handle.prepareBatch(NOTIFICATIONS)) {
+            for (OutboxEntry entry : entries) {
+                int ordinal = 0;
+                for (SeatEvent event : entry.events()) {
+                    if (event instanceof SeatEvent.WaiterNotified notified) {
+                        bind(batch, entry, notified.entry());
+                        batch.bind("ordinal", ordinal)
+                                .bind("seat", notified.seat().value())
+                                .bind("message", Cells.text(notified.message()))
+                                .add();
+                    }
+                    ordinal++;
+                }
+            }
+            if (batch.size() > 0) {
+                batch.execute();
+            }
+        }
+    }
+
+    private void bind(PreparedBatch batch, OutboxEntry entry, WaitlistEntry waiter) {
+        batch.bind("cluster", cluster)
+                .bind("index", entry.position().index())
+                .bind("at", Cells.time(entry.stamp()))
+                .bind("entry", waiter.id().value())
+                .bind("user", waiter.user().value());
+    }
+}

@@ -1,0 +1,106 @@
+package dlsms.integration.projection;
+
+import static dlsms.integration.projection.Column.flag;
+import static dlsms.integration.projection.Column.number;
+import static dlsms.integration.projection.Column.optionalTime;
+import static dlsms.integration.projection.Column.text;
+import static dlsms.integration.projection.Column.time;
+
+import dlsms.core.lot.Ticket;
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.DrawProgress;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists the columns of loans and allocations. */
+final class LoanColumns {
+
+    static final List<Column<LoanPlace>> LOAN_PLACE = List.of(
+            text("branch", LoanPlace::branch),
+            text("area", LoanPlace::area),
+            text("label", LoanPlace::label),
+            text("kind", place -> place.kind().name()),
+            new Column<>("seat_id", place -> place.seat().map(SeatId::value)),
+            flag("out_of_order", LoanPlace::outOfOrder));
+
+    /** The entries are only counted, because each member of staff must look the number up. */
+    static final List<Column<Allocation>> ALLOCATION = List.of(
+            text("title", each -> each.terms().title()),
+            text("branch", each -> each.terms().branch()),
+            number("places", each -> each.terms().places().size()),
+            text("first_day", each -> each.terms().days().first().toString()),
+            text("last_day", each -> each.terms().days().last().toString()),
+            time("apply_until_at", each -> each.terms().applyUntil()),
+            optionalTime("frozen_at", each -> each.draw().freeze().map(DrawProgress.Freeze::time)),
+            new Column<>("list_sha256", each -> each.draw().freeze().map(DrawProgress.Freeze::sha256)),
+            number("entries", each -> each.draw().entries().size()),
+            optionalTime("drawn_at", each -> each.draw().drawn().map(DrawProgress.Drawn::time)),
+            new Column<>("public_number", each -> each.draw().drawn().map(DrawProgress.Drawn::number)),
+            number("rounds", each -> each.draw().rounds()),
+            new Column<>("last_change", LoanColumns::lastChange),
+            optionalTime("cancelled_at", each -> each.cancelled().map(Allocation.Cancellation::time)),
+            flag("archived", Allocation::archived));
+
+    static final List<Column<Loan>> LOAN = List.of(
+            new Column<>("user_id", loan -> loan.owner().map(UserId::value)),
+            number("place_id", Loan::place),
+            new Column<>("allocation_id", loan -> unlessZero(loan.allocation())),
+            text("first_day", loan -> loan.term().days().first().toString()),
+            text("last_day", loan -> loan.term().days().last().toString()),
+            optionalTime("ended_at", loan -> loan.term().ended()),
+            flag("extended", loan -> loan.term().extended()),
+            text("key_state", loan -> loan.key().state().name()),
+            text("key_name", loan -> loan.key().name()),
+            flag("is_code", loan -> loan.key().isCode()),
+            optionalTime("reminded_at", loan -> loan.key().reminded().stream().max(Instant::compareTo)));
+
+    static final List<Column<Application>> APPLICATION = List.of(
+            new Column<>("user_id", each -> each.owner().map(UserId::value)),
+            number("allocation_id", Application::allocation),
+            new Column<>("ticket", each -> drawn(each).map(Ticket::code)),
+            new Column<>("wishes", each -> drawn(each).map(LoanColumns::wishes)),
+            new Column<>("weight", each -> drawn(each).map(Ticket::weight)),
+            text("status", each -> each.status().name()),
+            new Column<>("place_id", each -> unlessZero(each.award().place())),
+            optionalTime("answer_by_at", each -> each.award().answerBy()),
+            flag("kept", each -> each.award().kept()),
+            new Column<>(
+                    "left_because",
+                    each -> each.leaving().map(leaving -> leaving.why().name())));
+
+    private LoanColumns() {}
+
+    private static Optional<Integer> unlessZero(int number) {
+        return Optional.of(number).filter(known -> known != 0);
+    }
+
+    private static Optional<String> lastChange(Allocation allocation) {
+        return allocation.changes().reversed().stream().findFirst().map(change -> change.kind() + " " + change.place());
+    }
+
+    /** Staff read the audit log, and must not learn whose ticket it is while they could still stop the draw. */
+    private static Optional<Ticket> drawn(Application application) {
+        return Optional.of(application.ticket())
+                .filter(any -> application.status() != Application.Status.APPLIED
+                        && application.status() != Application.Status.LISTED)
+                .filter(any -> application
+                        .leaving()
+                        .filter(left -> left.afterRound() == 0)
+                        .isEmpty());
+    }
+
+    private static String wishes(Ticket ticket) {
+        return Stream.concat(
+                        ticket.wishes().stream().map(String::valueOf),
+                        Stream.of("any").filter(any -> ticket.anyOther()))
+                .collect(Collectors.joining(" "));
+    }
+}

@@ -1,0 +1,196 @@
+package dlsms.integration.projection;
+
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.Outbox;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Searches the node's own outbox as if it were the audit log, where there is no PostgreSQL. It reads the disk. */
+public final class OutboxSearch {
+
+    /** The disk is read in pieces of this size. One entry of an import has hundreds of events. */
+    private static final long PIECE_BYTES = 128 << 10;
+
+    private final Outbox outbox;
+
+    public OutboxSearch(Outbox outbox) {
+        this.outbox = outbox;
+    }
+
+    /** Returns the time of the oldest event; empty if none was dropped. */
+    public Optional<Instant> keptSince() {
+        long dropped = outbox.completeAfter();
+        return dropped == 0 ? Optional.empty() : first(dropped).map(OutboxEntry::stamp);
+    }
+
+    /**
+     * Returns the matching events, the newest first.
+     *
+     * @param applied the newest entry of the node's state
+     * @param erased the users whose names are neither searched nor returned
+     */
+    public List<AuditEntry> find(AuditQuery query, long applied, Predicate<Integer> erased) {
+        long dropped = outbox.completeAfter();
+        long newest = Math.min(
+                applied, query.before().map(AuditQuery.LogPosition::index).orElse(applied));
+        return newestFirst(dropped, lastBefore(query.until(), dropped, newest))
+                .takeWhile(entry -> !entry.stamp().isBefore(query.from()))
+                .flatMap(entry -> matches(entry, query, erased).reversed().stream())
+                .limit(query.rowsMax())
+                .toList();
+    }
+
+    /** Returns what a person may read of the newest {@code entriesMax} entries. */
+    public PersonalAudit.Rows of(UserId user, long applied, int entriesMax, int rowsMax) {
+        long dropped = outbox.completeAfter();
+        long oldest = Math.max(dropped, applied - entriesMax);
+        List<PersonalAudit> found = newestFirst(oldest, applied)
+                .flatMap(entry -> PersonalAudit.of(entry, user).reversed().stream())
+                .limit(rowsMax + 1L)
+                .toList();
+        return PersonalAudit.Rows.of(found, rowsMax, oldest == dropped);
+    }
+
+    /** Finds the last index before a time by bisection, because stamps rise with the index. */
+    private long lastBefore(Instant time, long oldest, long newest) {
+        long low = oldest;
+        long high = newest;
+        while (low < high) {
+            long middle = low + (high - low) / 2;
+            if (first(middle).filter(next -> next.stamp().isBefore(time)).isPresent()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return high;
+    }
+
+    private Optional<OutboxEntry> first(long after) {
+        return outbox.after(after, 1, Long.MAX_VALUE).entries().stream().findFirst();
+    }
+
+    /** Returns the entries from {@code last} down to {@code after + 1}. A piece is read only when it is needed. */
+    private Stream<OutboxEntry> newestFirst(long after, long last) {
+        if (last <= after) {
+            return Stream.empty();
+        }
+        return Stream.iterate(
+                        outbox.backwardsFrom(last, PIECE_BYTES),
+                        piece -> !piece.isEmpty(),
+                        piece -> outbox.backwardsFrom(piece.getLast().position().index() - 1, PIECE_BYTES))
+                .flatMap(List::stream)
+                .takeWhile(entry -> entry.position().index() > after);
+    }
+
+    private static List<AuditEntry> matches(OutboxEntry entry, AuditQuery query, Predicate<Integer> erased) {
+        // What staff wrote about an erased person stands at all events of the entry.
+        boolean isAboutErased =
+                entry.events().stream().flatMap(OutboxSearch::users).anyMatch(erased);
+        String reason = isAboutErased ? "" : entry.actor().reason();
+        int end = query.before()
+                .filter(place -> place.index() == entry.position().index())
+                .map(place -> Math.min(place.ordinal(), entry.events().size()))
+                .orElse(entry.events().size());
+        return IntStream.range(0, end)
+                .filter(ordinal -> isWanted(entry, entry.events().get(ordinal), query))
+                .mapToObj(ordinal -> row(entry, ordinal, reason).without(erased))
+                .filter(row -> hasAll(row, query.words()))
+                .toList();
+    }
+
+    private static boolean isWanted(OutboxEntry entry, SeatEvent event, AuditQuery query) {
+        int actor = entry.actor().user().value();
+        return entry.stamp().isBefore(query.until())
+                && query.user()
+                        .map(user -> user == actor || users(event).anyMatch(user::equals))
+                        .orElse(true)
+                && query.seat()
+                        .map(seat -> seats(event).anyMatch(each -> each.value() == seat))
+                        .orElse(true);
+    }
+
+    static Stream<Integer> users(SeatEvent event) {
+        return event.changed().stream().flatMap(changed -> switch (changed.record()) {
+            case User user -> Stream.of(user.number());
+            case Reservation reservation -> Stream.of(reservation.user().value());
+            case WaitlistEntry entry -> Stream.of(entry.user().value());
+            case LoanRecord lending -> lending.owner().stream().map(UserId::value);
+            case Seat seat -> Stream.empty();
+            case PlaceRecord place -> Stream.empty();
+        });
+    }
+
+    private static Stream<SeatId> seats(SeatEvent event) {
+        if (event instanceof SeatEvent.WaiterNotified notified) {
+            return Stream.of(notified.seat());
+        }
+        return event.changed().stream()
+                .flatMap(changed -> Stream.concat(changed.before().stream(), changed.after().stream()))
+                .flatMap(record -> switch (record) {
+                    case Seat seat -> Stream.of(seat.id());
+                    case Reservation reservation -> Stream.of(reservation.seat());
+                    case WaitlistEntry entry ->
+                        Stream.concat(entry.seat().stream(), entry.offer().map(Offer::seat).stream());
+                    case LoanPlace place -> place.seat().stream();
+                    case LoanRecord other -> Stream.empty();
+                    case User user -> Stream.empty();
+                    case PlaceRecord place -> Stream.empty();
+                });
+    }
+
+    private static AuditEntry row(OutboxEntry entry, int ordinal, String reason) {
+        EventText text = EventText.of(entry.events().get(ordinal));
+        return new AuditEntry(
+                new AuditQuery.LogPosition(entry.position().index(), ordinal),
+                entry.stamp(),
+                entry.actor().user().value(),
+                entry.actor().name(),
+                text.name(),
+                text.before(),
+                text.after(),
+                reason,
+                otherSeat(entry.events(), ordinal));
+    }
+
+    /** A move is two events in a row: the old reservation ends, and the new one is added. */
+    private static int otherSeat(List<SeatEvent> events, int ordinal) {
+        return events.get(ordinal)
+                .changed()
+                .filter(changed -> changed.cause() == Cause.MOVED)
+                .map(changed -> ordinal + (changed.before().isPresent() ? 1 : -1))
+                .filter(other -> other >= 0 && other < events.size())
+                .flatMap(other -> seats(events.get(other)).findFirst())
+                .map(SeatId::value)
+                .orElse(0);
+    }
+
+    private static boolean hasAll(AuditEntry row, List<String> words) {
+        String text = String.join(
+                        " ",
+                        row.actor(),
+                        row.event(),
+                        row.before().orElse(""),
+                        row.after().orElse(""),
+                        row.reason())
+                .toLowerCase(Locale.ROOT);
+        return words.stream().allMatch(word -> text.contains(word.toLowerCase(Locale.ROOT)));
+    }
+}

@@ -1,0 +1,150 @@
+package dlsms.integration.projection;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * A row of the audit log as the person whom it concerns may read it: without what it says of other people.
+ *
+ * @param text the change; empty if the record belongs to somebody else
+ * @param reason empty if there was none, or if it may be about somebody else
+ */
+public record PersonalAudit(Instant at, String event, By by, String text, String reason) {
+
+    /** Only accounts have the field "staff". A party names its guests by their numbers. */
+    private static final String ROWS = """
+            SELECT at, actor_user_id, actor_staff, event, reason, before, after,
+                CASE WHEN event = :notified THEN (
+                    SELECT min(message) FROM projection.notifications n
+                    WHERE n.cluster = a.cluster AND n.log_index = a.log_index AND n.user_id = :user) END AS message
+            FROM projection.audit_log a,
+                LATERAL (SELECT coalesce(after, before) AS changed) c,
+                LATERAL (SELECT (changed->>CASE WHEN jsonb_exists(changed, 'staff')
+                    THEN 'id' ELSE 'user_id' END)::integer AS owner) o
+            WHERE cluster = (SELECT cluster FROM projection.position)
+                AND (owner = :user OR actor_user_id = :user OR strpos(changed->>'party', :guest) > 0)
+            ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
+
+    /**
+     * A reason stands at all events of its log entry. Other events than these may be side effects of a command about
+     * somebody else, such as the offer of the seat that it has freed.
+     */
+    private static final Set<String> WITH_OWN_REASON = Stream.of(
+                    Cause.USER_CHANGED,
+                    Cause.PASSWORD_SET,
+                    Cause.RESERVED,
+                    Cause.CANCELLED,
+                    Cause.MOVED,
+                    Cause.EXTENDED,
+                    Cause.SHORTENED,
+                    Cause.ENDED,
+                    Cause.APPROVED,
+                    Cause.APPROVAL_REFUSED,
+                    Cause.WAITLIST_LEFT,
+                    Cause.LOAN_MADE,
+                    Cause.LOAN_EXTENDED,
+                    Cause.LOAN_ENDED,
+                    Cause.KEY_LOST,
+                    Cause.PLACE_LOST,
+                    Cause.APPLICATION_LEFT)
+            .map(Cause::label)
+            .collect(Collectors.toUnmodifiableSet());
+
+    /** The one who caused an event. Nobody learns a name, so nobody learns who has reported their seat. */
+    public enum By {
+        SELF,
+        LIBRARY,
+        OTHER
+    }
+
+    /** The rows about one person, newest first. @param isComplete false if there may be more */
+    public record Rows(List<PersonalAudit> rows, boolean isComplete) {
+
+        /** @param found may have more than {@code rowsMax} rows */
+        static Rows of(List<PersonalAudit> found, int rowsMax, boolean hasSeenAll) {
+            return new Rows(found.stream().limit(rowsMax).toList(), hasSeenAll && found.size() <= rowsMax);
+        }
+    }
+
+    /** Finds the newest rows that the user caused, or that are about their records or their invitations. */
+    static Rows find(Handle handle, UserId user, int rowsMax) {
+        List<PersonalAudit> found = handle.createQuery(ROWS)
+                .bind("user", user.value())
+                .bind("guest", "\"" + user + "\":")
+                .bind("notified", Cause.WAITER_NOTIFIED.label())
+                .bind("rows", rowsMax + 1)
+                .map((row, context) -> of(row, user))
+                .list();
+        return Rows.of(found, rowsMax, true);
+    }
+
+    private static PersonalAudit of(ResultSet row, UserId user) throws SQLException {
+        var change = new EventText(
+                row.getString("event"),
+                Optional.ofNullable(row.getString("before")),
+                Optional.ofNullable(row.getString("after")));
+        var actor = new Actor(
+                new UserId(row.getInt("actor_user_id")),
+                Role.of(row.getBoolean("actor_staff")),
+                "",
+                row.getString("reason"));
+        Instant at = row.getObject("at", OffsetDateTime.class).toInstant();
+        return of(user, at, actor, change, Optional.ofNullable(row.getString("message")));
+    }
+
+    /** Returns the rows of an entry of the outbox that {@link #find} would find in PostgreSQL. */
+    static List<PersonalAudit> of(OutboxEntry entry, UserId user) {
+        return entry.events().stream()
+                .filter(event -> entry.actor().user().equals(user) || concerns(event, user))
+                .map(event -> of(user, entry.stamp(), entry.actor(), EventText.of(event), message(event)))
+                .toList();
+    }
+
+    private static boolean concerns(SeatEvent event, UserId user) {
+        return OutboxSearch.users(event).anyMatch(number -> number == user.value())
+                || event.changed().map(SeatEvent.Changed::record).orElse(null) instanceof Reservation room
+                        && room.party().guest(user).isPresent();
+    }
+
+    private static Optional<String> message(SeatEvent event) {
+        return event instanceof SeatEvent.WaiterNotified notified ? Optional.of(notified.message()) : Optional.empty();
+    }
+
+    /** @param message to a user who waited */
+    private static PersonalAudit of(UserId user, Instant at, Actor actor, EventText event, Optional<String> message) {
+        By by = actor.user().equals(user) ? By.SELF : actor.staff() ? By.LIBRARY : By.OTHER;
+        // A removed record is shown like a new one, with all its fields.
+        Optional<String> before = event.after().flatMap(any -> event.before()).map(PersonalAudit::withoutParty);
+        Optional<String> after = event.after().or(event::before).map(PersonalAudit::withoutParty);
+        var change = new AuditEntry(new AuditQuery.LogPosition(0, 0), at, 0, "", event.name(), before, after, "", 0);
+        if (!change.person().equals(Optional.of(user.value()))) {
+            return new PersonalAudit(at, event.name(), by, "", "");
+        }
+        String reason = WITH_OWN_REASON.contains(event.name()) ? actor.reason() : "";
+        return new PersonalAudit(at, event.name(), by, change.text(), message.orElse(reason));
+    }
+
+    /** The party has the account numbers of guests. */
+    private static String withoutParty(String record) {
+        JsonObject json = JsonParser.parseString(record).getAsJsonObject();
+        json.remove("party");
+        return json.toString();
+    }
+}

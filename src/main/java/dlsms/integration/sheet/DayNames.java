@@ -1,0 +1,103 @@
+package dlsms.integration.sheet;
+
+import java.time.DayOfWeek;
+import java.time.Month;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Names of weekdays and months in English, German and Chinese, with common abbreviations. They are listed here because
+ * a small Java runtime has only the English ones.
+ */
+final class DayNames {
+
+    private static final Map<String, DayOfWeek> WEEKDAYS = byName(
+            DayOfWeek.values(),
+            "monday mon mo montag mondays montags 星期一 周一 週一 礼拜一 一",
+            "tuesday tue tues tu di dienstag tuesdays dienstags 星期二 周二 週二 礼拜二 二",
+            "wednesday wed weds we mi mittwoch wednesdays mittwochs 星期三 周三 週三 礼拜三 三",
+            "thursday thu thur thurs th do donnerstag thursdays donnerstags 星期四 周四 週四 礼拜四 四",
+            "friday fri fr freitag fridays freitags 星期五 周五 週五 礼拜五 五",
+            "saturday sat sa samstag sonnabend saturdays samstags 星期六 周六 週六 礼拜六 六",
+            "sunday sun su so sonntag sundays sonntags 星期日 星期天 周日 周天 週日 礼拜日 礼拜天 日");
+
+    private static final Map<String, Month> MONTHS = byName(
+            Month.values(),
+            "january jan januar jänner jän",
+            "february feb februar febr",
+            "march mar märz mär mrz maerz",
+            "april apr",
+            "may mai",
+            "june jun juni",
+            "july jul juli",
+            "august aug",
+            "september sep sept",
+            "october oct oktober okt",
+            "november nov",
+            "december dec dezember dez");
+
+    /** A pattern for the name of a month. */
+    static final String MONTH =
+            "(?:" + MONTHS.keySet().stream().sorted(DayNames::longestFirst).collect(Collectors.joining("|")) + ")";
+
+    /** A weekday beside a date. Single letters are excluded, because they mean something else there. */
+    private static final String WEEKDAY = "(?:"
+            + WEEKDAYS.keySet().stream()
+                    .filter(name -> name.length() > 1)
+                    .sorted(DayNames::longestFirst)
+                    .collect(Collectors.joining("|"))
+            + ")";
+
+    private static final Pattern BESIDE_A_DATE = Pattern.compile(
+            "^(" + WEEKDAY + ")(?:[.,]\\s*|\\s+|(?=[0-9]))(?=.*[0-9])|(?<=[0-9日])[\\s,]*[(（]?\\s*(" + WEEKDAY
+                    + ")\\.?\\s*[)）]?$",
+            Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+
+    private DayNames() {}
+
+    /** A date without its weekday, and the weekday. */
+    record Split(String date, Optional<DayOfWeek> weekday) {}
+
+    private static int longestFirst(String one, String other) {
+        return other.length() - one.length();
+    }
+
+    private static <T> Map<String, T> byName(T[] values, String... names) {
+        var found = new TreeMap<String, T>();
+        for (int at = 0; at < values.length; at++) {
+            for (String name : List.of(names[at].split(" "))) {
+                found.put(name, values[at]);
+            }
+        }
+        return found;
+    }
+
+    /** Empty if it is not a weekday. */
+    static Optional<DayOfWeek> weekday(String typed) {
+        return Optional.ofNullable(WEEKDAYS.get(key(typed)));
+    }
+
+    /** Empty if it is not a month. */
+    static Optional<Month> month(String typed) {
+        return Optional.ofNullable(MONTHS.get(key(typed)));
+    }
+
+    private static String key(String typed) {
+        return typed.strip().replaceAll("\\.$", "").toLowerCase(Locale.ROOT);
+    }
+
+    /** Separates a weekday before or after a date. */
+    static Split split(String typed) {
+        var found = BESIDE_A_DATE.matcher(typed);
+        if (!found.find()) {
+            return new Split(typed, Optional.empty());
+        }
+        String name = found.group(1) == null ? found.group(2) : found.group(1);
+        return new Split((typed.substring(0, found.start()) + typed.substring(found.end())).strip(), weekday(name));
+    }
+}

@@ -1,0 +1,116 @@
+package dlsms.integration.sheet;
+
+import java.text.Normalizer;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the moments of one table as programs export them and spreadsheets save them again. Seconds are dropped, because
+ * spreadsheets drop them too, and both files must mean the same. One thread.
+ */
+public final class MomentCells {
+
+    private static final int DAY_SECONDS = 86_400;
+
+    /** The parts are the date, the time without seconds, am or pm, and the offset. */
+    private static final Pattern WITH_TIME = Pattern.compile(
+            "(?:(?<date>.*?[0-9日号])(?:T|,? |,? (?:at|um) |(?<=[日号])))?"
+                    + "(?<time>(?:上午|早上|凌晨|下午|晚上)? ?[0-9]{1,2}:[0-9]{2})(?::[0-5][0-9](?:[.,][0-9]+)?)?"
+                    + "(?<half> ?(?:uhr|h|[ap]\\.?m\\.?))? ?(?<offset>Z|UTC|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)?",
+            Pattern.CASE_INSENSITIVE);
+
+    /** The days since {@link DateCells#DAY_ZERO}, with the time as a fraction of a day. */
+    private static final Pattern SERIAL = Pattern.compile("([3-7][0-9]{4})[.,]([0-9]+)");
+
+    private final DateCells.Order order;
+    private final Map<String, Optional<LocalDate>> dates = new HashMap<>(); // a table repeats few days very often
+
+    /** @param cells all that have a date; together they say whether the day or the month comes first */
+    public MomentCells(List<String> cells) {
+        this.order = DateCells.order(cells.stream()
+                .map(cell -> cell.replaceFirst("[ T,]+[0-9]{1,2}:.*", ""))
+                .distinct()
+                .toList());
+    }
+
+    /**
+     * Holds the parsed content of a cell.
+     *
+     * @param date absent if the cell has only a time of day
+     * @param minutes after midnight
+     * @param offset absent if it is a local time
+     */
+    public record Moment(Optional<LocalDate> date, int minutes, Optional<ZoneOffset> offset) {
+
+        /** @param day counts if the cell has none */
+        public Instant at(LocalDate day, ZoneId local) {
+            LocalDateTime time = date.orElse(day).atTime(LocalTime.MIDNIGHT).plusMinutes(minutes);
+            return time.atZone(offset.map(ZoneId.class::cast).orElse(local)).toInstant();
+        }
+    }
+
+    /** Reads a date with a time, or one of both. A date alone is its midnight. Empty if it is none of these. */
+    public Optional<Moment> moment(String cell) {
+        String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
+        Matcher parts = WITH_TIME.matcher(text);
+        if (parts.matches()) {
+            return withTime(parts);
+        }
+        Matcher serial = SERIAL.matcher(text);
+        if (serial.matches()) {
+            int minutes = (int) Math.round(Double.parseDouble("0." + serial.group(2)) * DAY_SECONDS) / 60;
+            return date(serial.group(1)).map(date -> local(Optional.of(date), minutes));
+        }
+        return date(text)
+                .map(date -> local(Optional.of(date), 0))
+                .or(() -> timeOfDay(text))
+                .or(() -> TimeCells.dateTime(text, false)
+                        .map(time -> local(
+                                Optional.of(time.toLocalDate()),
+                                time.toLocalTime().toSecondOfDay() / 60)));
+    }
+
+    private Optional<Moment> withTime(Matcher parts) {
+        Optional<String> typed = Optional.ofNullable(parts.group("date"));
+        Optional<LocalDate> date = typed.flatMap(this::date);
+        OptionalInt minutes = TimeCells.minutes(
+                parts.group("time") + Optional.ofNullable(parts.group("half")).orElse(""));
+        if (minutes.isEmpty() || typed.isPresent() && date.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Optional<ZoneOffset> offset = Optional.ofNullable(parts.group("offset"))
+                    .map(text -> Character.isLetter(text.charAt(0)) ? ZoneOffset.UTC : ZoneOffset.of(text));
+            return Optional.of(new Moment(date, minutes.getAsInt(), offset));
+        } catch (DateTimeException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Moment> timeOfDay(String text) {
+        return TimeCells.minutes(text.replace(',', '.')).stream()
+                .mapToObj(minutes -> local(Optional.empty(), minutes))
+                .findFirst();
+    }
+
+    private static Moment local(Optional<LocalDate> date, int minutes) {
+        return new Moment(date, minutes, Optional.empty());
+    }
+
+    /** Reads a date. Empty if it isn't one, or if the table leaves open which one it is. */
+    public Optional<LocalDate> date(String cell) {
+        return dates.computeIfAbsent(cell, text -> DateCells.date(text, order));
+    }
+}

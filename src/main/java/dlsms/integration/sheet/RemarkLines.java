@@ -1,0 +1,78 @@
+package dlsms.integration.sheet;
+
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes lines below a table that don't belong to it: totals, page numbers, author and date. */
+public final class RemarkLines {
+
+    /** A total in any column. A name would have further words. */
+    private static final Pattern TOTAL = words(
+            "(?:grand[ -]?|sub[ -]?)?totals?|summen?|zwischensumme|gesamt(?:zahl|summe)?|insgesamt|anzahl"
+                    + "|合计|总计|总数|小计|共计|人数|總計|合計",
+            "\\s*[:：=]?");
+
+    /** Text that begins like this in the key column is a remark about the table. */
+    private static final Pattern REMARK = words(
+            "(?:grand |sub-?)?totals?|sum|summe|gesamt(?:zahl|summe)?|insgesamt|anzahl|count|number of|records?|rows?"
+                    + "|\\(?[0-9]+ (?:rows?|records?|students?|people|persons?|patrons?|users?|entries|seats?|zeilen?"
+                    + "|datensätze|einträge|studierende|personen|benutzer|plätze)"
+                    + "|page|seite|stand|as of|date|datum|exported|generated|created|printed|exportiert|erstellt"
+                    + "|gedruckt|druckdatum|notes?|remark|hinweis|anmerkung|bemerkung|quelle|source|end of|ende der"
+                    + "|report",
+            "(?:[\\s:：=.)].*)?");
+
+    private static final Pattern CHINESE_REMARK =
+            Pattern.compile("(?:合计|总计|总数|小计|共计|人数|總計|合計|共\\s*[0-9]|第\\s*[0-9]+\\s*页|制表|导出|打印|备注|说明|注[:：]|生成).*");
+
+    /** Names of people that begin like a remark. */
+    private static final Pattern NAME = words("page|date|sum|rows?|records?|count|stand", "(?: \\p{L}+){0,2}");
+
+    private static final Pattern LINE = Pattern.compile("[*=_–—`-]{3,}.*");
+
+    private static final Pattern LETTER = Pattern.compile("[\\p{L}\\p{N}]");
+
+    /** A number in the key column beside a total. */
+    private static final Pattern COUNT = Pattern.compile("[0-9]{1,5}");
+
+    private static final Pattern NUMBER =
+            Pattern.compile("[-+]?[0-9][0-9.,'’ ]*(?:E\\+?[0-9]+)?", Pattern.CASE_INSENSITIVE);
+
+    private RemarkLines() {}
+
+    private static Pattern words(String begin, String end) {
+        return Pattern.compile("(?:" + begin + ")" + end, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+    }
+
+    /**
+     * Whether the line is not a row of the table.
+     *
+     * @param key column that each row must have
+     */
+    public static boolean isOne(SheetFile.Line line, Column key) {
+        List<String> texts = Stream.concat(
+                        line.cells().entrySet().stream()
+                                .filter(cell -> !(cell.getKey().equals(key.name()) ? COUNT : NUMBER)
+                                        .matcher(cell.getValue())
+                                        .matches())
+                                .map(Map.Entry::getValue),
+                        line.others().values().stream()
+                                .filter(text -> !NUMBER.matcher(text).matches()))
+                .filter(text -> LETTER.matcher(text).find())
+                .toList();
+        boolean hasKey = LETTER.matcher(line.cell(key)).find();
+        if (texts.isEmpty()) {
+            return !hasKey;
+        }
+        String text = texts.getFirst();
+        boolean mayBeRemark =
+                hasKey ? text.equals(line.cell(key)) : !NAME.matcher(text).matches();
+        return texts.size() == 1
+                && (Stream.of(TOTAL, LINE).anyMatch(each -> each.matcher(text).matches())
+                        || mayBeRemark
+                                && Stream.of(REMARK, CHINESE_REMARK)
+                                        .anyMatch(each -> each.matcher(text).matches()));
+    }
+}

@@ -1,0 +1,75 @@
+package dlsms.integration.sheet;
+
+import java.nio.charset.Charset;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * Detects the western encoding of a text: that of Windows, of Excel for Mac, or of Excel's "CSV (MS-DOS)". In a wrong
+ * encoding, words contain symbols or capital letters.
+ */
+final class WesternEncodings {
+
+    private static final Charset WINDOWS = Charset.forName("windows-1252");
+    private static final Charset MAC = Charset.forName("x-MacRoman");
+    private static final Charset DOS = Charset.forName("IBM850");
+
+    /** Characters that also occur between letters in correct text. */
+    private static final String JOINS = "’‘–—·´`­";
+
+    /** Characters that never directly follow a letter. */
+    private static final String NEVER_LAST = "§‰‚„†‡ˆ¸";
+
+    private static final String COMMON = "äöüßéèêëáàâãåíìîïóòôõøúùûñçæ";
+
+    private static final int ASCII_MAX = 127;
+
+    private WesternEncodings() {}
+
+    /** Returns the most probable encoding; Windows' if the text gives no indication. */
+    static Charset of(byte[] file) {
+        boolean isMacs = hasMacLines(file);
+        int windows = score(new String(file, WINDOWS));
+        if (windows >= 0 && !isMacs) {
+            return WINDOWS;
+        }
+        List<Charset> likely = isMacs ? List.of(MAC, WINDOWS, DOS) : List.of(WINDOWS, MAC, DOS);
+        return likely.stream()
+                .max(Comparator.<Charset>comparingInt(each -> score(new String(file, each)))
+                        .thenComparing(each -> -likely.indexOf(each)))
+                .orElse(WINDOWS);
+    }
+
+    /** Only old Mac programs end lines with a single carriage return. */
+    private static boolean hasMacLines(byte[] file) {
+        return IntStream.range(0, file.length)
+                .anyMatch(at -> file[at] == '\r' && (at + 1 == file.length || file[at + 1] != '\n'));
+    }
+
+    private static int score(String text) {
+        return IntStream.range(0, text.length())
+                .filter(at -> text.charAt(at) > ASCII_MAX)
+                .map(at -> score(text, at))
+                .sum();
+    }
+
+    /** Returns a positive number if the character is probable at this position. */
+    private static int score(String text, int at) {
+        char letter = text.charAt(at);
+        char before = at == 0 ? ' ' : text.charAt(at - 1);
+        char after = at + 1 == text.length() ? ' ' : text.charAt(at + 1);
+        boolean isInWord = Character.isLetter(before) || Character.isLetter(after);
+        if (letter == CellText.BROKEN || Character.isISOControl(letter)) {
+            return -3;
+        }
+        if (!Character.isLetter(letter)) {
+            boolean isInside = Character.isLetter(before) && Character.isLetter(after) && JOINS.indexOf(letter) < 0;
+            return isInside || Character.isLetter(before) && NEVER_LAST.indexOf(letter) >= 0 ? -1 : 0;
+        }
+        if (Character.isUpperCase(letter)) {
+            return Character.isLowerCase(before) || Character.isLetter(before) && Character.isLowerCase(after) ? -1 : 0;
+        }
+        return isInWord && COMMON.indexOf(letter) >= 0 ? 1 : 0;
+    }
+}

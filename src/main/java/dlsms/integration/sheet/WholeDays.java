@@ -1,0 +1,111 @@
+package dlsms.integration.sheet;
+
+import biweekly.component.VEvent;
+import biweekly.property.RawProperty;
+import biweekly.util.DateTimeComponents;
+import biweekly.util.ICalDate;
+import dlsms.core.hours.ZoneOffsets;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * The whole days of an event. Calendars write them as dates, or as times from midnight to midnight, local or in UTC.
+ *
+ * @param first the first day
+ * @param count number of consecutive days
+ */
+record WholeDays(LocalDate first, long count) {
+
+    private static final LocalTime LAST_MINUTE = LocalTime.of(23, 59);
+    private static final int HALF_DAY_HOURS = 12;
+
+    /**
+     * Returns the days of an event; empty if it begins or ends within a day.
+     *
+     * @param zone time zone of the library, for times in UTC
+     */
+    static Optional<WholeDays> of(VEvent event, ZoneOffsets zone) {
+        if (event.getDateStart() == null || event.getDateStart().getValue() == null) {
+            return Optional.empty();
+        }
+        ICalDate start = event.getDateStart().getValue();
+        Optional<ICalDate> end = Optional.ofNullable(event.getDateEnd()).map(property -> property.getValue());
+        Optional<Duration> length = Optional.ofNullable(event.getDuration())
+                .map(property -> Duration.ofMillis(property.getValue().toMillis()));
+        if (!start.hasTime()) {
+            LocalDate first = day(start, zone);
+            return Optional.of(new WholeDays(
+                    first,
+                    Math.max(
+                            1,
+                            end.map(date -> ChronoUnit.DAYS.between(first, day(date, zone)))
+                                    .or(() -> length.map(Duration::toDays))
+                                    .orElse(1L))));
+        }
+        LocalDateTime from = clock(start, zone);
+        Optional<LocalDateTime> until = end.map(date -> clock(date, zone)).or(() -> length.map(from::plus));
+        Optional<WholeDays> whole = until.flatMap(to -> between(from, to));
+        return whole.or(() -> isUtc(start)
+                        ? until.flatMap(to -> between(utc(start), utc(start).plus(Duration.between(from, to))))
+                        : Optional.empty())
+                .or(() -> until.filter(to -> saysAllDay(event))
+                        .map(to -> new WholeDays(
+                                nearest(from), Math.max(1, ChronoUnit.DAYS.between(nearest(from), nearest(to))))));
+    }
+
+    private static Optional<WholeDays> between(LocalDateTime from, LocalDateTime to) {
+        boolean endsAtMidnight = to.toLocalTime().equals(LocalTime.MIDNIGHT);
+        boolean isWhole = from.toLocalTime().equals(LocalTime.MIDNIGHT)
+                && (endsAtMidnight || !to.toLocalTime().isBefore(LAST_MINUTE));
+        long days = ChronoUnit.DAYS.between(from.toLocalDate(), to.toLocalDate()) + (endsAtMidnight ? 0 : 1);
+        return isWhole && days > 0 ? Optional.of(new WholeDays(from.toLocalDate(), days)) : Optional.empty();
+    }
+
+    /** Outlook marks such events from a calendar in another time zone. */
+    private static boolean saysAllDay(VEvent event) {
+        return Optional.ofNullable(event.getExperimentalProperty("X-MICROSOFT-CDO-ALLDAYEVENT"))
+                .map(RawProperty::getValue)
+                .filter("TRUE"::equalsIgnoreCase)
+                .isPresent();
+    }
+
+    private static LocalDate nearest(LocalDateTime time) {
+        return time.plusHours(HALF_DAY_HOURS).toLocalDate();
+    }
+
+    /** Returns the day on which an event begins, as needed for the rule of a recurring event. */
+    static LocalDate day(ICalDate date, ZoneOffsets zone) {
+        LocalDateTime clock = clock(date, zone);
+        return isUtc(date)
+                        && !clock.toLocalTime().equals(LocalTime.MIDNIGHT)
+                        && utc(date).toLocalTime().equals(LocalTime.MIDNIGHT)
+                ? utc(date).toLocalDate()
+                : clock.toLocalDate();
+    }
+
+    private static boolean isUtc(ICalDate date) {
+        return date.getRawComponents() != null && date.getRawComponents().isUtc();
+    }
+
+    private static LocalDateTime utc(ICalDate date) {
+        return LocalDateTime.ofInstant(date.toInstant(), ZoneOffset.UTC);
+    }
+
+    /** Returns the local time. Times with a named time zone are used as they are written. */
+    private static LocalDateTime clock(ICalDate date, ZoneOffsets zone) {
+        DateTimeComponents typed = date.getRawComponents();
+        if (typed == null) {
+            return LocalDateTime.ofInstant(date.toInstant(), ZoneId.systemDefault());
+        }
+        return typed.isUtc()
+                ? zone.local(date.toInstant())
+                : LocalDate.of(typed.getYear(), typed.getMonth(), typed.getDate())
+                        .atTime(typed.getHour(), typed.getMinute());
+    }
+}

@@ -1,0 +1,116 @@
+package dlsms.net.gate;
+
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A connection of the public port. Reports the begin and end of each stream, and ends streams that only one side keeps
+ * open. Confined to the connection's thread.
+ */
+final class Connection extends ChannelInboundHandlerAdapter {
+
+    /** A new connection is closed if nothing arrives within this time. */
+    static final long LOOK_EVERY_SECONDS = 10;
+
+    private final BoundedCount watches = new BoundedCount(Limit.WATCHES_PER_CONNECTION);
+    private boolean heard;
+    private List<Http2Stream> answered = List.of();
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        context.fireChannelActive(); // adds gRPC's own handler to the pipeline
+        var http2 = context.pipeline().get(Http2ConnectionHandler.class);
+        if (http2 == null) {
+            context.close(); // the connection is already closed
+            return;
+        }
+        http2.connection().addListener(new Streams(context, http2));
+        var looks = context.executor()
+                .scheduleWithFixedDelay(
+                        () -> look(context, http2), LOOK_EVERY_SECONDS, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
+        context.channel().closeFuture().addListener(closed -> looks.cancel(false));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        heard = true;
+        context.fireChannelRead(message);
+    }
+
+    private void look(ChannelHandlerContext context, Http2ConnectionHandler http2) {
+        if (!heard) {
+            context.close();
+            return;
+        }
+        List<Http2Stream> before = answered;
+        answered = answered(http2.connection());
+        answered.stream()
+                .filter(before::contains)
+                .forEach(stream -> reset(context, http2, stream, Http2Error.NO_ERROR));
+        context.flush();
+    }
+
+    /** Returns the streams that this side has ended but the client has not. Nothing more will happen on them. */
+    private static List<Http2Stream> answered(Http2Connection connection) {
+        var found = new ArrayList<Http2Stream>();
+        try {
+            connection.forEachActiveStream(stream -> {
+                if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
+                    found.add(stream);
+                }
+                return true;
+            });
+        } catch (Http2Exception e) {
+            throw new IllegalStateException("the visitor throws nothing", e);
+        }
+        return found;
+    }
+
+    private static void reset(
+            ChannelHandlerContext context, Http2ConnectionHandler http2, Http2Stream stream, Http2Error why) {
+        var own = context.pipeline().context(http2);
+        if (own != null) {
+            http2.resetStream(own, stream.id(), why.code(), own.newPromise());
+        }
+    }
+
+    /** Observes each stream on the connection's thread, before its headers are processed. */
+    private final class Streams extends Http2ConnectionAdapter {
+
+        private final ChannelHandlerContext context;
+        private final Http2ConnectionHandler http2;
+        private final Http2Connection.PropertyKey key;
+
+        Streams(ChannelHandlerContext context, Http2ConnectionHandler http2) {
+            this.context = context;
+            this.http2 = http2;
+            this.key = http2.connection().newKey();
+        }
+
+        @Override
+        public void onStreamAdded(Http2Stream stream) {
+            Runnable reset = () -> context.executor().execute(() -> {
+                reset(context, http2, stream, Http2Error.ENHANCE_YOUR_CALM);
+                context.flush();
+            });
+            stream.setProperty(key, HttpStream.begin(context.channel().remoteAddress(), watches, reset));
+        }
+
+        @Override
+        public void onStreamClosed(Http2Stream stream) {
+            HttpStream known = stream.getProperty(key);
+            if (known != null) {
+                known.isOver();
+            }
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dlsms.net.gate;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Optional;
+
+/** Admission control for the public port. Thread-safe. */
+public final class Gate {
+
+    private final Permits permits;
+    private final TrustedProxies proxies;
+
+    /** @param files number of files that the process may open */
+    public Gate(TrustedProxies proxies, long files) {
+        this.proxies = proxies;
+        this.permits = new Permits(files);
+    }
+
+    public Permits permits() {
+        return permits;
+    }
+
+    /** Counts the port's connections and their streams from now on. */
+    public <C extends ServerChannel> C watch(C port) {
+        port.pipeline().addFirst(new Door());
+        return port;
+    }
+
+    /**
+     * Takes a permit for the call whose headers are being processed on this thread.
+     *
+     * @param forwarded {@code x-forwarded-for}
+     */
+    public Arrival arrive(Permits.Kind kind, Optional<String> forwarded) {
+        Optional<HttpStream> stream = HttpStream.takeNewest();
+        CallerAddress caller =
+                stream.map(known -> proxies.caller(known.peer(), forwarded)).orElse(CallerAddress.UNKNOWN);
+        Permit permit = permits.begin(kind, caller, stream.map(HttpStream::watches));
+        stream.ifPresent(known -> known.whenOver(permit::giveBack));
+        return new Arrival(caller, permit, stream);
+    }
+
+    /**
+     * Takes a permit for a call over HTTP/1.1.
+     *
+     * @param peer remote address of the connection
+     */
+    public Arrival arrive(Permits.Kind kind, SocketAddress peer, Optional<String> forwarded) {
+        CallerAddress caller = proxies.caller(peer, forwarded);
+        return new Arrival(caller, permits.begin(kind, caller, Optional.empty()), Optional.empty());
+    }
+
+    /** Takes a permit for data from a caller that is not identified yet. It counts only bytes. */
+    public Permit read(SocketAddress peer, Optional<String> forwarded) {
+        return permits.read(proxies.caller(peer, forwarded));
+    }
+
+    /** Takes a permit for a connection, to be returned when it closes. The permit may be refused. */
+    public Permit connect(SocketAddress peer) {
+        return permits.connect(proxies.caller(peer, Optional.empty()), isProxy(peer));
+    }
+
+    private boolean isProxy(SocketAddress peer) {
+        InetAddress address = peer instanceof InetSocketAddress inet ? inet.getAddress() : null;
+        return address != null && proxies.has(address);
+    }
+
+    /**
+     * A call that has arrived.
+     *
+     * @param stream empty if the call didn't use HTTP/2
+     */
+    public record Arrival(CallerAddress caller, Permit permit, Optional<HttpStream> stream) {}
+
+    /** Handles new connections of the port before any resources are allocated for them. */
+    private final class Door extends ChannelInboundHandlerAdapter {
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            Channel connection = (Channel) message;
+            Permit permit = connect(connection.remoteAddress());
+            if (permit.refusedFor().isPresent()) {
+                permit.giveBack();
+                connection.unsafe().closeForcibly();
+                return;
+            }
+            connection.closeFuture().addListener(closed -> permit.giveBack());
+            connection.pipeline().addLast(new Connection());
+            context.fireChannelRead(connection);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dlsms.net.gate;
+
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** A range of IP addresses. */
+public final class Network {
+
+    private final byte[] address;
+    private final int prefixBits;
+
+    private Network(byte[] address, int prefixBits) {
+        this.address = address;
+        this.prefixBits = prefixBits;
+    }
+
+    /**
+     * Parses an address, or a network such as 192.0.2.0/24.
+     *
+     * @throws IllegalArgumentException says what is wrong with it
+     */
+    public static Network parse(String text) {
+        int slash = text.indexOf('/');
+        byte[] address = literal(slash < 0 ? text : text.substring(0, slash))
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' is no address"))
+                .getAddress();
+        int bits = 8 * address.length;
+        String prefix = slash < 0 ? Integer.toString(bits) : text.substring(slash + 1);
+        if (!prefix.matches("[0-9]{1,3}") || Integer.parseInt(prefix) > bits) {
+            throw new IllegalArgumentException("'" + text + "' must end in /0 to /" + bits);
+        }
+        return new Network(address, Integer.parseInt(prefix));
+    }
+
+    static Optional<InetAddress> literal(String text) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The number of leading bits that its addresses share. */
+    public int prefixBits() {
+        return prefixBits;
+    }
+
+    public boolean has(InetAddress wanted) {
+        byte[] other = wanted.getAddress();
+        int whole = prefixBits / 8;
+        int shift = 8 - prefixBits % 8;
+        return other.length == address.length
+                && Arrays.equals(address, 0, whole, other, 0, whole)
+                && (shift == 8 || (address[whole] & 0xff) >> shift == (other[whole] & 0xff) >> shift);
+    }
+}

@@ -1,0 +1,204 @@
+package dlsms.net.gate;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Counts how much of the public port is in use, by each address and in total. The counters of an address are dropped
+ * when it uses nothing any more, so there are never more of them than connections and calls. Thread-safe.
+ */
+public final class Permits {
+
+    private final Map<CallerAddress, Share> shares = new ConcurrentHashMap<>();
+    private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
+    private final BoundedCount calls = new BoundedCount(Limit.CALLS);
+    private final BoundedCount openCalls = new BoundedCount(Limit.OPEN_CALLS);
+    private final BoundedCount watches = new BoundedCount(Limit.WATCHES);
+    private final BoundedCount live = new BoundedCount(Limit.LIVE);
+    private final BoundedCount connections;
+    private final AtomicLong bytes = new AtomicLong();
+    private final AtomicLong openBytes = new AtomicLong();
+
+    /** @param files number of files that the process may open; half of them are for connections */
+    Permits(long files) {
+        connections = new BoundedCount(Limit.CONNECTIONS, (int) Math.min(Limit.CONNECTIONS.max(), files / 2));
+        for (Limit limit : Limit.values()) {
+            refused.put(limit, new LongAdder());
+        }
+    }
+
+    /** The purpose of a stream. */
+    public enum Kind {
+        /** A call of a method that needs a token. */
+        CALL,
+        /** A call of a method that needs no token, such as a log-in. */
+        OPEN_CALL,
+        /** It needs no token and is endless. */
+        WATCH,
+        /** It has a token and is endless. */
+        LIVE
+    }
+
+    /** The counters of one address. */
+    static final class Share {
+
+        private final CallerAddress address;
+        private final BoundedCount calls = new BoundedCount(Limit.CALLS_PER_ADDRESS);
+        private final BoundedCount openCalls = new BoundedCount(Limit.OPEN_CALLS_PER_ADDRESS);
+        private final BoundedCount watches = new BoundedCount(Limit.WATCHES_PER_ADDRESS);
+        private final BoundedCount live = new BoundedCount(Limit.LIVE_PER_ADDRESS);
+        private final BoundedCount connections = new BoundedCount(Limit.CONNECTIONS_PER_ADDRESS);
+        private final BoundedCount proxyConnections = new BoundedCount(Limit.CONNECTIONS_PER_PROXY);
+        private final AtomicLong bytes = new AtomicLong();
+        private int holders;
+
+        private Share(CallerAddress address) {
+            this.address = address;
+        }
+    }
+
+    /**
+     * Takes a permit for a connection. Even a refused one must be given back.
+     *
+     * @param isProxy whether it may carry calls of many addresses
+     */
+    Permit connect(CallerAddress address, boolean isProxy) {
+        Share share = share(address);
+        var bounds = List.of(isProxy ? share.proxyConnections : share.connections, connections);
+        return take(share, bounds, false, Optional.empty());
+    }
+
+    /** Takes a permit that counts only bytes. */
+    Permit read(CallerAddress address) {
+        return take(share(address), List.of(), true, Optional.empty());
+    }
+
+    /**
+     * Takes a permit for a stream. Even a refused one must be given back.
+     *
+     * @param watchesOfConnection counter of watches of the stream's connection, if known
+     */
+    Permit begin(Kind kind, CallerAddress address, Optional<BoundedCount> watchesOfConnection) {
+        Share share = share(address);
+        boolean isOpen = kind == Kind.OPEN_CALL || kind == Kind.WATCH;
+        return take(share, bounds(kind, share, watchesOfConnection), isOpen, reachedBytes(share, isOpen));
+    }
+
+    private List<BoundedCount> bounds(Kind kind, Share share, Optional<BoundedCount> watchesOfConnection) {
+        return switch (kind) {
+            case CALL -> List.of(share.calls, calls);
+            case LIVE -> List.of(share.live, live);
+            case OPEN_CALL -> List.of(share.openCalls, openCalls, share.calls, calls);
+            case WATCH -> {
+                var bounds = new ArrayList<BoundedCount>(3);
+                watchesOfConnection.ifPresent(bounds::add);
+                bounds.add(share.watches);
+                bounds.add(watches);
+                yield bounds;
+            }
+        };
+    }
+
+    private Permit take(Share share, List<BoundedCount> bounds, boolean isOpen, Optional<Limit> full) {
+        Optional<Limit> reached = full;
+        int taken = 0;
+        while (reached.isEmpty() && taken < bounds.size()) {
+            if (bounds.get(taken).take()) {
+                taken += 1;
+            } else {
+                reached = Optional.of(bounds.get(taken).limit());
+            }
+        }
+        if (reached.isPresent()) {
+            bounds.subList(0, taken).forEach(BoundedCount::giveBack);
+            refused.get(reached.get()).increment();
+        }
+        return new Permit(this, share, reached.isPresent() ? List.of() : bounds, isOpen, reached);
+    }
+
+    /** Returns the limit of bytes that is reached, if any. */
+    Optional<Limit> reachedBytes(Share share, boolean isOpen) {
+        if (share.bytes.get() > Limit.BYTES_PER_ADDRESS.max()) {
+            return Optional.of(Limit.BYTES_PER_ADDRESS);
+        }
+        if (isOpen && openBytes.get() > Limit.OPEN_BYTES.max()) {
+            return Optional.of(Limit.OPEN_BYTES);
+        }
+        return bytes.get() > Limit.BYTES.max() ? Optional.of(Limit.BYTES) : Optional.empty();
+    }
+
+    void hold(Share share, boolean isOpen, long more) {
+        share.bytes.addAndGet(more);
+        bytes.addAndGet(more);
+        if (isOpen) {
+            openBytes.addAndGet(more);
+        }
+    }
+
+    private Share share(CallerAddress address) {
+        return shares.compute(address, (key, known) -> {
+            Share share = known == null ? new Share(key) : known;
+            share.holders += 1;
+            return share;
+        });
+    }
+
+    void release(Share share) {
+        shares.computeIfPresent(share.address, (key, known) -> {
+            known.holders -= 1;
+            return known.holders == 0 ? null : known;
+        });
+    }
+
+    void refusedFor(Limit limit) {
+        refused.get(limit).increment();
+    }
+
+    /** Returns the limit because of which no caller at all can be served, if there is one. */
+    public Optional<Limit> fullFor() {
+        if (bytes.get() > Limit.BYTES.max()) {
+            return Optional.of(Limit.BYTES);
+        }
+        if (calls.isFull()) {
+            return Optional.of(Limit.CALLS);
+        }
+        return connections.isFull() ? Optional.of(Limit.CONNECTIONS) : Optional.empty();
+    }
+
+    public int calls() {
+        return calls.taken();
+    }
+
+    public int watches() {
+        return watches.taken();
+    }
+
+    /** The number of endless streams with a token. */
+    public int live() {
+        return live.taken();
+    }
+
+    public int connections() {
+        return connections.taken();
+    }
+
+    public long bytesHeld() {
+        return bytes.get();
+    }
+
+    /** The number of addresses that use something. */
+    public int addresses() {
+        return shares.size();
+    }
+
+    /** The number of refusals because of this limit since the start. */
+    public long refused(Limit limit) {
+        return refused.get(limit).sum();
+    }
+}

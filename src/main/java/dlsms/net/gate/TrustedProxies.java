@@ -1,0 +1,70 @@
+package dlsms.net.gate;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The proxies in front of the nodes whose {@code x-forwarded-for} is trusted. All other callers count with their own
+ * address.
+ */
+public final class TrustedProxies {
+
+    /** This machine and the private networks, in the format of {@link #parse}. */
+    public static final String USUAL = "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7";
+
+    /** The text with which {@link #parse} trusts no proxy. */
+    public static final String NONE = "none";
+
+    private final List<Network> networks;
+    private final UntrustedProxies untrusted = new UntrustedProxies();
+
+    private TrustedProxies(List<Network> networks) {
+        this.networks = List.copyOf(networks);
+    }
+
+    /**
+     * Parses addresses and networks separated by commas.
+     *
+     * @throws IllegalArgumentException names the invalid part
+     */
+    public static TrustedProxies parse(String text) {
+        var networks = new ArrayList<Network>();
+        if (!text.strip().equals(NONE)) {
+            for (String each : text.split(",", -1)) {
+                networks.add(Network.parse(each.strip()));
+            }
+        }
+        return new TrustedProxies(networks);
+    }
+
+    public boolean has(InetAddress address) {
+        return networks.stream().anyMatch(network -> network.has(address));
+    }
+
+    /**
+     * Returns the address of the caller.
+     *
+     * @param peer remote address of the connection
+     * @param forwarded {@code x-forwarded-for}. Only its last address was added by the proxy; anybody may have written
+     *     the others
+     */
+    CallerAddress caller(SocketAddress peer, Optional<String> forwarded) {
+        if (!(peer instanceof InetSocketAddress inet) || inet.getAddress() == null) {
+            return CallerAddress.UNKNOWN;
+        }
+        CallerAddress direct = CallerAddress.of(inet.getAddress());
+        Optional<CallerAddress> named = forwarded
+                .flatMap(said -> Network.literal(
+                        said.substring(said.lastIndexOf(',') + 1).strip()))
+                .map(CallerAddress::of);
+        if (named.isEmpty() || has(inet.getAddress())) {
+            return named.orElse(direct);
+        }
+        untrusted.look(inet.getAddress(), named.get());
+        return direct;
+    }
+}

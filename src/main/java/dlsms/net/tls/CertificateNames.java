@@ -1,0 +1,65 @@
+package dlsms.net.tls;
+
+import java.net.InetAddress;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The names in a certificate: hosts, addresses and possibly a node. */
+final class CertificateNames {
+
+    /** The prefix of a node's id. Only an authority that exists just for DL-SMS writes it. */
+    static final String NODE = "dlsms:node:";
+
+    private static final int URI = 6;
+    private static final Set<Integer> HOSTS = Set.of(2, 7);
+
+    private CertificateNames() {}
+
+    static Optional<String> node(X509Certificate certificate) {
+        return all(certificate).stream()
+                .filter(each -> each.get(0).equals(URI))
+                .map(each -> each.get(1).toString())
+                .filter(name -> name.startsWith(NODE))
+                .map(name -> name.substring(NODE.length()))
+                .findFirst();
+    }
+
+    static Set<String> hosts(X509Certificate certificate) {
+        Set<String> hosts = new TreeSet<>();
+        all(certificate).stream()
+                .filter(each -> HOSTS.contains((Integer) each.get(0)))
+                .forEach(each -> hosts.add(same(each.get(1).toString())));
+        return hosts;
+    }
+
+    /** Normalizes a host name or address. */
+    static String same(String host) {
+        return address(host).orElse(host.toLowerCase(Locale.ROOT));
+    }
+
+    static boolean isAddress(String host) {
+        return address(host).isPresent();
+    }
+
+    private static Optional<String> address(String host) {
+        try {
+            return Optional.of(InetAddress.ofLiteral(host).getHostAddress());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static Collection<List<?>> all(X509Certificate certificate) {
+        try {
+            return Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of());
+        } catch (CertificateParsingException e) {
+            return List.of();
+        }
+    }
+}

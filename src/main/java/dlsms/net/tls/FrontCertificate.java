@@ -1,0 +1,57 @@
+package dlsms.net.tls;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches when the certificate ends that nginx or Apache shows to users. No node needs it, so a missing or unreadable
+ * file stops nothing.
+ */
+public final class FrontCertificate {
+
+    /** The file's name in the folder of a node's keys. */
+    public static final String USUAL_NAME = "front.crt";
+
+    private static final Logger LOG = LoggerFactory.getLogger(FrontCertificate.class);
+
+    private final Path file;
+    private String seen = "";
+    private Instant nextWarning = Instant.MIN;
+    private volatile Optional<Instant> end = Optional.empty();
+
+    public FrontCertificate(Path file) {
+        this.file = file;
+    }
+
+    /** Returns when the certificate ends, as of the last {@link #look}. Any thread. */
+    public Optional<Instant> end() {
+        return end;
+    }
+
+    /** Reads the file again if it has changed. Called periodically by one thread. */
+    public void look(Instant now) {
+        String state = TlsFolder.state(file);
+        if (!state.equals(seen)) {
+            seen = state;
+            end = read();
+            nextWarning = Instant.MIN;
+        }
+        if (end.isPresent() && now.isAfter(end.get().minus(TlsFolder.WARN_BEFORE)) && now.isAfter(nextWarning)) {
+            nextWarning = now.plus(TlsFolder.WARN_EVERY);
+            LOG.warn("event=certificate-ends folder={} file={} at={}", file.getParent(), file.getFileName(), end.get());
+        }
+    }
+
+    private Optional<Instant> read() {
+        try {
+            return Files.exists(file) ? Optional.of(KeyAndCertificates.end(Pem.certificates(file))) : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            LOG.error("event=front-certificate-unreadable nobody watches when it ends: {}", e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,98 @@
+package dlsms.net.tls;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
+
+/**
+ * Accepts the nodes of this cluster. A node's certificate is signed by the authority and names either a node, as
+ * certificates of {@code dlsms certs} do, or a host of the members. The second check is needed because a university's
+ * authority also signs for others, which must not act as nodes.
+ */
+final class NodeTrust extends X509ExtendedTrustManager {
+
+    private final X509ExtendedTrustManager authority;
+    private final Optional<String> called;
+    private final Supplier<Set<String>> hosts;
+
+    /**
+     * @param called the node to which this one connects; empty for incoming connections
+     * @param hosts hosts of the members
+     */
+    NodeTrust(List<X509Certificate> authorities, Optional<String> called, Supplier<Set<String>> hosts) {
+        this.authority = trust(authorities);
+        this.called = called;
+        this.hosts = hosts;
+    }
+
+    static X509ExtendedTrustManager trust(List<X509Certificate> authorities) {
+        try {
+            var store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (X509Certificate each : authorities) {
+                store.setCertificateEntry("ca-" + store.size(), each);
+            }
+            var factory = TrustManagerFactory.getInstance("PKIX");
+            factory.init(store);
+            return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IllegalStateException("the JDK knows no certificates", e);
+        }
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        checkClientTrusted(chain, type);
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        authority.checkClientTrusted(chain, type);
+        Set<String> named = CertificateNames.hosts(chain[0]);
+        if (CertificateNames.node(chain[0]).isEmpty()
+                && hosts.get().stream().map(CertificateNames::same).noneMatch(named::contains)) {
+            throw new CertificateException("its certificate names no node of this cluster, but " + named);
+        }
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
+        if (called.isPresent() && called.equals(CertificateNames.node(chain[0]))) {
+            // accepted at any address, because the certificate names the node
+            authority.checkServerTrusted(chain, type);
+        } else {
+            // the engine knows the host that was called, and the certificate must name it
+            authority.checkServerTrusted(chain, type, engine);
+        }
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
+        throw new CertificateException("nobody knows which host was called");
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        checkClientTrusted(chain, type);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
+        checkServerTrusted(chain, type);
+    }
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return authority.getAcceptedIssuers();
+    }
+}

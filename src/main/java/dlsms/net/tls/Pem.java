@@ -1,0 +1,126 @@
+package dlsms.net.tls;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
+import java.util.List;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.openssl.PEMEncryptedKeyPair;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
+
+/** Reads keys and certificates in the PEM files that OpenSSL and authorities write. All errors name the file. */
+final class Pem {
+
+    private static final String BEGIN = "-----BEGIN ";
+    private static final int BYTES_MAX = 1 << 20;
+
+    private Pem() {}
+
+    /**
+     * Returns all certificates in the file, in order.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    static List<X509Certificate> certificates(Path file) {
+        List<X509Certificate> found = new ArrayList<>();
+        var converter = new JcaX509CertificateConverter();
+        for (Object part : parts(file)) {
+            if (part instanceof X509CertificateHolder certificate) {
+                try {
+                    found.add(converter.getCertificate(certificate));
+                } catch (GeneralSecurityException e) {
+                    throw new IllegalArgumentException(file + " has a certificate that can't be read", e);
+                }
+            }
+        }
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException(
+                    file + " has no certificate in PEM form (" + BEGIN + "CERTIFICATE-----)");
+        }
+        return found;
+    }
+
+    /**
+     * Returns the first key in the file.
+     *
+     * @throws IllegalArgumentException if there is none, or it needs a password
+     */
+    static PrivateKey key(Path file) {
+        for (Object part : parts(file)) {
+            try {
+                switch (part) {
+                    case PrivateKeyInfo key -> {
+                        return key(key);
+                    }
+                    case PEMKeyPair pair -> {
+                        return key(pair.getPrivateKeyInfo());
+                    }
+                    case PEMEncryptedKeyPair locked -> throw locked(file);
+                    case PKCS8EncryptedPrivateKeyInfo locked -> throw locked(file);
+                    default -> {} // parameters of a curve, or certificates
+                }
+            } catch (IOException | GeneralSecurityException e) {
+                throw new IllegalArgumentException(file + " has a key of an unknown kind", e);
+            }
+        }
+        throw new IllegalArgumentException(file + " has no key in PEM form (" + BEGIN + "PRIVATE KEY-----)");
+    }
+
+    private static IllegalArgumentException locked(Path file) {
+        return new IllegalArgumentException(
+                file + " has a password, for which nobody can be asked here: openssl pkey -in"
+                        + " OLD -out NEW writes the key without it");
+    }
+
+    private static PrivateKey key(PrivateKeyInfo info) throws IOException, GeneralSecurityException {
+        String kind = info.getPrivateKeyAlgorithm().getAlgorithm().getId();
+        return KeyFactory.getInstance(kind).generatePrivate(new PKCS8EncodedKeySpec(info.getEncoded()));
+    }
+
+    private static List<Object> parts(Path file) {
+        String text = text(file);
+        List<Object> parts = new ArrayList<>();
+        try (var parser = new PEMParser(new StringReader(text.substring(Math.max(0, text.indexOf(BEGIN)))))) {
+            for (Object part = parser.readObject(); part != null; part = parser.readObject()) {
+                parts.add(part);
+            }
+        } catch (IOException e) {
+            throw new IllegalArgumentException(file + " is damaged: " + e.getMessage(), e);
+        }
+        return parts;
+    }
+
+    private static String text(Path file) {
+        try {
+            if (Files.size(file) > BYTES_MAX) {
+                throw new IllegalArgumentException(file + " is larger than " + BYTES_MAX + " bytes");
+            }
+            byte[] bytes = Files.readAllBytes(file);
+            return new String(bytes, charset(bytes));
+        } catch (NoSuchFileException e) {
+            throw new IllegalArgumentException("there is no file " + file, e);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("can't read " + file + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Windows writes redirected output in UTF-16. */
+    private static Charset charset(byte[] bytes) {
+        boolean isWide = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE && bytes[0] != bytes[1];
+        return isWide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;
+    }
+}

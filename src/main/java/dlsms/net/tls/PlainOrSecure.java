@@ -1,0 +1,69 @@
+package dlsms.net.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelDuplexHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.PendingWriteQueue;
+import io.netty.handler.ssl.SslHandler;
+import java.nio.channels.ClosedChannelException;
+import java.util.function.Function;
+
+/** Detects by the first byte of a connection whether the peer uses TLS. Nothing is sent before that byte arrives. */
+final class PlainOrSecure extends ChannelDuplexHandler {
+
+    /** The type of the first TLS record. No HTTP request begins with this byte. */
+    private static final int HANDSHAKE = 22;
+
+    private final Function<Channel, SslHandler> secure;
+    private PendingWriteQueue waiting;
+
+    PlainOrSecure(Function<Channel, SslHandler> secure) {
+        this.secure = secure;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        waiting = new PendingWriteQueue(context);
+    }
+
+    @Override
+    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
+        waiting.add(message, promise);
+    }
+
+    @Override
+    public void flush(ChannelHandlerContext context) {
+        // writes are sent when the first byte has arrived
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        if (!bytes.isReadable()) {
+            bytes.release();
+            return;
+        }
+        ChannelPipeline pipeline = context.pipeline();
+        if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
+            pipeline.addBefore(context.name(), null, secure.apply(context.channel()));
+        }
+        waiting.removeAndWriteAll();
+        context.flush();
+        pipeline.remove(this);
+        pipeline.fireChannelRead(bytes);
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        waiting.removeAndFailAll(new ClosedChannelException());
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        waiting.removeAndFailAll(new ClosedChannelException());
+        context.fireChannelInactive();
+    }
+}

@@ -1,0 +1,226 @@
+package dlsms.net.tls;
+
+import dlsms.net.tls.TlsFolder.Material;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ServerChannel;
+import io.netty.handler.ssl.ApplicationProtocolConfig;
+import io.netty.handler.ssl.ApplicationProtocolNames;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslProvider;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds TLS to all connections of a node, below gRPC. Handshakes are computed on separate threads, so that those of
+ * strangers don't delay heartbeats. Thread-safe.
+ */
+public final class SecurePorts implements AutoCloseable {
+
+    private static final String[] PROTOCOLS = {"TLSv1.3", "TLSv1.2"};
+    private static final long HANDSHAKE_MILLIS_MAX = 5_000;
+    private static final long LINE_EVERY_NANOS = 1_000_000_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(SecurePorts.class);
+
+    private final TlsFolder folder;
+    private final boolean allowsPlain;
+    private final Supplier<Set<String>> members;
+    private final Supplier<SslContext> callers = made(SecurePorts::forCallers);
+    private final Supplier<SslContext> peers = made(this::forPeers);
+    private final AtomicLong refused = new AtomicLong();
+    private final AtomicLong lastLineNanos = new AtomicLong(System.nanoTime() - LINE_EVERY_NANOS);
+    private final ExecutorService handshakes = Executors.newFixedThreadPool(
+            2, Thread.ofPlatform().name("tls-", 0).daemon().factory());
+
+    /**
+     * @param allowsPlain also accept and use plain text with other machines, while a cluster is switched to TLS
+     * @param members hosts of the cluster's nodes
+     */
+    public SecurePorts(TlsFolder folder, boolean allowsPlain, Supplier<Set<String>> members) {
+        this.folder = folder;
+        this.allowsPlain = allowsPlain;
+        this.members = members;
+    }
+
+    /** Secures the public port. Clients on this machine may use plain text. */
+    public <C extends ServerChannel> C forCallers(C port) {
+        return guard(port, callers, caller -> allowsPlain || isHere(caller));
+    }
+
+    /** Secures the peer port, where other nodes must present certificates. */
+    public <C extends ServerChannel> C forPeers(C port) {
+        return guard(port, peers, caller -> allowsPlain);
+    }
+
+    /** Returns the settings for connections to another node. */
+    public Peer to(String node, InetSocketAddress address) {
+        return new Peer(node, address);
+    }
+
+    /** The number of failed handshakes, incoming and outgoing. */
+    public long refused() {
+        return refused.get();
+    }
+
+    @Override
+    public void close() {
+        handshakes.shutdownNow();
+    }
+
+    /** A connection from one of this machine's addresses to the same address comes from this machine. */
+    private static boolean isHere(Channel caller) {
+        return caller.remoteAddress() instanceof InetSocketAddress from
+                && caller.localAddress() instanceof InetSocketAddress to
+                && (from.getAddress().isLoopbackAddress() || from.getAddress().equals(to.getAddress()));
+    }
+
+    private <C extends ServerChannel> C guard(C port, Supplier<SslContext> keys, Predicate<Channel> mayBePlain) {
+        port.pipeline().addFirst(new ChannelInboundHandlerAdapter() {
+            @Override
+            public void channelRead(ChannelHandlerContext context, Object message) {
+                Channel connection = (Channel) message;
+                Function<Channel, SslHandler> secure = on -> handler(keys.get().newHandler(on.alloc(), handshakes), on);
+                connection
+                        .pipeline()
+                        .addFirst(mayBePlain.test(connection) ? new PlainOrSecure(secure) : secure.apply(connection));
+                context.fireChannelRead(connection);
+            }
+        });
+        return port;
+    }
+
+    /**
+     * Connections to one node. They use TLS. If plain text is still allowed, attempts alternate between both until one
+     * succeeds.
+     */
+    public final class Peer {
+
+        private final InetSocketAddress address;
+        private final Supplier<SslContext> keys;
+        private volatile boolean plain;
+        private volatile boolean worked = true;
+
+        private Peer(String node, InetSocketAddress address) {
+            this.address = address;
+            this.keys = made(material -> forPeer(material, node));
+        }
+
+        /** Prepares a connection that is about to be made. */
+        public <C extends Channel> C secure(C connection) {
+            plain = allowsPlain && plain == worked;
+            worked = false;
+            if (!plain) {
+                SslHandler handler = keys.get()
+                        .newHandler(connection.alloc(), address.getHostString(), address.getPort(), handshakes);
+                connection.pipeline().addFirst(handler(handler, connection));
+            }
+            return connection;
+        }
+
+        /** Records that the peer answered on the newest connection. */
+        public void works() {
+            worked = true;
+        }
+    }
+
+    private SslHandler handler(SslHandler made, Channel connection) {
+        made.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
+        made.handshakeFuture().addListener(done -> {
+            // If the peer can't be reached or closes the connection, neither side has refused the other.
+            if (done.cause() instanceof SSLException why && connection.remoteAddress() != null) {
+                failed(connection.remoteAddress(), why);
+            }
+        });
+        return made;
+    }
+
+    private void failed(SocketAddress with, SSLException why) {
+        if (allowsPlain && why instanceof NotSslRecordException) {
+            return; // the next attempt uses plain text
+        }
+        refused.incrementAndGet();
+        long last = lastLineNanos.get();
+        long now = System.nanoTime();
+        if (now - last >= LINE_EVERY_NANOS && lastLineNanos.compareAndSet(last, now)) {
+            LOG.warn("event=tls-refused with={} why=\"{}\"", with, reason(why));
+        }
+    }
+
+    private static String reason(SSLException why) {
+        if (why instanceof NotSslRecordException) {
+            return "it speaks plain text";
+        }
+        Throwable cause = why;
+        while (cause.getCause() != null && cause.getCause() != cause) {
+            cause = cause.getCause();
+        }
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+
+    /** Creates a TLS context, and a new one whenever the files in the folder were renewed. */
+    private Supplier<SslContext> made(Function<Material, SslContextBuilder> how) {
+        return new Supplier<>() {
+            private Optional<Material> of = Optional.empty();
+            private SslContext made;
+
+            @Override
+            public synchronized SslContext get() {
+                Material now = folder.now();
+                if (of.isEmpty() || of.get() != now) {
+                    try {
+                        made = how.apply(now)
+                                .sslProvider(SslProvider.JDK)
+                                .protocols(PROTOCOLS)
+                                .build();
+                    } catch (SSLException e) {
+                        throw new IllegalStateException("these keys are of no use", e);
+                    }
+                    of = Optional.of(now);
+                }
+                return made;
+            }
+        };
+    }
+
+    private static SslContextBuilder forCallers(Material material) {
+        var http2 = new ApplicationProtocolConfig(
+                ApplicationProtocolConfig.Protocol.ALPN,
+                ApplicationProtocolConfig.SelectorFailureBehavior.NO_ADVERTISE,
+                ApplicationProtocolConfig.SelectedListenerFailureBehavior.ACCEPT,
+                ApplicationProtocolNames.HTTP_2);
+        return SslContextBuilder.forServer(
+                        material.callers().key(), material.callers().certificates())
+                .applicationProtocolConfig(http2);
+    }
+
+    private SslContextBuilder forPeers(Material material) {
+        return SslContextBuilder.forServer(
+                        material.node().key(), material.node().certificates())
+                .trustManager(new NodeTrust(material.authorities(), Optional.empty(), members))
+                .clientAuth(ClientAuth.REQUIRE);
+    }
+
+    private SslContextBuilder forPeer(Material material, String node) {
+        return SslContextBuilder.forClient()
+                .keyManager(material.node().key(), material.node().certificates())
+                .trustManager(new NodeTrust(material.authorities(), Optional.of(node), members))
+                .endpointIdentificationAlgorithm("HTTPS");
+    }
+}

@@ -1,4 +1,0 @@
-package dlsms.seat;
-
-/** A command about places that are lent for months. */
-public sealed interface LendingCommand extends SeatCommand.SinceTwo permits LoanCommand, AllocationCommand {}

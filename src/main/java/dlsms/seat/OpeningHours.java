@@ -1,8 +1,0 @@
-package dlsms.seat;
-
-import dlsms.hours.Hours;
-import dlsms.hours.ZoneOffsets;
-import java.util.Optional;
-
-/** When a place is open, and in which time zone it lies. @param zone absent: as in the wider place */
-public record OpeningHours(int number, Scope scope, Optional<ZoneOffsets> zone, Hours hours) implements PlaceRecord {}

@@ -1,0 +1,95 @@
+package dlsms.server;
+
+import dlsms.feature.loans.Allocations;
+import dlsms.feature.loans.Loans;
+import dlsms.feature.messages.EmailCodeSender;
+import dlsms.feature.messages.LinkedActions;
+import dlsms.feature.messages.MessageSettings;
+import dlsms.feature.messages.NotificationSender;
+import dlsms.feature.messages.PushSubscriptions;
+import dlsms.feature.notices.NoticeFeed;
+import dlsms.feature.notices.NoticeList;
+import dlsms.feature.presence.Gates;
+import dlsms.feature.presence.Screens;
+import dlsms.feature.reports.Reports;
+import dlsms.feature.reservations.PersonalCalendars;
+import dlsms.feature.reservations.ReservationList;
+import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.Rooms;
+import dlsms.feature.reservations.Waitlist;
+import dlsms.feature.seats.SeatList;
+import dlsms.feature.seats.Seats;
+import dlsms.feature.settings.BookingSettings;
+import dlsms.feature.settings.OpeningSettings;
+import dlsms.feature.settings.Places;
+import dlsms.feature.settings.RuleTrials;
+import dlsms.integration.cache.AnswerCache;
+import dlsms.service.Gateway;
+import java.util.Optional;
+
+/**
+ * All that students and staff can do here, for the edges. Whether somebody may do a thing at all was decided before, by
+ * the method's {@code MethodRule}; what depends on whose reservation it is, is decided here and by the rules.
+ */
+public record UseCases(
+        Gateway gateway,
+        Seats seats,
+        Places places,
+        Reservations reservations,
+        PersonalCalendars calendars,
+        ReservationList reservationList,
+        Waitlist waitlist,
+        NoticeFeed notices,
+        NoticeList noticeList,
+        MessageSettings messageSettings,
+        PushSubscriptions pushSubscriptions,
+        LinkedActions linkedActions,
+        BookingSettings bookingSettings,
+        RuleTrials ruleTrials,
+        OpeningSettings openingSettings,
+        Reports reports,
+        Rooms rooms,
+        Loans loans,
+        Allocations allocations,
+        Screens screens,
+        Gates gates) {
+
+    /**
+     * @param cache of answers about many seats
+     * @param notices closed by whoever made it
+     * @param mails absent if the library sends none
+     * @param notifications absent if the library sends none
+     */
+    public static UseCases of(
+            Gateway gateway,
+            AnswerCache<SeatList> cache,
+            NoticeFeed notices,
+            Optional<EmailCodeSender> mails,
+            Optional<NotificationSender> notifications) {
+        NoticeList noticeList = notices.list();
+        var reservations = new Reservations(gateway);
+        var places = new Places(gateway);
+        return new UseCases(
+                gateway,
+                new Seats(gateway, cache),
+                places,
+                reservations,
+                new PersonalCalendars(gateway, reservations, places),
+                new ReservationList(gateway),
+                new Waitlist(gateway),
+                notices,
+                noticeList,
+                new MessageSettings(gateway, mails),
+                new PushSubscriptions(gateway, notifications),
+                new LinkedActions(gateway),
+                new BookingSettings(gateway),
+                new RuleTrials(gateway),
+                new OpeningSettings(gateway),
+                new Reports(gateway, noticeList),
+                new Rooms(gateway),
+                new Loans(gateway),
+                new Allocations(gateway),
+                new Screens(gateway),
+                new Gates(gateway));
+    }
+}

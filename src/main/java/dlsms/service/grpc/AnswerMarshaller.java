@@ -1,0 +1,111 @@
+package dlsms.service.grpc;
+
+import com.google.protobuf.MessageLite;
+import io.grpc.Drainable;
+import io.grpc.KnownLength;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.ServiceDescriptor;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Encodes an answer to bytes. A long answer that many callers get, such as a list of seats, is encoded once for all.
+ */
+final class AnswerMarshaller<T extends MessageLite> implements MethodDescriptor.Marshaller<T> {
+
+    /** Encoding a shorter answer takes less time than looking for it. */
+    private static final int BYTES_MIN = 8_192;
+
+    private static final int REMEMBERED = 4;
+
+    private final MethodDescriptor.Marshaller<T> plain;
+    private final IdentityCache<T, Encoded> latest = new IdentityCache<>(REMEMBERED, AnswerMarshaller::encoded);
+
+    private AnswerMarshaller(MethodDescriptor.Marshaller<T> plain) {
+        this.plain = plain;
+    }
+
+    /** Returns the service with answers that are encoded by this class. */
+    static ServerServiceDefinition of(ServerServiceDefinition service) {
+        List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
+        service.getMethods().forEach(method -> methods.add(shared(method)));
+        var descriptor = ServiceDescriptor.newBuilder(
+                        service.getServiceDescriptor().getName())
+                .setSchemaDescriptor(service.getServiceDescriptor().getSchemaDescriptor());
+        methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
+        var shared = ServerServiceDefinition.builder(descriptor.build());
+        methods.forEach(shared::addMethod);
+        return shared.build();
+    }
+
+    // All messages of our services are protobuf messages.
+    @SuppressWarnings("unchecked")
+    private static <Q, R> ServerMethodDefinition<Q, R> shared(ServerMethodDefinition<Q, R> method) {
+        MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
+        var plain = (MethodDescriptor.Marshaller<MessageLite>) descriptor.getResponseMarshaller();
+        var shared = (MethodDescriptor.Marshaller<R>) new AnswerMarshaller<>(plain);
+        return ServerMethodDefinition.create(
+                descriptor.toBuilder(descriptor.getRequestMarshaller(), shared).build(), method.getServerCallHandler());
+    }
+
+    @Override
+    public InputStream stream(T message) {
+        return new Bytes(message.getSerializedSize() < BYTES_MIN ? encoded(message) : latest.of(message));
+    }
+
+    private static Encoded encoded(MessageLite message) {
+        return new Encoded(message.toByteArray());
+    }
+
+    @Override
+    public T parse(InputStream stream) {
+        return plain.parse(stream);
+    }
+
+    /** An encoded message. It is compressed when a caller first accepts that. */
+    private static final class Encoded {
+
+        private final byte[] plain;
+        private Optional<byte[]> gzip = Optional.empty();
+
+        Encoded(byte[] plain) {
+            this.plain = plain;
+        }
+
+        synchronized byte[] gzip() {
+            byte[] known = gzip.orElseGet(() -> Gzip.compressed(plain));
+            gzip = Optional.of(known);
+            return known;
+        }
+    }
+
+    /** The bytes of a message, which gRPC reads without copying them to a buffer first. */
+    private static final class Bytes extends ByteArrayInputStream implements KnownLength, Drainable {
+
+        private final Encoded message;
+
+        Bytes(Encoded message) {
+            super(message.plain);
+            this.message = message;
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            int size = available();
+            if (target instanceof Gzip.Target compressing && pos == 0) {
+                compressing.writeCompressed(message.gzip());
+            } else {
+                target.write(buf, pos, size);
+            }
+            pos += size;
+            return size;
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dlsms.service.grpc;
+
+import dlsms.net.gate.CallerAddress;
+import dlsms.service.CallGuard;
+import dlsms.service.CallOrigin;
+import dlsms.service.CallTerms;
+import dlsms.service.CallTimes;
+import dlsms.service.Failure;
+import dlsms.service.Gateway;
+import dlsms.service.Problem;
+import dlsms.service.Result;
+import dlsms.service.methods.MethodRule;
+import dlsms.service.methods.MethodRules;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Deadline;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lets the {@link CallGuard} check each call before its method begins. */
+final class CallInterceptor implements ServerInterceptor {
+
+    private static final Map<String, Metadata.Key<String>> KEYS = Stream.of(
+                    CallGuard.AUTHORIZATION,
+                    CallTerms.REQUEST_ID,
+                    CallTerms.CONSISTENCY,
+                    CallTerms.MIN_INDEX,
+                    CallOrigin.FORWARDED_FOR)
+            .collect(Collectors.toUnmodifiableMap(
+                    Function.identity(), name -> Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER)));
+
+    private final CallGuard guard;
+    private final Gateway gateway;
+    private final MethodRules methods;
+
+    CallInterceptor(CallGuard guard, Gateway gateway, MethodRules methods) {
+        this.guard = guard;
+        this.gateway = gateway;
+        this.methods = methods;
+    }
+
+    /** Converts texts by key to metadata. It is the inverse of {@link #text}. */
+    static Metadata metadata(Function<String, Optional<String>> texts) {
+        var headers = new Metadata();
+        KEYS.forEach((name, key) -> texts.apply(name).ifPresent(text -> headers.put(key, text)));
+        return headers;
+    }
+
+    /** The value of one of our keys in the metadata. */
+    static Optional<String> text(Metadata headers, String key) {
+        return Optional.ofNullable(headers.get(KEYS.get(key)));
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        var answering = new IndexedCall<>(call, gateway);
+        MethodRule method = methods.of(call.getMethodDescriptor().getFullMethodName());
+        Optional<StreamInfo> stream = StreamInfo.current();
+        Optional<Failure.Busy> busy = guard.busy(
+                method, stream.flatMap(info -> info.arrival().permit().refusedFor()));
+        if (busy.isPresent()) {
+            return refuse(answering, busy.get());
+        }
+        var origin = new CallOrigin(
+                stream.map(info -> info.arrival().caller()).orElse(CallerAddress.UNKNOWN),
+                Optional.ofNullable(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)),
+                text(headers, CallOrigin.FORWARDED_FOR));
+        Optional<Failure> flaw = stream.filter(StreamInfo::hasInvalidTimeout)
+                .map(invalid -> CallTerms.bad("grpc-timeout", "1 to 8 digits and one of H, M, S, m, u, n"));
+        return switch (guard.admit(method, key -> text(headers, key), origin.address(), flaw)) {
+            case Result.Ok<CallGuard.Admitted>(var admitted, var ignored) -> {
+                var incoming = new CallContext(admitted, origin, deadline(), Context.current());
+                answering.isFor(incoming);
+                yield Contexts.interceptCall(
+                        Context.current().withValue(CallContext.KEY, incoming), answering, headers, next);
+            }
+            case Result.Failed<CallGuard.Admitted>(Failure failure, var ignored) -> refuse(answering, failure);
+        };
+    }
+
+    private static <Q> ServerCall.Listener<Q> refuse(ServerCall<Q, ?> call, Failure failure) {
+        Problem problem = Problem.of(failure);
+        call.close(Errors.statusOf(problem), Errors.trailersOf(problem));
+        return new ServerCall.Listener<>() {};
+    }
+
+    private static Deadline deadline() {
+        // The context has a deadline unless the server was built without StreamWatch.
+        Deadline set = Context.current().getDeadline();
+        return set == null ? Deadline.after(CallTimes.USUAL.toNanos(), TimeUnit.NANOSECONDS) : set;
+    }
+}

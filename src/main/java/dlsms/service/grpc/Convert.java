@@ -1,0 +1,68 @@
+package dlsms.service.grpc;
+
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.value.Slot;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/** Times of messages. */
+public final class Convert {
+
+    private Convert() {}
+
+    public static Timestamp timestamp(Instant moment) {
+        return Timestamp.newBuilder()
+                .setSeconds(moment.getEpochSecond())
+                .setNanos(moment.getNano())
+                .build();
+    }
+
+    /** A time that must be there. What is finer than a microsecond is cut off. */
+    public static Result<Instant> instant(String field, Timestamp time) {
+        if (time.equals(Timestamp.getDefaultInstance())) {
+            return bad(field, field + " is missing");
+        }
+        return Timestamps.isValid(time)
+                ? Result.ok(Instant.ofEpochSecond(time.getSeconds(), time.getNanos())
+                        .truncatedTo(ChronoUnit.MICROS))
+                : bad(field, field + " is not a time of the years 1 to 9999");
+    }
+
+    private static Result<Instant> bad(String field, String text) {
+        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_TIME, field, text));
+    }
+
+    /** The fields {@code start_time} and {@code end_time}. Whether they make sense is for the rules to say. */
+    public static Result<Slot> slot(Timestamp start, Timestamp end) {
+        return instant("start_time", start)
+                .flatMap(from -> instant("end_time", end).map(to -> new Slot(from, to)));
+    }
+
+    /** The same, but they may be left out together, and are in order. */
+    public static Result<Optional<Slot>> window(Timestamp start, Timestamp end) {
+        boolean absent = start.equals(Timestamp.getDefaultInstance()) && end.equals(Timestamp.getDefaultInstance());
+        return absent ? Result.ok(Optional.empty()) : ordered(start, end).map(Optional::of);
+    }
+
+    public static Result<Slot> ordered(Timestamp start, Timestamp end) {
+        return slot(start, end)
+                .flatMap(slot -> slot.start().isBefore(slot.end())
+                        ? Result.ok(slot)
+                        : Result.failed(new Failure.Rejected(Refusal.END_NOT_AFTER_START.rejected())));
+    }
+
+    /** A forgotten field must not count as "no". */
+    public static Result<Inputs.Fine> given(boolean isGiven, String field) {
+        return isGiven ? Inputs.check() : badValue(field, field + " must be true or false");
+    }
+
+    public static <T> Result<T> badValue(String field, String text) {
+        return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
+    }
+}

@@ -1,0 +1,252 @@
+package dlsms.service.grpc;
+
+import com.google.protobuf.Message;
+import dlsms.net.gate.Gate;
+import dlsms.service.CallOrigin;
+import dlsms.service.CallTimes;
+import dlsms.service.Problem;
+import dlsms.service.methods.MethodRule;
+import io.grpc.Attributes;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerCall;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import java.net.SocketAddress;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Calls the services' methods within this process, for other interfaces such as HTTP. These calls pass the same checks
+ * and limits as calls over gRPC, and get the same answers.
+ */
+public final class DirectCalls {
+
+    private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private final Gate gate;
+    private final ScheduledExecutorService timer;
+
+    /** @param watch intercepts every call */
+    DirectCalls(
+            List<ServerServiceDefinition> services,
+            ServerInterceptor watch,
+            Gate gate,
+            ScheduledExecutorService timer) {
+        this.gate = gate;
+        this.timer = timer;
+        services.stream()
+                .flatMap(service -> ServerInterceptors.intercept(service, watch).getMethods().stream())
+                .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
+    }
+
+    /**
+     * The caller of a method.
+     *
+     * @param metadata returns the value of a key; absent if the caller didn't send it
+     * @param thread runs the call's callbacks
+     */
+    public record Caller(SocketAddress peer, Function<String, Optional<String>> metadata, Executor thread) {}
+
+    /** Receives the answers of a call. Called on any thread, but never concurrently. */
+    public interface Answers {
+
+        /** Whether the caller can take another message now. Streams ask this before they send. */
+        boolean isReady();
+
+        void send(Message message);
+
+        /** Ends the answers. */
+        void end(End end);
+    }
+
+    /**
+     * The end of a call.
+     *
+     * @param problem absent if the call succeeded
+     * @param index the log index of the state that the answer is based on
+     * @param replayed whether this repeats the answer to an earlier request with the same id
+     */
+    public record End(Optional<Problem> problem, String index, boolean replayed) {}
+
+    /** A call that has begun. */
+    public interface Call {
+
+        /** Tells the call that the caller can take messages again. */
+        void ready();
+
+        /** Cancels the call because the caller has gone. */
+        void cancel();
+    }
+
+    /** Calls a method by its full name. Must be called on the caller's thread. */
+    public Call begin(String method, Message request, Caller caller, Answers answers) {
+        return begin(method, () -> request, caller, answers);
+    }
+
+    /**
+     * Calls a method whose request is read only after the call was admitted.
+     *
+     * @param request if it throws, the call ends and this method throws the same
+     */
+    public Call begin(String method, Supplier<Message> request, Caller caller, Answers answers) {
+        return begin(methods.get(method), request, caller, answers);
+    }
+
+    public Message emptyRequest(String method) {
+        return (Message) marshaller(methods.get(method).getMethodDescriptor()).getMessagePrototype();
+    }
+
+    // The marshallers of protobuf messages are PrototypeMarshallers.
+    private static <Q> MethodDescriptor.PrototypeMarshaller<Q> marshaller(MethodDescriptor<Q, ?> method) {
+        return (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
+    }
+
+    private <Q, R> Call begin(
+            ServerMethodDefinition<Q, R> method, Supplier<Message> request, Caller caller, Answers answers) {
+        MethodRule rule = GrpcApi.METHODS.of(method.getMethodDescriptor().getFullMethodName());
+        var arrival = gate.arrive(
+                StreamWatch.kind(rule), caller.peer(), caller.metadata().apply(CallOrigin.FORWARDED_FOR));
+        Context known = Context.ROOT.withValue(StreamInfo.KEY, new StreamInfo(arrival, false));
+        Context.CancellableContext context = time(rule.time())
+                .map(time -> known.withDeadline(Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS), timer))
+                .orElseGet(known::withCancellation);
+        var call = new DirectCall<>(method.getMethodDescriptor(), caller, answers, context);
+        context.addListener(
+                over -> {
+                    arrival.permit().giveBack();
+                    call.expire();
+                },
+                caller.thread());
+        Class<Q> type = marshaller(method.getMethodDescriptor()).getMessageClass();
+        try {
+            context.run(() ->
+                    call.start(method, () -> type.cast(request.get()), CallInterceptor.metadata(caller.metadata())));
+        } catch (RuntimeException e) {
+            call.cancel();
+            throw e;
+        }
+        return call;
+    }
+
+    private static Optional<Duration> time(MethodRule.Time time) {
+        return switch (time) {
+            case USUAL -> Optional.of(CallTimes.USUAL);
+            case HOUR -> Optional.of(CallTimes.HOUR);
+            case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends it
+        };
+    }
+
+    /** Stands in for gRPC's server: passes the request to the handler and its answers to the caller. */
+    private static final class DirectCall<Q, R> extends ServerCall<Q, R> implements Call {
+
+        private final MethodDescriptor<Q, R> method;
+        private final Caller caller;
+        private final Answers answers;
+        private final Context.CancellableContext context;
+        private Optional<Listener<Q>> listener = Optional.empty();
+        private volatile boolean isOver;
+        private volatile boolean isCancelled;
+
+        DirectCall(MethodDescriptor<Q, R> method, Caller caller, Answers answers, Context.CancellableContext context) {
+            this.method = method;
+            this.caller = caller;
+            this.answers = answers;
+            this.context = context;
+        }
+
+        void start(ServerMethodDefinition<Q, R> definition, Supplier<Q> request, Metadata headers) {
+            Listener<Q> begun = definition.getServerCallHandler().startCall(this, headers);
+            listener = Optional.of(begun);
+            if (!isOver) {
+                begun.onMessage(request.get());
+                begun.onHalfClose();
+            }
+        }
+
+        @Override
+        public void ready() {
+            listener.filter(begun -> !isOver).ifPresent(Listener::onReady);
+        }
+
+        @Override
+        public void cancel() {
+            if (!isOver) {
+                isOver = true;
+                isCancelled = true;
+                context.cancel(null);
+                listener.ifPresent(Listener::onCancel);
+            }
+        }
+
+        /** Cancels the call at its deadline and answers TOO_LATE, unless it has ended. */
+        void expire() {
+            if (!isOver) {
+                cancel();
+                answers.end(new End(Optional.of(Problem.TOO_LATE), "", false));
+            }
+        }
+
+        @Override
+        public void request(int messages) {} // start() passes the only message without being asked
+
+        @Override
+        public void sendHeaders(Metadata headers) {}
+
+        @Override
+        public void sendMessage(R message) {
+            if (!isOver) {
+                answers.send((Message) message);
+            }
+        }
+
+        @Override
+        public void close(Status status, Metadata trailers) {
+            if (isOver) {
+                return;
+            }
+            isOver = true;
+            answers.end(new End(
+                    status.isOk() ? Optional.empty() : Optional.of(Errors.problemOf(status)),
+                    Optional.ofNullable(trailers.get(IndexedCall.INDEX)).orElse(""),
+                    trailers.containsKey(IndexedCall.REPLAYED)));
+            context.cancel(null);
+            caller.thread().execute(() -> listener.ifPresent(Listener::onComplete));
+        }
+
+        @Override
+        public boolean isReady() {
+            return !isOver && answers.isReady();
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return isCancelled;
+        }
+
+        @Override
+        public MethodDescriptor<Q, R> getMethodDescriptor() {
+            return method;
+        }
+
+        @Override
+        public Attributes getAttributes() {
+            return Attributes.newBuilder()
+                    .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, caller.peer())
+                    .build();
+        }
+    }
+}

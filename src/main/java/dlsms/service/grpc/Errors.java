@@ -1,0 +1,103 @@
+package dlsms.service.grpc;
+
+import com.google.protobuf.Any;
+import com.google.protobuf.Duration;
+import com.google.protobuf.util.Durations;
+import com.google.rpc.ErrorInfo;
+import com.google.rpc.RetryInfo;
+import dlsms.service.Failure;
+import dlsms.service.Problem;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.ProtoUtils;
+import java.util.Map;
+import java.util.Optional;
+
+/** Converts a {@link Problem} to a gRPC status with an ErrorInfo. */
+public final class Errors {
+
+    private static final String DOMAIN = "dlsms";
+
+    private static final Metadata.Key<com.google.rpc.Status> DETAILS = Metadata.Key.of(
+            "grpc-status-details-bin", ProtoUtils.metadataMarshaller(com.google.rpc.Status.getDefaultInstance()));
+
+    /** Tells clients that have enabled gRPC's own retries when to retry. */
+    private static final Metadata.Key<String> PUSHBACK =
+            Metadata.Key.of("grpc-retry-pushback-ms", Metadata.ASCII_STRING_MARSHALLER);
+
+    private Errors() {}
+
+    public static StatusRuntimeException of(Failure failure) {
+        return of(Problem.of(failure));
+    }
+
+    static StatusRuntimeException of(Problem problem) {
+        return statusOf(problem).asRuntimeException(trailersOf(problem));
+    }
+
+    /** The status's code and text. It has no stack trace, because there may be many errors. */
+    static Status statusOf(Problem problem) {
+        return code(problem.kind()).toStatus().withDescription(problem.text()).withCause(new Cause(problem));
+    }
+
+    /** The reason, its details and the time to retry, as a RetryInfo and as a pushback. */
+    static Metadata trailersOf(Problem problem) {
+        var info = ErrorInfo.newBuilder()
+                .setDomain(DOMAIN)
+                .setReason(problem.reason())
+                .putAllMetadata(problem.details());
+        var status = com.google.rpc.Status.newBuilder()
+                .setCode(code(problem.kind()).value())
+                .setMessage(problem.text())
+                .addDetails(Any.pack(info.build()));
+        var trailers = new Metadata();
+        if (problem.retryMillis() > 0) {
+            var retry = RetryInfo.newBuilder().setRetryDelay(duration(problem.retryMillis()));
+            status.addDetails(Any.pack(retry.build()));
+            trailers.put(PUSHBACK, Long.toString(problem.retryMillis()));
+        }
+        trailers.put(DETAILS, status.build());
+        return trailers;
+    }
+
+    /** Returns the problem that {@link #statusOf} was called with, or describes any other status as a problem. */
+    static Problem problemOf(Status status) {
+        if (status.getCause() instanceof Cause cause) {
+            return cause.problem;
+        }
+        String text = Optional.ofNullable(status.getDescription()).orElse("");
+        return new Problem(Problem.Kind.INTERNAL, status.getCode().name(), text, Map.of(), 0);
+    }
+
+    /** Carries the problem to other interfaces in this process, which then need not read the trailers. */
+    private static final class Cause extends Exception {
+
+        private static final long serialVersionUID = 1;
+
+        private final transient Problem problem;
+
+        Cause(Problem problem) {
+            super(problem.reason(), null, false, false);
+            this.problem = problem;
+        }
+    }
+
+    private static Duration duration(long millis) {
+        return Durations.fromMillis(millis);
+    }
+
+    private static Status.Code code(Problem.Kind kind) {
+        return switch (kind) {
+            case UNAUTHENTICATED -> Status.Code.UNAUTHENTICATED;
+            case PERMISSION -> Status.Code.PERMISSION_DENIED;
+            case INVALID -> Status.Code.INVALID_ARGUMENT;
+            case NOT_FOUND -> Status.Code.NOT_FOUND;
+            case EXISTS -> Status.Code.ALREADY_EXISTS;
+            case PRECONDITION, NOT_NOW -> Status.Code.FAILED_PRECONDITION;
+            case EXHAUSTED -> Status.Code.RESOURCE_EXHAUSTED;
+            case UNAVAILABLE -> Status.Code.UNAVAILABLE;
+            case INTERNAL -> Status.Code.INTERNAL;
+        };
+    }
+}

@@ -1,0 +1,88 @@
+package dlsms.service.grpc;
+
+import io.grpc.Compressor;
+import io.grpc.CompressorRegistry;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.zip.GZIPOutputStream;
+
+/** Compresses answers. An answer that was compressed for another caller is not compressed again. */
+public final class Gzip implements Compressor {
+
+    /** The encoding's name in gRPC. */
+    static final String NAME = "gzip";
+
+    private Gzip() {}
+
+    /** A registry for servers that encode answers with {@link AnswerMarshaller}. */
+    public static CompressorRegistry registry() {
+        CompressorRegistry registry = CompressorRegistry.newEmptyInstance();
+        registry.register(new Gzip());
+        return registry;
+    }
+
+    public static byte[] compressed(byte[] plain) {
+        var bytes = new ByteArrayOutputStream(plain.length / 8);
+        try (var gzip = new GZIPOutputStream(bytes)) {
+            gzip.write(plain);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    @Override
+    public String getMessageEncoding() {
+        return NAME;
+    }
+
+    @Override
+    public OutputStream compress(OutputStream target) {
+        return new Target(target);
+    }
+
+    /** Compresses the bytes written to it, except for those passed to {@link #writeCompressed}. */
+    static final class Target extends OutputStream {
+
+        private final OutputStream target;
+        private Optional<GZIPOutputStream> gzip = Optional.empty();
+
+        private Target(OutputStream target) {
+            this.target = target;
+        }
+
+        /** Writes a whole message that is compressed already. */
+        void writeCompressed(byte[] message) throws IOException {
+            target.write(message);
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            gzip().write(one);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            gzip().write(bytes, from, length);
+        }
+
+        private GZIPOutputStream gzip() throws IOException {
+            if (gzip.isEmpty()) {
+                gzip = Optional.of(new GZIPOutputStream(target));
+            }
+            return gzip.get();
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (gzip.isPresent()) {
+                gzip.get().close();
+            } else {
+                target.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dlsms.service.grpc;
+
+import com.google.protobuf.Message;
+import dlsms.service.Gateway;
+import dlsms.service.Result;
+import io.grpc.ForwardingServerCall;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Adds to the trailers of each answer and error the log index of the state it is based on: that of the write's entry,
+ * or the one at which the read was served. It also marks answers to repeated requests.
+ */
+final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
+
+    static final Metadata.Key<String> INDEX = Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** Marks an answer that repeats the one to an earlier request with the same id. */
+    static final Metadata.Key<String> REPLAYED = Metadata.Key.of("x-dlsms-replayed", Metadata.ASCII_STRING_MARSHALLER);
+
+    private final Gateway gateway;
+    private volatile Optional<CallContext> incoming = Optional.empty();
+
+    IndexedCall(ServerCall<Q, R> call, Gateway gateway) {
+        super(call);
+        this.gateway = gateway;
+    }
+
+    void isFor(CallContext call) {
+        incoming = Optional.of(call);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // a message's builder makes messages of the same type
+    public void sendMessage(R message) {
+        super.sendMessage(isReplayed() && message instanceof Message answer ? (R) marked(answer) : message);
+    }
+
+    /** Also sets the field {@code replayed} in the answer and its parts, because not all clients read trailers. */
+    private static Message marked(Message answer) {
+        Message.Builder marked = answer.toBuilder();
+        answer.getAllFields().forEach((field, value) -> {
+            if (value instanceof Message part) {
+                marked.setField(field, marked(part));
+            } else if (value instanceof List<?> parts && !field.isMapField()) {
+                marked.setField(
+                        field,
+                        parts.stream()
+                                .map(each -> each instanceof Message part ? marked(part) : each)
+                                .toList());
+            }
+        });
+        Optional.ofNullable(answer.getDescriptorForType().findFieldByName("replayed"))
+                .ifPresent(field -> marked.setField(field, true));
+        return marked.build();
+    }
+
+    @Override
+    public void close(Status status, Metadata trailers) {
+        trailers.put(INDEX, Long.toString(basis().map(Result.Basis::index).orElseGet(gateway::appliedIndex)));
+        if (isReplayed()) {
+            trailers.put(REPLAYED, "true");
+        }
+        super.close(status, trailers);
+    }
+
+    private boolean isReplayed() {
+        return basis().filter(Result.Basis::replayed).isPresent();
+    }
+
+    private Optional<Result.Basis> basis() {
+        return incoming.map(CallContext::basis).filter(known -> known.index() > 0);
+    }
+}

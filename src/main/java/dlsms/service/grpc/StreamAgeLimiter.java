@@ -1,0 +1,139 @@
+package dlsms.service.grpc;
+
+import dlsms.service.Problem;
+import dlsms.service.methods.MethodRule;
+import dlsms.service.methods.MethodRules;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Ends streams that would last forever when they reach their greatest age. The status tells the client to open a new
+ * one.
+ */
+final class StreamAgeLimiter implements ServerInterceptor {
+
+    /**
+     * Streams live up to a tenth longer, at random, so that clients that connected together don't reconnect together.
+     */
+    private static final double LATER_MAX = 0.1;
+
+    private final MethodRules methods;
+    private final Duration max;
+    private final ScheduledExecutorService timer;
+
+    StreamAgeLimiter(MethodRules methods, Duration max, ScheduledExecutorService timer) {
+        this.methods = methods;
+        this.max = max;
+        this.timer = timer;
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        if (methods.of(call.getMethodDescriptor().getFullMethodName()).time() != MethodRule.Time.ENDLESS) {
+            return next.startCall(call, headers);
+        }
+        var aging = new Aging<>(call);
+        var listener = next.startCall(aging, headers);
+        long nanos = (long)
+                (max.toNanos() * (1 + LATER_MAX * ThreadLocalRandom.current().nextDouble()));
+        return new Ending<>(listener, aging, timer.schedule(aging::end, nanos, TimeUnit.NANOSECONDS));
+    }
+
+    /** Synchronizes the service's answers with the end of the stream, which come from different threads. */
+    private static final class Aging<Q, R> extends SimpleForwardingServerCall<Q, R> {
+
+        private boolean isOld;
+        private boolean isClosed;
+
+        Aging(ServerCall<Q, R> call) {
+            super(call);
+        }
+
+        synchronized void end() {
+            if (!isClosed) {
+                isOld = true;
+                super.close(Errors.statusOf(Problem.STREAM_TOO_OLD), Errors.trailersOf(Problem.STREAM_TOO_OLD));
+            }
+        }
+
+        synchronized boolean isOld() {
+            return isOld;
+        }
+
+        @Override
+        public synchronized void sendHeaders(Metadata headers) {
+            if (!isOld) {
+                super.sendHeaders(headers);
+            }
+        }
+
+        @Override
+        public synchronized void sendMessage(R message) {
+            if (!isOld) {
+                super.sendMessage(message);
+            }
+        }
+
+        @Override
+        public synchronized void close(Status status, Metadata trailers) {
+            if (!isOld) {
+                isClosed = true;
+                super.close(status, trailers);
+            }
+        }
+    }
+
+    /** Reports the end to the service as a cancellation, so that it forgets the stream. */
+    private static final class Ending<Q> extends SimpleForwardingServerCallListener<Q> {
+
+        private final Aging<Q, ?> aging;
+        private final Future<?> end;
+
+        Ending(ServerCall.Listener<Q> listener, Aging<Q, ?> aging, Future<?> end) {
+            super(listener);
+            this.aging = aging;
+            this.end = end;
+        }
+
+        @Override
+        public void onMessage(Q message) {
+            if (!aging.isOld()) {
+                super.onMessage(message);
+            }
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (!aging.isOld()) {
+                super.onHalfClose();
+            }
+        }
+
+        @Override
+        public void onCancel() {
+            end.cancel(false);
+            super.onCancel();
+        }
+
+        @Override
+        public void onComplete() {
+            end.cancel(false);
+            if (aging.isOld()) {
+                super.onCancel();
+            } else {
+                super.onComplete();
+            }
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dlsms.service.grpc;
+
+import dlsms.net.gate.Gate;
+import io.grpc.Context;
+import java.util.Optional;
+
+/**
+ * Describes a call that has not been checked yet.
+ *
+ * @param hasInvalidTimeout whether the caller sent an invalid {@code grpc-timeout}
+ */
+record StreamInfo(Gate.Arrival arrival, boolean hasInvalidTimeout) {
+
+    static final Context.Key<StreamInfo> KEY = Context.key("dlsms-coming");
+
+    /** The information about the current call. Absent if the port has no {@link StreamWatch}. */
+    static Optional<StreamInfo> current() {
+        return in(Context.current());
+    }
+
+    static Optional<StreamInfo> in(Context context) {
+        return Optional.ofNullable(KEY.get(context));
+    }
+}

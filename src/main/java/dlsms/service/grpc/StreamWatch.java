@@ -1,0 +1,121 @@
+package dlsms.service.grpc;
+
+import dlsms.net.gate.Gate;
+import dlsms.net.gate.Permits;
+import dlsms.service.CallOrigin;
+import dlsms.service.CallTimes;
+import dlsms.service.methods.MethodRule;
+import dlsms.service.methods.MethodRules;
+import io.grpc.Deadline;
+import io.grpc.Metadata;
+import io.grpc.ServerStreamTracer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Counts each stream of the public port against the limits from its first byte to its last, and ends streams that take
+ * too long. So a client that never finishes its request or never reads its answer occupies resources for a limited
+ * time. If the caller's own timeout is short enough, gRPC ends the stream.
+ */
+final class StreamWatch extends ServerStreamTracer.Factory implements AutoCloseable {
+
+    private static final Metadata.Key<String> TIMEOUT =
+            Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** The format that gRPC's protocol defines. */
+    private static final Pattern TIMEOUT_FORM = Pattern.compile("[0-9]{1,8}[HMSmun]");
+
+    private final Gate gate;
+    private final MethodRules methods;
+    private final ScheduledExecutorService timer;
+
+    StreamWatch(Gate gate, MethodRules methods) {
+        this.gate = gate;
+        this.methods = methods;
+        var executor = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().name("stream-watch").daemon().factory());
+        executor.setRemoveOnCancelPolicy(true);
+        timer = executor;
+    }
+
+    /** Ends calls and streams at their time. */
+    ScheduledExecutorService timer() {
+        return timer;
+    }
+
+    @Override
+    public ServerStreamTracer newServerStreamTracer(String name, Metadata headers) {
+        MethodRule method = methods.of(name);
+        var arrival = gate.arrive(kind(method), CallInterceptor.text(headers, CallOrigin.FORWARDED_FOR));
+        Optional<Deadline> deadline = deadline(method.time(), headers);
+        String timeout = headers.get(TIMEOUT);
+        boolean hasInvalidTimeout =
+                timeout != null && !TIMEOUT_FORM.matcher(timeout).matches();
+        if (hasInvalidTimeout) {
+            // gRPC would end the stream without an error. CallInterceptor reports the error instead.
+            headers.discardAll(TIMEOUT);
+        }
+        // Long answers are sent in pieces as the caller reads them, so their total size isn't held in memory.
+        boolean countsBytes = method.time() != MethodRule.Time.HOUR;
+        return new WatchedStream(new StreamInfo(arrival, hasInvalidTimeout), countsBytes, deadline, timer);
+    }
+
+    static Permits.Kind kind(MethodRule method) {
+        boolean isOpen = method.callers() == MethodRule.Callers.ANYBODY;
+        if (method.time() == MethodRule.Time.ENDLESS) {
+            return isOpen ? Permits.Kind.WATCH : Permits.Kind.LIVE;
+        }
+        return isOpen ? Permits.Kind.OPEN_CALL : Permits.Kind.CALL;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    private static Optional<Deadline> deadline(MethodRule.Time time, Metadata headers) {
+        return switch (time) {
+            case USUAL -> deadline(headers);
+            case HOUR -> Optional.of(after(CallTimes.HOUR));
+            case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends it
+        };
+    }
+
+    private static Optional<Deadline> deadline(Metadata headers) {
+        String timeout = headers.get(TIMEOUT);
+        if (timeout == null) {
+            return Optional.of(after(CallTimes.USUAL));
+        }
+        return isShort(timeout) ? Optional.empty() : Optional.of(after(CallTimes.MAX));
+    }
+
+    /** Whether this is a valid timeout within the maximum. */
+    private static boolean isShort(String timeout) {
+        if (!TIMEOUT_FORM.matcher(timeout).matches()) {
+            return false;
+        }
+        int digits = timeout.length() - 1;
+        return Long.parseLong(timeout, 0, digits, 10) <= longest(timeout.charAt(digits));
+    }
+
+    /** The maximum in this unit. Less than 0 for an unknown unit. */
+    private static long longest(char unit) {
+        return switch (unit) {
+            case 'n' -> CallTimes.MAX.toNanos();
+            case 'u' -> TimeUnit.NANOSECONDS.toMicros(CallTimes.MAX.toNanos());
+            case 'm' -> CallTimes.MAX.toMillis();
+            case 'S' -> CallTimes.MAX.toSeconds();
+            case 'M' -> CallTimes.MAX.toMinutes();
+            case 'H' -> CallTimes.MAX.toHours();
+            default -> -1;
+        };
+    }
+
+    private static Deadline after(Duration time) {
+        return Deadline.after(time.toNanos(), TimeUnit.NANOSECONDS);
+    }
+}

@@ -1,0 +1,57 @@
+package dlsms.browser;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Runs axe-core, once for each screen that this JVM sees. */
+final class Barriers {
+
+    private static final String AXE = Page.resource("/axe.min.js");
+
+    /**
+     * Describes all that axe's result depends on: the markup, the window, the theme, and the state of each element. It
+     * first waits for transitions, because nobody reads a colour that is still changing.
+     */
+    private static final String SCREEN = """
+            const changes = document.getAnimations().filter(each => each.effect.getComputedTiming().endTime < Infinity);
+            await Promise.allSettled(changes.map(each => each.finished));
+            const state = each => [each.value, each.checked, each.scrollTop, each.scrollLeft,
+              each.shadowRoot?.innerHTML, ...[':focus', ':hover', ':modal'].map(css => each.matches(css))].join();
+            return [location.pathname, innerWidth, innerHeight, matchMedia('(prefers-color-scheme: dark)').matches,
+              matchMedia('print').matches, getComputedStyle(document.documentElement).fontSize,
+              document.documentElement.outerHTML, ...testWaits.all('*').map(state)].join();
+            """;
+
+    private static final String CHECK = """
+            const { violations } = await axe.run(document, { resultTypes: ['violations'] });
+            return violations.flatMap(({ id, nodes }) => nodes.map(at => `${id}: ${at.html} ${at.failureSummary}`));
+            """;
+
+    /** The digests of the screens that had no barrier. */
+    private static final Set<UUID> PASSED = ConcurrentHashMap.newKeySet();
+
+    private Barriers() {}
+
+    static List<String> of(Page page) {
+        UUID screen = screen(page);
+        if (PASSED.contains(screen)) {
+            return List.of();
+        }
+        if (!Boolean.TRUE.equals(page.run("return 'axe' in window"))) {
+            page.evaluate(AXE + ";0");
+        }
+        List<String> found =
+                ((List<?>) page.run(CHECK)).stream().map(Object::toString).toList();
+        if (found.isEmpty() && screen.equals(screen(page))) {
+            PASSED.add(screen);
+        }
+        return found;
+    }
+
+    private static UUID screen(Page page) {
+        return UUID.nameUUIDFromBytes(page.run(SCREEN).toString().getBytes(StandardCharsets.UTF_8));
+    }
+}

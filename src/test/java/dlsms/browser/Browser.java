@@ -1,0 +1,324 @@
+package dlsms.browser;
+
+import dlsms.tier.Tier;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.openqa.selenium.Keys;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WindowType;
+import org.openqa.selenium.chrome.ChromeDriver;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.remote.CapabilityType;
+
+/** A real Chromium without a screen. It connects to nothing but this machine. */
+public final class Browser implements AutoCloseable {
+
+    private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
+
+    /**
+     * Chromium without its own windows. Each start takes a third of the processor time. The script in /usr/bin would
+     * stand between it and the driver, which could then not kill it.
+     */
+    private static final Path SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
+
+    private static final Path WHOLE = Path.of("/usr/bin/chromium");
+
+    /** Debian's script for the whole browser has the same limit. Below it a page can lack memory. */
+    private static final long SHARED_MEMORY_BYTES_MIN = 4_080_218_931L;
+
+    private final ChromeDriver driver;
+    private final Page page;
+    private final Presses presses;
+
+    /** @param profile an empty folder */
+    public Browser(Path profile, int width, int height) {
+        this(profile, width, height, 1);
+    }
+
+    /** @param pixelRatio 2: sharp pictures. Drawing takes four times as long */
+    public Browser(Path profile, int width, int height, double pixelRatio) {
+        this(SHELL, profile, new Window(width, height, pixelRatio), Map.of());
+    }
+
+    /** The whole Chromium, because the smaller one shows no notifications. */
+    public static Browser withNotifications(Path profile, int width, int height) {
+        return new Browser(WHOLE, profile, new Window(width, height, 1), Map.of());
+    }
+
+    /** @param ticket variables with which it finds a ticket of Kerberos, which it shows to Apache */
+    public static Browser withTicket(Path profile, int width, int height, Map<String, String> ticket) {
+        return new Browser(SHELL, profile, new Window(width, height, 1), ticket);
+    }
+
+    private record Window(int width, int height, double pixelRatio) {}
+
+    private Browser(Path program, Path profile, Window window, Map<String, String> environment) {
+        Tier.requireSlowTier("a browser");
+        var service = new ChromeDriverService.Builder()
+                .usingDriverExecutable(DRIVER.toFile())
+                .withEnvironment(environment)
+                .build();
+        driver = new ChromeDriver(service, options(program, profile, window));
+        var chromium = (Map<?, ?>) driver.getCapabilities().getCapability("goog:chromeOptions");
+        page = new Page((String) chromium.get("debuggerAddress"));
+        page.use(driver.getWindowHandle());
+        presses = new Presses(page);
+    }
+
+    private static ChromeOptions options(Path program, Path profile, Window window) {
+        var options = new ChromeOptions();
+        options.setBinary(program.toFile());
+        options.setCapability(CapabilityType.BROWSER_NAME, program.equals(SHELL) ? "chrome-headless-shell" : "chrome");
+        if (Path.of("/dev/shm").toFile().getUsableSpace() < SHARED_MEMORY_BYTES_MIN) {
+            options.addArguments("--disable-dev-shm-usage"); // files below /tmp instead
+        }
+        options.addArguments(
+                "--headless=new",
+                "--no-sandbox",
+                "--disable-gpu",
+                "--in-process-gpu", // fewer processes to start, and fewer messages between them
+                "--enable-features=NetworkServiceInProcess2",
+                "--force-prefers-reduced-motion", // no frames for transitions
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-renderer-backgrounding", // the page has the same priority all the time
+                "--lang=en-GB",
+                "--auth-server-allowlist=127.0.0.1",
+                "--user-data-dir=" + profile,
+                "--window-size=" + window.width() + "," + window.height());
+        // A window is never narrower than 500 pixels.
+        options.setExperimentalOption(
+                "mobileEmulation",
+                Map.of(
+                        "deviceMetrics",
+                        Map.of("width", window.width(), "height", window.height(), "pixelRatio", window.pixelRatio())));
+        var log = new LoggingPreferences();
+        log.enable(LogType.BROWSER, java.util.logging.Level.ALL);
+        options.setCapability("goog:loggingPrefs", log);
+        return options;
+    }
+
+    public static boolean isThere() {
+        return Files.isExecutable(SHELL) && Files.isExecutable(DRIVER);
+    }
+
+    static boolean isWholeThere() {
+        return Files.isExecutable(WHOLE) && Files.isExecutable(DRIVER);
+    }
+
+    /**
+     * Opens a page and waits until it has loaded. The driver sometimes returns while the previous document is still
+     * there, so that document is marked.
+     */
+    public void open(URI address) {
+        String here = (String) page.evaluate("window.isLeft = true; location.href.split('#')[0]");
+        driver.get(address.toString());
+        if (address.getFragment() == null || !address.toString().startsWith(here + "#")) {
+            awaitThat("return !window.isLeft && document.readyState === 'complete'");
+        }
+    }
+
+    /** Waits until an element is visible. */
+    public Element find(String css) {
+        page.until("find(arguments[0])", css);
+        return new Element(driver, page, css);
+    }
+
+    /** Waits until the visible text of one of these elements contains this text. */
+    public void await(String css, String text) {
+        page.until("""
+                const [css, text] = arguments;
+                need(all(css).some(each => textOf(each).includes(text)),
+                  () => `no ${css} shows "${text}". They have: ${JSON.stringify(all(css).map(textOf))}`);
+                """, css, text);
+    }
+
+    /** Returns the visible text of each of these elements. */
+    public List<String> texts(String css) {
+        return ((List<?>) page.until("return all(arguments[0]).map(textOf)", css))
+                .stream().map(Object::toString).toList();
+    }
+
+    public void awaitNo(String css) {
+        page.until("need(all(arguments[0]).length === 0, () => `${arguments[0]} is still there`)", css);
+    }
+
+    /** Waits until a script in the page returns true. */
+    public void awaitThat(String script) {
+        page.until(
+                "need(await (() => {" + script + "\n})() === true, () => `this is not true: ${arguments[0]}`)", script);
+    }
+
+    /** Changes the time after which waits fail, for tests that expect a failure. */
+    void waitAtMost(Duration limit) {
+        page.waitAtMost(limit);
+    }
+
+    /** Clicks an element as a person does. Fails if it stays covered or disabled, or if the page ignores the click. */
+    public void press(String css) {
+        presses.click("find(arguments[0])", css);
+    }
+
+    /** Presses the button or link with exactly this text; if a dialog is open, the one in the dialog. */
+    public void pressText(String text) {
+        presses.click("""
+                need([...(document.querySelector('dialog[open]') ?? document).querySelectorAll('button, a')]
+                  .find(each => !each.disabled && each.checkVisibility() && each.innerText.trim() === arguments[0]),
+                  () => `no enabled button or link says "${arguments[0]}"`)
+                """, text);
+    }
+
+    /** Presses Enter on the focused element. Fails if the page ignores it. */
+    public void enter() {
+        presses.key(() -> keys(Keys.ENTER));
+    }
+
+    /** Waits as long as people need to see what has changed. */
+    public void rest() {
+        run("await new Promise(resolve => setTimeout(resolve, 600))");
+    }
+
+    public String text() {
+        return (String) page.until("return textOf(document.body)");
+    }
+
+    /** Errors and warnings of the page, such as what its security policy forbids. */
+    public List<String> complaints() {
+        return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+                .filter(entry -> entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue())
+                .map(Object::toString)
+                .toList();
+    }
+
+    /** What keeps people from using the page who can't see it well, or use no mouse: as axe-core names it. */
+    public List<String> barriers() {
+        return Barriers.of(page);
+    }
+
+    /** A picture of the page, for people who look at what a test has seen. Maven makes none, to save a minute. */
+    public void picture(Path file) {
+        try {
+            Files.createDirectories(file.getParent());
+            if (!Boolean.getBoolean("dlsms.withoutPictures")) {
+                Files.write(file, driver.getScreenshotAs(OutputType.BYTES));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        page.close();
+        driver.quit();
+    }
+
+    /** Types a text in place of a field's text. */
+    public void fill(String css, String text) {
+        new Element(driver, page, css).fill(text);
+    }
+
+    /** Sets a field that cannot be typed into as it is written, such as a date or a time. */
+    public void set(String css, String value) {
+        page.until("""
+                find(arguments[0]);
+                const field = document.querySelector(arguments[0]);
+                field.value = arguments[1];
+                field.dispatchEvent(new Event('input', { bubbles: true }));
+                field.dispatchEvent(new Event('change', { bubbles: true }));
+                """, css, value);
+    }
+
+    /** Presses keys, wherever the page's focus is. */
+    public void keys(CharSequence... keys) {
+        new Actions(driver).sendKeys(keys).perform();
+    }
+
+    /** As with a finger, which rests for a moment before it moves something. */
+    public void drag(String css, int right, int down) {
+        // The place where it is dropped has to be within the window as well.
+        page.until("find(arguments[0]).scrollIntoView({ block: 'center' })", css);
+        new Actions(driver)
+                .clickAndHold(new Element(driver, page, css).webElement())
+                .pause(Duration.ofMillis(600))
+                .moveByOffset(right, down)
+                .release()
+                .perform();
+    }
+
+    /** What a script in the page returns. */
+    public Object ask(String script, Object... arguments) {
+        return page.run(script, arguments);
+    }
+
+    /** Runs a script in the page; it may wait for something. @return what it returns */
+    public Object run(String script, Object... arguments) {
+        return page.run("try {" + script + "\n} catch (error) { return 'failed: ' + error; }", arguments);
+    }
+
+    /** Another window, of the same page. */
+    public void resize(int width, int height) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
+    }
+
+    /** Whether somebody has to scroll sideways. */
+    public boolean isWiderThanWindow() {
+        return Boolean.TRUE.equals(
+                page.evaluate("document.documentElement.scrollWidth > document.documentElement.clientWidth"));
+    }
+
+    /** What comes out of the printer. */
+    public void print(Path file) {
+        var pdf = driver.executeCdpCommand("Page.printToPDF", Map.of("preferCSSPageSize", true))
+                .get("data");
+        try {
+            Files.write(file, Base64.getDecoder().decode(pdf.toString()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Sends a command of the browser's own protocol, such as for a slow network. */
+    public Map<String, Object> tell(String command, Map<String, Object> parameters) {
+        return driver.executeCdpCommand(command, parameters);
+    }
+
+    /** Opens another tab, which is shown from now on. @return the one that was shown until now */
+    public String anotherTab() {
+        String before = driver.getWindowHandle();
+        driver.switchTo().newWindow(WindowType.TAB);
+        page.use(driver.getWindowHandle());
+        return before;
+    }
+
+    public void showTab(String tab) {
+        driver.switchTo().window(tab);
+        page.use(tab);
+    }
+
+    public void back() {
+        driver.navigate().back();
+    }
+
+    /** As on a device whose owner likes dark pages. */
+    public void goDark() {
+        var dark = Map.of("name", "prefers-color-scheme", "value", "dark");
+        driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));
+    }
+}

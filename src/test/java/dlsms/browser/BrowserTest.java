@@ -1,0 +1,151 @@
+package dlsms.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks that {@link Browser} notices what would stop a person, on a page with the real guard against double taps. */
+@NeedsBrowser
+class BrowserTest {
+
+    private static final String PAGE = """
+            window.taps = await import('/taps.js');
+            window.clicks = [];
+            document.body.innerHTML = '<main><button>First</button></main>';
+            window.button = document.querySelector('button');
+            document.body.onclick = event => clicks.push(event.isTrusted && event.target.textContent);
+            """;
+
+    private static final String COVER = """
+            window.cover = document.createElement('aside');
+            Object.assign(cover.style, { position: 'fixed', inset: 0 });
+            """;
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = WebNode.empty(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 400, 400);
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    @BeforeEach
+    void showButton() {
+        browser.waitAtMost(Duration.ofSeconds(20));
+        browser.open(node.uri("/taps.js")); // any document of the node without scripts of its own
+        browser.ask(PAGE);
+    }
+
+    private static void assertClicks(String... texts) {
+        assertThat(browser.ask("return clicks")).isEqualTo(List.of(texts));
+    }
+
+    @Test
+    void nextButtonAtTheSamePlaceIsPressedOnceAndNeverTooSoon() {
+        browser.ask("""
+                button.onclick = () => taps.write(async () => {
+                  await fetch('/v1/sessions', { method: 'POST' });
+                  button.textContent = 'Second';
+                });
+                window.ignored = 0;
+                new MutationObserver(() => { ignored += 1; }).observe(button, { attributes: true });
+                """);
+        browser.pressText("First");
+        browser.pressText("Second");
+        browser.enter();
+        browser.enter();
+        assertClicks("First", "Second", "Second", "Second");
+        assertThat(browser.ask("return ignored")).isEqualTo(0L);
+    }
+
+    @Test
+    void swallowedClickFails() {
+        browser.ask("button.onclick = () => { taps.write(() => new Promise(() => {})); }"); // the guard never opens
+        browser.press("button");
+        assertThatThrownBy(() -> browser.press("button")).hasMessageContaining("swallowed a deliberate press");
+        assertThatThrownBy(() -> browser.pressText("First")).hasMessageContaining("swallowed a deliberate press");
+        assertClicks("First");
+    }
+
+    @Test
+    void swallowedEnterFails() {
+        browser.ask("button.focus(); button.onclick = () => { taps.write(() => new Promise(() => {})); }");
+        browser.enter();
+        assertThatThrownBy(browser::enter).hasMessageContaining("swallowed a deliberate press");
+        assertClicks("First");
+    }
+
+    @Test
+    void coveredButtonFails() {
+        browser.ask(COVER + "document.body.append(cover)");
+        browser.waitAtMost(Duration.ZERO);
+        assertThatThrownBy(() -> browser.press("button")).hasMessageContaining("is covered by <aside");
+        assertThatThrownBy(() -> browser.pressText("First")).hasMessageContaining("is covered by <aside");
+        assertClicks();
+    }
+
+    @Test
+    void disabledButtonFails() {
+        browser.ask("button.disabled = true");
+        browser.waitAtMost(Duration.ZERO);
+        assertThatThrownBy(() -> browser.press("button")).hasMessageContaining("is disabled");
+    }
+
+    @Test
+    void clickThatMissesPressesNothingElseAndIsRepeated() {
+        browser.ask(COVER + """
+                addEventListener('pointerdown', () => document.body.append(cover), { once: true });
+                addEventListener('pointerup', () => setTimeout(() => cover.remove(), 100));
+                """);
+        browser.press("button");
+        assertClicks("First");
+    }
+
+    @Test
+    void hiddenTextIsNotFound() {
+        browser.waitAtMost(Duration.ZERO);
+        for (String style : List.of("display: none", "visibility: hidden", "opacity: 0")) {
+            browser.ask("button.style.cssText = arguments[0]", style);
+            assertThatThrownBy(() -> browser.find("button")).hasMessageContaining("no button is shown");
+            assertThatThrownBy(() -> browser.await("button", "First")).hasMessageContaining("no button shows");
+        }
+    }
+
+    @Test
+    void screenIsCheckedForBarriersAgainWhenItsThemeChanges() {
+        browser.ask("""
+                document.title = 'Test';
+                document.documentElement.lang = 'en';
+                document.body.innerHTML = '<main><h1>Title</h1></main>';
+                document.querySelector('h1').style.cssText = 'color: black; background: light-dark(white, #111)';
+                document.documentElement.style.colorScheme = 'light dark';
+                """);
+        assertThat(browser.barriers()).isEmpty();
+        assertThat(browser.barriers()).isEmpty();
+        browser.goDark();
+        assertThat(browser.barriers()).singleElement().asString().startsWith("color-contrast");
+    }
+
+    @Test
+    void waitContinuesInTheNextDocument() {
+        browser.ask("setTimeout(() => location.assign('/staff'), 300)");
+        browser.find("input[name=student_id]");
+    }
+}

@@ -1,0 +1,85 @@
+package dlsms.browser;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Between the browser and the node; it can be pulled. */
+public final class Cable implements AutoCloseable {
+
+    private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final Set<Socket> ends = ConcurrentHashMap.newKeySet();
+    private final int port;
+    private volatile boolean isPulled;
+    private volatile boolean isDeaf;
+
+    public Cable(int port) throws IOException {
+        this.port = port;
+        Thread.startVirtualThread(this::accept);
+    }
+
+    public URI uri(String path) {
+        return URI.create("http://127.0.0.1:" + door.getLocalPort() + path);
+    }
+
+    private void accept() {
+        while (!door.isClosed()) {
+            try {
+                Socket near = door.accept();
+                if (isDeaf) {
+                    ends.add(near);
+                    continue;
+                }
+                Socket far = new Socket(InetAddress.getLoopbackAddress(), port);
+                ends.add(near);
+                ends.add(far);
+                Thread.startVirtualThread(() -> carry(near, far));
+                Thread.startVirtualThread(() -> carry(far, near));
+                if (isPulled) {
+                    pull();
+                }
+            } catch (IOException e) {
+                // The door is closed, which ends the loop, or the browser has gone.
+            }
+        }
+    }
+
+    private static void carry(Socket from, Socket to) {
+        try (from;
+                to) {
+            from.getInputStream().transferTo(to.getOutputStream());
+        } catch (IOException e) {
+            // The cable was pulled.
+        }
+    }
+
+    public void pull() throws IOException {
+        isPulled = true;
+        for (Socket end : ends) {
+            end.close();
+        }
+        ends.clear();
+    }
+
+    /** From now on everybody is let in, and nobody is answered. */
+    public void deafen() throws IOException {
+        isDeaf = true;
+        pull();
+        isPulled = false;
+    }
+
+    public void plug() {
+        isPulled = false;
+        isDeaf = false;
+    }
+
+    @Override
+    public void close() throws IOException {
+        door.close();
+        pull();
+    }
+}

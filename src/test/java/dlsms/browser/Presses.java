@@ -1,0 +1,68 @@
+package dlsms.browser;
+
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Makes deliberate presses with real input events, and fails if the page ignores one. See also presses.js. */
+final class Presses {
+
+    private enum Outcome {
+        ACCEPTED,
+        /** The page ignored a deliberate press. */
+        SWALLOWED,
+        /** The page changed between aiming and pressing, and rightly ignored the press. */
+        TOO_SOON,
+        /** The target moved between aiming and pressing. The click was cancelled. */
+        MISSED,
+        /** The browser made no click: the target was replaced or disabled meanwhile, or a key was not on a button. */
+        NO_CLICK
+    }
+
+    private final Page page;
+
+    Presses(Page page) {
+        this.page = page;
+    }
+
+    /**
+     * Waits until an element is enabled and not covered, and clicks it.
+     *
+     * @param element an expression for {@link Page#until} that finds the element by {@code arguments[0]}
+     */
+    void click(String element, String name) {
+        press(name, () -> {
+            if (!(page.until("return testPresses.aim(" + element + ")", name) instanceof Map<?, ?> point)) {
+                return Outcome.ACCEPTED;
+            }
+            page.click(point.get("x"), point.get("y"));
+            return outcome();
+        });
+    }
+
+    /** Sends Enter or the space key. */
+    void key(Runnable send) {
+        press("the focused element", () -> {
+            page.until("testPresses.aimKey()");
+            send.run();
+            Outcome outcome = outcome();
+            return outcome == Outcome.NO_CLICK ? Outcome.ACCEPTED : outcome;
+        });
+    }
+
+    private Outcome outcome() {
+        return Outcome.valueOf((String) page.evaluate("testPresses.outcome()"));
+    }
+
+    /** Repeats an attempt only if the page changed during it. */
+    private void press(String name, Supplier<Outcome> attempt) {
+        long deadline = page.deadline();
+        for (Outcome outcome = attempt.get(); outcome != Outcome.ACCEPTED; outcome = attempt.get()) {
+            if (outcome == Outcome.SWALLOWED) {
+                throw new AssertionError("The page swallowed a deliberate press on " + name);
+            }
+            if (System.nanoTime() > deadline) {
+                throw new AssertionError("No press reached %s. The last one ended as %s".formatted(name, outcome));
+            }
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package dlsms.core.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.LimitPeriod;
+import dlsms.core.seat.PeriodUse;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Slot;
+import dlsms.wire.command.Standing;
+import dlsms.wire.command.WeekUse;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HistoryCodecTest {
+
+    private static final LocalDate MONDAY = LocalDate.of(2026, 12, 21);
+    private static final PeriodUse.Amount AMOUNT = new PeriodUse.Amount(90, 2);
+
+    private static Standing written(AccountHistory history) {
+        var record = Standing.newBuilder();
+        HistoryCodec.write(history, record);
+        return record.build();
+    }
+
+    @Test
+    void whatBothReleasesWroteIsRead() {
+        var released = Standing.newBuilder()
+                .setWeek(WeekUse.newBuilder()
+                        .setMonday(MONDAY.toEpochDay())
+                        .setMinutes(90)
+                        .setReservations(2))
+                .build();
+        AccountHistory known = AccountHistory.NONE.with(PeriodUse.somewhere(MONDAY, AMOUNT));
+
+        assertThat(HistoryCodec.read(released)).isEqualTo(known);
+        assertThat(written(known)).as("and written so below level 2").isEqualTo(released);
+    }
+
+    @Test
+    void everythingIsRemembered() {
+        Instant now = Instant.parse("2026-12-21T09:00:00Z");
+        AccountHistory history = AccountHistory.NONE
+                .withPauses(List.of(new Slot(now, now.plusSeconds(60))), List.of(now))
+                .with(new Passage("Main", now, 7, true));
+        for (LimitPeriod period : LimitPeriod.ALL) {
+            for (String area : List.of("Rooms", "Silent")) {
+                history = history.with(PeriodUse.at(new Scope("Main", area), period, MONDAY, AMOUNT));
+            }
+        }
+
+        assertThat(HistoryCodec.read(written(history))).isEqualTo(history);
+    }
+}

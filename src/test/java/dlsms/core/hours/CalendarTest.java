@@ -1,0 +1,146 @@
+package dlsms.core.hours;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class CalendarTest {
+
+    private static final ZoneOffsets BERLIN = new ZoneOffsets(
+            "Europe/Berlin",
+            "2025b",
+            List.of(
+                    new ZoneOffsets.Change(Instant.parse("2026-01-01T00:00:00Z"), 3_600),
+                    new ZoneOffsets.Change(Instant.parse("2026-03-29T01:00:00Z"), 7_200),
+                    new ZoneOffsets.Change(Instant.parse("2026-10-25T01:00:00Z"), 3_600)),
+            Instant.MAX);
+
+    private static final OpenSpan DAYTIME = new OpenSpan(8 * 60, 22 * 60);
+    private static final OpenSpan LATE = OpenSpan.of(20 * 60, 2 * 60);
+
+    private static Hours week(Map<DayOfWeek, List<OpenSpan>> week) {
+        return new Hours(new TreeMap<>(week), new TreeMap<>());
+    }
+
+    private static Hours special(String date, OpenSpan... open) {
+        var days = new TreeMap<>(Map.of(LocalDate.parse(date), new SpecialDay(List.of(open), "Holiday")));
+        return new Hours(new TreeMap<>(), days);
+    }
+
+    private static Instant at(String time) {
+        return Instant.parse(time);
+    }
+
+    private static Instant until(Calendar calendar, String moment) {
+        return calendar.openUntil(at(moment), at("2026-12-31T00:00:00Z"));
+    }
+
+    @Test
+    void whereNothingIsSetItIsAlwaysOpen() {
+        assertThat(Calendar.ALWAYS.openUntil(at("2026-03-02T03:00:00Z"), at("2030-03-02T03:00:00Z")))
+                .isEqualTo(at("2030-03-02T03:00:00Z"));
+        assertThat(Calendar.ALWAYS.nextOpening(at("2026-03-02T03:00:00Z"))).isEmpty();
+    }
+
+    @Test
+    void hoursAreThoseOfTheClockOnTheWall() {
+        var calendar = new Calendar(
+                BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME), DayOfWeek.MONDAY, List.of(DAYTIME)))));
+        assertThat(until(calendar, "2026-03-27T07:00:00Z")).isEqualTo(at("2026-03-27T21:00:00Z"));
+        assertThat(until(calendar, "2026-03-27T06:59:59Z")).as("closed").isEqualTo(at("2026-03-27T06:59:59Z"));
+        assertThat(calendar.nextOpening(at("2026-03-27T21:00:00Z")))
+                .as("in summer time")
+                .contains(at("2026-03-30T06:00:00Z"));
+    }
+
+    @Test
+    void eachDayOfTwoYearsHasItsOwnHoursWhicheverDayWasAskedBefore() {
+        var calendar = new Calendar(BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME)))));
+        var days = new ArrayList<>(
+                LocalDate.of(2026, 1, 1).datesUntil(LocalDate.of(2028, 1, 1)).toList());
+        Collections.shuffle(days, new Random(1));
+        for (LocalDate day : days) {
+            Instant noon = BERLIN.instant(day.atTime(12, 0));
+            assertThat(calendar.day(noon)).isEqualTo(day);
+            assertThat(calendar.isOpen(noon, noon.plusSeconds(60))).isEqualTo(day.getDayOfWeek() == DayOfWeek.FRIDAY);
+        }
+    }
+
+    @Test
+    void whatIsOpenAtNightEndsOnTheNextDay() {
+        var calendar = new Calendar(BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME, LATE)))));
+        assertThat(until(calendar, "2026-03-27T08:00:00Z")).isEqualTo(at("2026-03-28T01:00:00Z"));
+        assertThat(until(calendar, "2026-03-28T00:30:00Z")).isEqualTo(at("2026-03-28T01:00:00Z"));
+    }
+
+    @Test
+    void aSpecialDayCountsBeforeAWeekAndTheNearestPlaceBeforeWiderOnes() {
+        Hours usual = week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME)));
+        LocalDate friday = LocalDate.parse("2026-12-25");
+        assertThat(new Calendar(BERLIN, List.of(usual, special("2026-12-25"))).open(friday))
+                .isEmpty();
+        assertThat(new Calendar(BERLIN, List.of(special("2026-12-25", LATE), usual, special("2026-12-25")))
+                        .open(friday))
+                .containsExactly(LATE);
+        assertThat(new Calendar(BERLIN, List.of(usual)).open(friday)).containsExactly(DAYTIME);
+        assertThat(new Calendar(BERLIN, List.of(usual)).open(friday.plusDays(1)))
+                .isEmpty();
+    }
+
+    @Test
+    void aDayHas23To25Hours() {
+        var calendar = new Calendar(BERLIN, List.of());
+        LocalDate spring = LocalDate.parse("2026-03-29");
+        LocalDate autumn = LocalDate.parse("2026-10-25");
+        assertThat(Duration.between(calendar.begin(spring), calendar.begin(spring.plusDays(1))))
+                .isEqualTo(Duration.ofHours(23));
+        assertThat(Duration.between(calendar.begin(autumn), calendar.begin(autumn.plusDays(1))))
+                .isEqualTo(Duration.ofHours(25));
+        assertThat(calendar.onTheWall(calendar.begin(autumn), calendar.begin(autumn.plusDays(1))))
+                .isEqualTo(Duration.ofHours(24));
+    }
+
+    @Test
+    void aTimeThatComesTwiceIsTheFirstAndOneThatNeverComesIsLater() {
+        assertThat(BERLIN.instant(LocalDateTime.parse("2026-10-25T02:30"))).isEqualTo(at("2026-10-25T00:30:00Z"));
+        assertThat(BERLIN.instant(LocalDateTime.parse("2026-10-25T03:00"))).isEqualTo(at("2026-10-25T02:00:00Z"));
+        assertThat(BERLIN.instant(LocalDateTime.parse("2026-03-29T02:30"))).isEqualTo(at("2026-03-29T01:30:00Z"));
+        assertThat(BERLIN.instant(LocalDateTime.parse("2026-03-29T03:00"))).isEqualTo(at("2026-03-29T01:00:00Z"));
+        assertThat(BERLIN.local(at("2026-03-29T01:00:00Z"))).isEqualTo(LocalDateTime.parse("2026-03-29T03:00"));
+    }
+
+    @Test
+    void theNextTimeThatIsLongEnoughIsFound() {
+        var noon = new OpenSpan(12 * 60, 13 * 60);
+        var calendar = new Calendar(
+                BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(noon), DayOfWeek.SATURDAY, List.of(DAYTIME)))));
+        Instant friday = at("2026-03-27T11:30:00Z");
+        assertThat(calendar.openFor(Duration.ofMinutes(30), friday)).contains(friday);
+        assertThat(calendar.openFor(Duration.ofHours(2), friday)).contains(at("2026-03-28T07:00:00Z"));
+        assertThat(calendar.openFor(Duration.ofHours(15), friday)).as("never").isEmpty();
+    }
+
+    @Test
+    void timesOfDayAreReadAsPeopleWriteThem() {
+        assertThat(ClockTime.minutes("8:05")).hasValue(485);
+        assertThat(ClockTime.minutes(" 24:00")).hasValue(1_440);
+        for (String wrong : List.of("", "8", "24:01", "12:60", "-1:00", "08:00:00")) {
+            assertThat(ClockTime.minutes(wrong)).as(wrong).isEmpty();
+        }
+        assertThat(OpenSpan.of(8 * 60, 24 * 60)).hasToString("08:00-24:00");
+        assertThat(LATE).hasToString("20:00-02:00");
+        assertThatThrownBy(() -> new OpenSpan(60, 60)).isInstanceOf(IllegalArgumentException.class);
+    }
+}

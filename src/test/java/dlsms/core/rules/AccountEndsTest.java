@@ -1,0 +1,214 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.state.Capacity;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class AccountEndsTest {
+
+    private static final UserId ANN = new UserId(1);
+    private static final UserId BEN = new UserId(2);
+
+    private Library library = open(Policy.DEFAULT);
+
+    private static Library open(Policy policy) {
+        Library library = Library.open(policy);
+        library.raiseLevel();
+        return library;
+    }
+
+    private void reviewAfter(int days) {
+        library.later(Duration.ofDays(days));
+        library.tick();
+        library.does(new AccountCommand.ReviewAccounts(all()));
+    }
+
+    private List<UserId> all() {
+        return library.state.users().stream().map(User::id).toList();
+    }
+
+    private List<UserId> ending() {
+        return library.state.users().stream()
+                .filter(user -> user.life().ends().isPresent())
+                .map(User::id)
+                .toList();
+    }
+
+    private Outcome register(String studentId) {
+        return library.does(new SeatCommand.Register(studentId, "New", "hash", Role.STUDENT));
+    }
+
+    private Slot hourAfter(int days) {
+        Instant start = library.now().plus(Duration.ofDays(days));
+        return new Slot(start, start.plus(Duration.ofHours(1)));
+    }
+
+    @Test
+    void withoutTheSettingNothingEndsAndNoUseIsStored() {
+        long before = library.state.hash();
+        reviewAfter(4_000);
+        library.does(new AccountCommand.NoteUse(all()));
+        assertThat(library.state.hash()).isEqualTo(before);
+    }
+
+    @Test
+    void oldAccountsCountFromTheSettingAreWarnedAndEndAMonthLater() {
+        library.later(Duration.ofDays(4_000));
+        library.does(new AccountCommand.SetUnusedMonths(12));
+        reviewAfter(364);
+        assertThat(ending()).isEmpty();
+        reviewAfter(2);
+        assertThat(ending()).containsExactly(ANN, BEN);
+        library.does(new AccountCommand.NoteUse(List.of(BEN)));
+        reviewAfter(29);
+        assertThat(all()).containsExactly(ANN, BEN);
+        int events = library.events.size();
+        reviewAfter(1);
+        assertThat(all()).containsExactly(BEN);
+        assertThat(ending()).isEmpty();
+        assertThat(library.events.subList(events, library.events.size()).toString())
+                .contains("USER_ERASED")
+                .doesNotContain("Ann", "S1");
+        assertThat(((Outcome.Registered) register("S1")).user().id()).isEqualTo(new UserId(3));
+        assertThat(library.restarted(Policy.DEFAULT).state.hash()).isEqualTo(library.state.hash());
+    }
+
+    @Test
+    void dailyUseIsStoredOnceAMonth() {
+        library.does(new AccountCommand.SetUnusedMonths(3));
+        int events = library.events.size();
+        for (int day = 0; day < 300; day++) {
+            library.later(Duration.ofDays(1));
+            library.does(new AccountCommand.NoteUse(List.of(ANN)));
+        }
+        assertThat(library.events).hasSize(events + 10);
+    }
+
+    @Test
+    void switchingItOffTakesTheWarningsBack() {
+        library.does(new AccountCommand.SetUnusedMonths(3));
+        reviewAfter(100);
+        library.does(new AccountCommand.SetUnusedMonths(0));
+        reviewAfter(100);
+        assertThat(all()).containsExactly(ANN, BEN);
+        assertThat(ending()).isEmpty();
+    }
+
+    @Test
+    void staffDevicesAndPeopleWithReservationsStay() {
+        library.does(new SeatCommand.Register("L1", "Lea", "hash", Role.STAFF));
+        register("api:gate");
+        register("SCREEN-0123456789");
+        library.does(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of("Main")))));
+        library.reserved(1, 1, hourAfter(300));
+        library.does(new AccountCommand.SetUnusedMonths(3));
+        reviewAfter(200);
+        assertThat(ending()).isEmpty();
+        library.does(new AccountCommand.EndAccounts(all(), 1));
+        assertThat(ending()).containsExactly(ANN);
+        reviewAfter(99);
+        assertThat(all()).hasSize(5);
+        reviewAfter(2);
+        assertThat(all()).hasSize(4).doesNotContain(ANN);
+    }
+
+    @Test
+    void aPersonWhoIsImportedAgainIsKept() {
+        library.does(new AccountCommand.EndAccounts(all(), 30));
+        library.does(new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow("S2", UserChange.NONE, "")), 3));
+        reviewAfter(30);
+        assertThat(all()).containsExactly(BEN);
+    }
+
+    @Test
+    void onlyStaffEndAccounts() {
+        assertThat(library.does(student(1), new AccountCommand.EndAccounts(List.of(BEN), 1)))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+    }
+
+    @Test
+    void aFullClusterWithThirtyPercentEndedAccountsTakesNewStudents() {
+        library = open(Limits.users(100));
+        IntStream.rangeClosed(3, 100).forEach(number -> register("S" + number));
+        assertThat(register("N0")).isEqualTo(Refusal.limitReached("usersMax", 100));
+        library.does(new AccountCommand.EndAccounts(all().subList(0, 30), 30));
+        reviewAfter(30);
+        assertThat(all()).hasSize(70);
+        IntStream.rangeClosed(1, 30)
+                .forEach(number -> assertThat(((Outcome.Registered) register("N" + number))
+                                .user()
+                                .number())
+                        .isEqualTo(100 + number));
+        assertThat(register("N0")).isEqualTo(Refusal.limitReached("usersMax", 100));
+    }
+
+    /** The released versions keep erased accounts, so neither a level nor a restart may remove them. */
+    @Test
+    void anAccountThatWasErasedAtLevelOneLeavesOnlyThroughAReview() {
+        library = Library.open(Limits.users(2));
+        library.raiseLevel(Level.ONE);
+        library.does(new SeatCommand.EraseUser(ANN));
+        library.later(Duration.ofDays(9));
+        assertThat(register("S3")).isEqualTo(Refusal.limitReached("usersMax", 2));
+        assertThat(new AccountCommand.ReviewAccounts(all()).since()).isEqualTo(Level.TWO);
+        library.raiseLevel();
+        assertThat(library.restarted(Limits.users(2)).state.user(ANN)).isPresent();
+        assertThat(register("S3")).isInstanceOf(Outcome.Registered.class);
+        reviewAfter(0);
+        assertThat(all()).containsExactly(BEN, new UserId(3));
+    }
+
+    @Test
+    void retiredSeatsCountOnlyBelowLevelTwo() {
+        library = Library.open(Limits.seats(2));
+        library.raiseLevel(Level.ONE);
+        var add = new SeatCommand.AddSeat("Main", "Silent", false, false, false);
+        retire(true);
+        assertThat(library.does(add)).isEqualTo(Refusal.limitReached("seatsMax", 2));
+        library.raiseLevel();
+        assertThat(library.does(add)).isInstanceOf(Outcome.SeatAdded.class);
+        assertThat(retire(false)).isEqualTo(Refusal.limitReached("seatsMax", 2));
+    }
+
+    private Outcome retire(boolean retired) {
+        SeatChange change = SeatChange.builder().retired(retired).build();
+        return library.does(new SeatCommand.ChangeSeat(new SeatId(1), change, SeatCommand.WhenReserved.REFUSE));
+    }
+
+    @Test
+    void aClusterSaysThatItWillBeFullBeforeTheNewStudentsCome() {
+        Policy policy = Limits.users(100);
+        library = open(policy);
+        IntStream.rangeClosed(3, 45).forEach(number -> register("S" + number));
+        assertThat(Capacity.of(library.state, policy, library.now()).usersExpected())
+                .isZero();
+        library.later(Duration.ofDays(200));
+        IntStream.rangeClosed(46, 75).forEach(number -> register("S" + number));
+        library.later(Duration.ofDays(300));
+        assertThat(Capacity.of(library.state, policy, library.now()).areUsersNearlyFull())
+                .isFalse();
+        library.later(Duration.ofDays(10));
+        assertThat(Capacity.of(library.state, policy, library.now()).areUsersNearlyFull())
+                .isTrue();
+    }
+}

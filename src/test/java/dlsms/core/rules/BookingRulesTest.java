@@ -1,0 +1,157 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.RuleBook;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class BookingRulesTest {
+
+    private final Library library = Library.open();
+
+    private Outcome set(String branch, String area, Map<BookingRule, Integer> values) {
+        return library.does(new SeatCommand.SetBookingRules(new Scope(branch, area), new TreeMap<>(values)));
+    }
+
+    private void set(BookingRule rule, int value) {
+        set("", "", Map.of(rule, value));
+    }
+
+    private Slot slot(int fromMinutes, int untilMinutes) {
+        Instant now = library.now();
+        return new Slot(now.plus(Duration.ofMinutes(fromMinutes)), now.plus(Duration.ofMinutes(untilMinutes)));
+    }
+
+    private Outcome reserve(int seat, Slot slot) {
+        return library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(seat), slot));
+    }
+
+    @Test
+    void theNearestRuleCounts() {
+        set("", "", Map.of(BookingRule.MINUTES_MAX, 60, BookingRule.MINUTES_MIN, 10));
+        set("Main", "", Map.of(BookingRule.MINUTES_MAX, 120));
+        set("Main", "Silent", Map.of(BookingRule.MINUTES_MAX, 180));
+
+        RuleBook book = library.state.rules();
+        assertThat(book.at(new Scope("Main", "Silent"), library.now()).value(BookingRule.MINUTES_MAX))
+                .contains(180);
+        assertThat(book.at(new Scope("Main", "Silent"), library.now()).value(BookingRule.MINUTES_MIN))
+                .contains(10);
+        assertThat(book.at(new Scope("Main", "Other"), library.now()).value(BookingRule.MINUTES_MAX))
+                .contains(120);
+        assertThat(book.at(new Scope("Other", "Silent"), library.now()).value(BookingRule.MINUTES_MAX))
+                .contains(60);
+        assertThat(reserve(1, slot(0, 181))).isEqualTo(Refusal.LONGER_THAN_ALLOWED.rejected(180));
+        assertThat(reserve(1, slot(0, 180))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void theyAreSetAsAWholeAndTakenBack() {
+        set("Main", "", Map.of(BookingRule.MINUTES_MIN, 30));
+        set("main ", "", Map.of(BookingRule.MINUTES_MAX, 60));
+        assertThat(library.state.rules().all())
+                .containsExactly(
+                        new BookingRules(1, new Scope("Main", ""), new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60))));
+
+        set("Main", "", Map.of());
+        assertThat(library.state.rules().all()).isEmpty();
+        assertThat(set("Nowhere", "", Map.of())).isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
+        assertThat(library.does(student(1), new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>())))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+    }
+
+    @Test
+    void shortOnesAndThoseBetweenStepsAreRefused() {
+        set(BookingRule.MINUTES_MIN, 30);
+        assertThat(reserve(1, slot(0, 29))).isEqualTo(Refusal.TOO_SHORT.rejected(30));
+        set(BookingRule.START_STEP_MINUTES, 15);
+        assertThat(reserve(1, slot(20, 90)))
+                .isEqualTo(Refusal.START_BETWEEN_STEPS
+                        .rejected(15)
+                        .from(slot(30, 90).start()));
+        assertThat(reserve(1, slot(30, 90))).isInstanceOf(Outcome.Reserved.class);
+        library.later(Duration.ofMinutes(7));
+        assertThat(reserve(2, slot(0, 60))).as("at once").isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void whoAsksTooEarlyIsToldWhenItWorks() {
+        set(BookingRule.AHEAD_HOURS_MAX, 24);
+        Slot tomorrow = slot(25 * 60, 26 * 60);
+        assertThat(reserve(1, tomorrow))
+                .isEqualTo(Refusal.NOT_OPEN_YET.rejected(24).from(library.now().plus(Duration.ofHours(1))));
+        library.later(Duration.ofHours(1));
+        assertThat(reserve(1, tomorrow)).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void onePersonHasOneSeatAtATime() {
+        set(BookingRule.SEATS_AT_A_TIME_MAX, 1);
+        reserve(1, slot(0, 60));
+        assertThat(reserve(2, slot(30, 90))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(slot(0, 60)));
+        assertThat(reserve(2, slot(60, 90))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void onePersonHasSoManyReservations() {
+        set(BookingRule.OPEN_RESERVATIONS_MAX, 2);
+        reserve(1, slot(0, 60));
+        reserve(1, slot(120, 180));
+        assertThat(reserve(1, slot(240, 300)))
+                .isEqualTo(Refusal.TOO_MANY_OPEN.rejected(2).from(slot(0, 60).end()));
+        assertThat(library.reserve(1, 1, slot(240, 300)))
+                .as("staff are not bound")
+                .isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void whoReservesInTheMiddleOfAnHourHasTimeToCome() {
+        set(BookingRule.CHECK_IN_LATE_MINUTES, 20);
+        var reservation = ((Outcome.Reserved) reserve(1, slot(-20, 100))).reservation();
+        assertThat(reservation.checkInDeadline()).contains(library.now().plus(Duration.ofMinutes(20)));
+        library.later(Duration.ofMinutes(19));
+        library.tick();
+        assertThat(library.status(reservation)).contains(Reservation.Status.CONFIRMED);
+        library.later(Duration.ofMinutes(1));
+        library.tick();
+        assertThat(library.status(reservation)).isEqualTo(Optional.of(Reservation.Status.NO_SHOW));
+    }
+
+    @Test
+    void oneCanCheckInALittleEarly() {
+        library.raiseLevel();
+        set(BookingRule.CHECK_IN_EARLY_MINUTES, 10);
+        var reservation = ((Outcome.Reserved) reserve(1, slot(11, 60))).reservation();
+        assertThat(library.checkIn(reservation))
+                .isEqualTo(Refusal.TOO_EARLY_TO_CHECK_IN
+                        .rejected()
+                        .from(library.now().plusSeconds(60)));
+        library.later(Duration.ofMinutes(1));
+        assertThat(library.checkIn(reservation)).isInstanceOf(Outcome.CheckedIn.class);
+    }
+
+    @Test
+    void anExtensionIsBoundByTheLongestTimeToo() {
+        set(BookingRule.MINUTES_MAX, 60);
+        var reservation = ((Outcome.Reserved) reserve(1, slot(0, 50))).reservation();
+        var longer = new SeatCommand.ChangeEnd(reservation.id(), slot(0, 61).end());
+        assertThat(library.does(student(1), longer)).isEqualTo(Refusal.LONGER_THAN_ALLOWED.rejected(60));
+        assertThat(library.does(longer)).isInstanceOf(Outcome.Changed.class);
+    }
+}

@@ -1,0 +1,102 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** User 2 works in the branch Main, where seats 1 and 2 are; seat 3 is elsewhere. */
+class BranchStaffTest {
+
+    private static final UserId ANN = new UserId(1);
+    private static final UserId BEN = new UserId(2);
+
+    private final Library library = Library.open();
+
+    @BeforeEach
+    void open() {
+        library.raiseLevel();
+        library.does(new SeatCommand.AddSeat("Science", "Silent", true, false, false));
+        assertThat(worksAt(List.of("main "))).isInstanceOf(Outcome.Changed.class);
+    }
+
+    private Outcome worksAt(List<String> branches) {
+        return library.does(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(branches))));
+    }
+
+    private Outcome ben(SeatCommand command) {
+        return library.does(student(2), command);
+    }
+
+    private static SeatCommand.Reserve forAnn(int seat) {
+        return new SeatCommand.Reserve(ANN, new SeatId(seat), hours(1, 2));
+    }
+
+    @Test
+    void theyActForOthersInTheirOwnBranchOnly() {
+        var made = (Outcome.Reserved) ben(forAnn(1));
+        assertThat(ben(forAnn(3))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+
+        Reservation elsewhere = library.reserved(1, 3, hours(3, 4));
+        assertThat(ben(new SeatCommand.Cancel(elsewhere.id()))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new SeatCommand.Move(made.reservation().id(), new SeatId(3))))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new SeatCommand.Cancel(made.reservation().id()))).isInstanceOf(Outcome.Cancelled.class);
+    }
+
+    @Test
+    void theyRunTheirOwnBranchOnly() {
+        var values = new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60));
+        assertThat(ben(new SeatCommand.SetBookingRules(new Scope("Main", ""), values)))
+                .isInstanceOf(Outcome.Changed.class);
+        assertThat(ben(new SeatCommand.SetBookingRules(new Scope("Science", ""), values)))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new SeatCommand.SetBookingRules(Scope.ALL, values))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new SeatCommand.AddSeat("Main", "Silent", true, false, false)))
+                .isInstanceOf(Outcome.SeatAdded.class);
+        assertThat(ben(new SeatCommand.AddSeat("New", "Silent", true, false, false)))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+    }
+
+    @Test
+    void aBranchWithoutANameIsNotAllOfThem() {
+        var first = Library.open();
+        first.does(new SeatCommand.AddSeat("", "Silent", true, false, false)); // as the first release let one
+        first.raiseLevel();
+        for (String typed : List.of("", " ")) {
+            assertThat(first.does(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of(typed))))))
+                    .isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
+        }
+    }
+
+    @Test
+    void accountsAndTheClusterAreNotTheirs() {
+        assertThat(ben(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of("Science"))))))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new SeatCommand.SetPassword(ANN, "hash"))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new SeatCommand.EraseUser(ANN))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(ben(new SeatCommand.Tick())).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+    }
+
+    @Test
+    void whoWorksThereNoLongerHasNoRights() {
+        assertThat(worksAt(List.of("Nowhere"))).isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
+        worksAt(List.of());
+        assertThat(ben(forAnn(1))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+    }
+}

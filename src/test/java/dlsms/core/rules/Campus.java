@@ -1,0 +1,151 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.settings.RuleFiles;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A library at the newest level with the places that the files in docs/rules name, and five students. It is Monday, 2
+ * March 2026, at 08:00, and clocks show UTC.
+ */
+final class Campus {
+
+    static final SeatId DESK = new SeatId(1);
+    static final SeatId OTHER_DESK = new SeatId(2);
+    static final SeatId TABLE = new SeatId(3);
+    static final SeatId OTHER_TABLE = new SeatId(4);
+    static final SeatId ROOM = new SeatId(5);
+    static final SeatId OTHER_ROOM = new SeatId(6);
+    static final SeatId DOCTORAL_DESK = new SeatId(7);
+    static final SeatId ANNEX_DESK = new SeatId(8);
+    static final SeatId ANNEX_ROOM = new SeatId(9);
+
+    private static final int ROOM_PEOPLE = 6;
+
+    final Library library = Library.open();
+    final Student ann = new Student(library, new UserId(1));
+    final Student ben = new Student(library, new UserId(2));
+    final Student cem = registered("Cem");
+    final Student dana = registered("Dana");
+    final Student eli = registered("Eli");
+
+    Campus() {
+        library.raiseLevel();
+        Stream.of("Groups", "Groups", "Rooms", "Rooms", "Doctoral").forEach(area -> addSeat("Main", area));
+        Stream.of("Hall", "Hall").forEach(area -> addSeat("Annex", area));
+        Stream.of(ROOM, OTHER_ROOM, ANNEX_ROOM).forEach(this::makeRoom);
+    }
+
+    private Student registered(String name) {
+        var made = (Outcome.Registered) library.does(new SeatCommand.Register(name, name, "hash", Role.STUDENT));
+        return new Student(library, made.user().id());
+    }
+
+    private void addSeat(String branch, String area) {
+        library.does(new SeatCommand.AddSeat(branch, area, false, false, false));
+    }
+
+    private void makeRoom(SeatId seat) {
+        var room = new SeatChange(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>(Map.of(SeatFeature.GROUP_ROOM, true)),
+                new TreeMap<>(Map.of(SeatQuantity.PEOPLE, ROOM_PEOPLE)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>());
+        assertThat(library.does(new SeatCommand.ChangeSeat(seat, room, SeatCommand.WhenReserved.REFUSE)))
+                .isInstanceOf(Outcome.Changed.class);
+    }
+
+    /** Staff set the rules of a file, see {@link RuleFiles#commands}. */
+    void sets(String json) {
+        RuleFiles.commands(json).forEach(set -> assertThat(library.does(set)).isInstanceOf(Outcome.Changed.class));
+    }
+
+    Outcome decides(Reservation reservation, boolean approves) {
+        return library.does(new PartyCommand.DecideApproval(reservation.id(), approves));
+    }
+
+    /** Returns a time of today, such as {@code 09:30}, or of another day, such as {@code 2026-03-09 09:30}. */
+    Instant at(String time) {
+        String[] parts = time.split(" ");
+        LocalDate day =
+                parts.length == 1 ? LocalDate.ofInstant(library.now(), ZoneOffset.UTC) : LocalDate.parse(parts[0]);
+        return day.atTime(LocalTime.parse(parts[parts.length - 1])).toInstant(ZoneOffset.UTC);
+    }
+
+    /** Returns the time from {@link #at} a moment until clocks next show {@code until}. */
+    Slot from(String time, String until) {
+        Instant start = at(time);
+        Instant end =
+                start.atOffset(ZoneOffset.UTC).with(LocalTime.parse(until)).toInstant();
+        return new Slot(start, end.isAfter(start) ? end : end.plus(Duration.ofDays(1)));
+    }
+
+    /** Lets time pass until {@link #at} a moment. Whatever falls due before then happens at that moment. */
+    void waitsUntil(String time) {
+        waitsUntil(at(time));
+    }
+
+    void waitsUntil(Instant moment) {
+        assertThat(moment).isAfterOrEqualTo(library.now());
+        library.waitUntil(moment);
+        library.tick();
+    }
+
+    /** The student reserves a seat, comes in time and stays until the end. */
+    void uses(Student student, SeatId seat, Slot slot) {
+        Reservation made = accepted(student.reserves(seat, slot));
+        waitsUntil(slot.start());
+        accepted(student.checksIn(made));
+        waitsUntil(slot.end());
+    }
+
+    Reservation.Status status(Reservation reservation) {
+        return library.status(reservation).orElseThrow();
+    }
+
+    /** Returns the reservation of an outcome, and fails if it has none. */
+    static Reservation accepted(Outcome outcome) {
+        return switch (outcome) {
+            case Outcome.Reserved(Reservation made) -> made;
+            case Outcome.CheckedIn(Reservation there) -> there;
+            case Outcome.Cancelled(Reservation over) -> over;
+            case Outcome.Changed(Reservation changed) -> changed;
+            default -> throw new AssertionError("expected a reservation, but got " + outcome);
+        };
+    }
+
+    static Outcome.Rejected refused(Refusal why, Outcome outcome) {
+        assertThat(outcome)
+                .isInstanceOfSatisfying(
+                        Outcome.Rejected.class, no -> assertThat(no.refusal()).isEqualTo(why));
+        return (Outcome.Rejected) outcome;
+    }
+}

@@ -1,0 +1,152 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.STAFF;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CatalogueTest {
+
+    private static final Actor STRANGER = new Actor(new UserId(0), Role.STUDENT, "stranger");
+
+    private final Library library = new Library(Policy.DEFAULT);
+
+    @Test
+    void theClusterIsFoundedOnce() {
+        var first = new Cluster("one", new byte[] {1});
+        var second = new Cluster("two", new byte[] {2});
+
+        assertThat(library.does(Actor.SYSTEM, new SeatCommand.InitializeCluster(first)))
+                .isEqualTo(new Outcome.Done());
+        assertThat(library.does(Actor.SYSTEM, new SeatCommand.InitializeCluster(second)))
+                .isEqualTo(new Outcome.Done());
+        assertThat(library.state.cluster()).contains(first);
+        assertThat(library.events).containsExactly(new SeatEvent.ClusterInitialized(first));
+    }
+
+    @Test
+    void anybodyRegistersAndIsNumberedFromOne() {
+        Outcome outcome = library.does(STRANGER, new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
+
+        var ann = new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, library.now(), AccountStanding.NEW);
+        assertThat(outcome).isEqualTo(new Outcome.Registered(ann));
+        assertThat(library.state.user(new UserId(1))).contains(ann);
+        assertThat(library.state.userByStudentId("S1")).contains(ann);
+        assertThat(library.state.users()).containsExactly(ann);
+    }
+
+    @Test
+    void aStudentIdIsTakenOnce() {
+        library.does(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
+
+        assertThat(library.does(new SeatCommand.Register("S1", "Ben", "other", Role.STUDENT)))
+                .isEqualTo(Refusal.STUDENT_ID_TAKEN.rejected());
+        assertThat(library.state.users()).hasSize(1);
+    }
+
+    @Test
+    void anIdThatLooksTheSameIsTheSame() {
+        library.raiseLevel();
+        library.does(new SeatCommand.Register("S1a", "Ann", "hash", Role.STUDENT));
+
+        assertThat(library.does(new SeatCommand.Register("\uff331A ", "Ben", "other", Role.STUDENT)))
+                .isEqualTo(Refusal.STUDENT_ID_TAKEN.rejected());
+        assertThat(library.state.userByStudentId(" s1a").map(User::name)).contains("Ann");
+    }
+
+    @Test
+    void whereTwoAccountsHaveSuchIdsOnlyTheExactOneCounts() {
+        library.does(new SeatCommand.Register("S1a", "Ann", "hash", Role.STUDENT));
+        library.does(new SeatCommand.Register("s1a", "Ben", "hash", Role.STUDENT)); // as in the first release
+        library.raiseLevel();
+
+        assertThat(library.state.userByStudentId("S1a").map(User::name)).contains("Ann");
+        assertThat(library.state.userByStudentId("s1a").map(User::name)).contains("Ben");
+        assertThat(library.state.userByStudentId("S1A")).isEmpty();
+    }
+
+    @Test
+    void aPlaceHasOneName() {
+        library.raiseLevel();
+        library.does(new SeatCommand.AddSeat(" North Wing ", "Silent", true, false, false));
+        library.does(new SeatCommand.AddSeat("north  wing", "SILENT", true, false, false));
+
+        assertThat(library.state.seats())
+                .extracting(seat -> seat.branch() + "/" + seat.area())
+                .containsExactly("North Wing/Silent", "North Wing/Silent");
+    }
+
+    @Test
+    void onlyStaffMakeStaff() {
+        var command = new SeatCommand.Register("S1", "Ann", "hash", Role.STAFF);
+
+        assertThat(library.does(STRANGER, command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(library.does(STAFF, command)).isInstanceOf(Outcome.Registered.class);
+        assertThat(library.state.userByStudentId("S1").orElseThrow().staff()).isTrue();
+    }
+
+    @Test
+    void staffAddSeatsAndTheyAreNumberedFromOne() {
+        var command = new SeatCommand.AddSeat("Main", "Silent", true, false, false);
+        var seat = new Seat(new SeatId(1), "Main", "Silent", true, false, false, "", SeatDetails.USUAL);
+
+        assertThat(library.does(student(1), command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(library.does(STAFF, command)).isEqualTo(new Outcome.SeatAdded(seat));
+        assertThat(library.state.seats()).containsExactly(seat);
+    }
+
+    @Test
+    void usersAndSeatsAreLimited() {
+        var fewUsers = Library.open(Limits.users(2));
+        var fewSeats = Library.open(Limits.seats(2));
+
+        assertThat(fewUsers.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT)))
+                .isEqualTo(Refusal.limitReached("usersMax", 2));
+        assertThat(fewSeats.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false)))
+                .isEqualTo(Refusal.limitReached("seatsMax", 2));
+    }
+
+    @Test
+    void anOperationChangesNothingAndLeavesATrace() {
+        long before = library.state.hash();
+
+        assertThat(library.does(new SeatCommand.Operation("hello", "desk"))).isEqualTo(new Outcome.Executed("hello"));
+        assertThat(library.does(new SeatCommand.Operation("", ""))).isEqualTo(new Outcome.Executed("noop"));
+        assertThat(library.does(student(1), new SeatCommand.Operation("hello", "")))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(library.events)
+                .containsExactly(
+                        new SeatEvent.OperationExecuted("hello", "desk"), new SeatEvent.OperationExecuted("noop", ""));
+        assertThat(library.state.hash()).isEqualTo(before);
+    }
+
+    /** Only commands of level 1 in a log of level 0 lead there. A restarted node must decide the same. */
+    @Test
+    void ofTwoAccountsWithTheSameIdTheOlderCounts() {
+        Library two = Library.open();
+        two.does(new SeatCommand.Register("s1", "Cem", "hash", Role.STUDENT));
+        two.does(new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow("S1 ", UserChange.NONE, "")), 1));
+        two.does(new SeatCommand.SetPassword(new UserId(1), "other hash"));
+
+        assertThat(two.state.userByStudentId("S1").map(User::name)).contains("Ann");
+        assertThat(two.restarted(Policy.DEFAULT).state.userByStudentId("S1").map(User::name))
+                .contains("Ann");
+    }
+}

@@ -1,0 +1,158 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.state.RuleBook;
+import dlsms.core.seat.value.Level;
+import dlsms.feature.settings.RuleFiles;
+import java.time.LocalDate;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Rules with dates, the time since which a rule has its value, and the level that the newer rules need. */
+class DatedRulesTest {
+
+    private static final Scope SILENT = new Scope("Main", "Silent");
+    private static final String WEEK = "first_day: '2026-03-09', last_day: '2026-03-15'";
+
+    private final Campus campus = new Campus();
+    private final Student ann = campus.ann;
+
+    private RuleBook.InEffect inEffect(Scope scope, String day) {
+        return campus.library.state.rules().asked(scope, LocalDate.parse(day));
+    }
+
+    private int minutesMax(Scope scope, String day) {
+        return inEffect(scope, day).rules().value(BookingRule.MINUTES_MAX).orElseThrow();
+    }
+
+    @Test
+    void theyApplyFromTheirFirstDayToTheirLastAndLeaveTheOtherRules() {
+        campus.sets("[{minutes_max: 240, minutes_min: 30}, {" + WEEK + ", minutes_max: 60}]");
+        accepted(ann.reserves(DESK, campus.from("2026-03-08 09:00", "13:00")));
+        refused(Refusal.LONGER_THAN_ALLOWED, ann.reserves(DESK, campus.from("2026-03-09 00:00", "02:00")));
+        refused(Refusal.TOO_SHORT, ann.reserves(DESK, campus.from("2026-03-09 09:00", "09:15")));
+        refused(Refusal.LONGER_THAN_ALLOWED, ann.reserves(DESK, campus.from("2026-03-15 23:59", "02:00")));
+        accepted(ann.reserves(DESK, campus.from("2026-03-16 00:00", "04:00")));
+    }
+
+    @Test
+    void aReservationFollowsTheRulesOfTheDayOnWhichItStarts() {
+        campus.sets("{" + WEEK + ", minutes_max: 60}");
+        Reservation night = accepted(ann.reserves(DESK, campus.from("2026-03-08 23:00", "01:00")));
+        campus.waitsUntil("2026-03-08 23:00");
+        accepted(ann.checksIn(night));
+        campus.waitsUntil("2026-03-09 00:30");
+        accepted(ann.changesEnd(night, campus.at("03:00")));
+    }
+
+    @Test
+    void ofTwoPeriodsTheOneThatBeganLaterCountsAndThenTheShorterOne() {
+        campus.sets("{first_day: '2026-03-09', last_day: '2026-03-10', minutes_max: 30}");
+        campus.sets("{" + WEEK + ", minutes_max: 60}");
+        campus.sets("{first_day: '2026-03-01', last_day: '2026-03-31', minutes_max: 120}");
+        campus.sets("{minutes_max: 240}");
+        assertThat(Stream.of("02-28", "03-08", "03-10", "03-11", "03-16", "04-01")
+                        .map(day -> minutesMax(SILENT, "2026-" + day)))
+                .containsExactly(240, 120, 30, 60, 120, 240);
+    }
+
+    @Test
+    void aNearerPlaceAndAGroupCountBeforeDates() {
+        campus.sets("{branch: 'Main', " + WEEK + ", minutes_max: 60}");
+        campus.sets("[{branch: 'Main', area: 'Groups', minutes_max: 120}, {group: 'doctoral', minutes_max: 480}]");
+        assertThat(minutesMax(SILENT, "2026-03-09")).isEqualTo(60);
+        assertThat(minutesMax(new Scope("Main", "Groups"), "2026-03-09")).isEqualTo(120);
+        assertThat(minutesMax(SILENT.of("doctoral"), "2026-03-09")).isEqualTo(480);
+    }
+
+    @Test
+    void aPeriodIsReplacedAndRemovedByItself() {
+        campus.sets("[{minutes_max: 240}, {" + WEEK + ", minutes_max: 60}, {" + WEEK + ", minutes_max: 90}]");
+        assertThat(campus.library.state.rules().all()).hasSize(2);
+        refused(Refusal.LONGER_THAN_ALLOWED, ann.reserves(DESK, campus.from("2026-03-09 09:00", "11:00")));
+        campus.sets("{" + WEEK + "}");
+        assertThat(campus.library.state.rules().all()).hasSize(1);
+        accepted(ann.reserves(DESK, campus.from("2026-03-09 09:00", "11:00")));
+    }
+
+    @Test
+    void aPeriodCanSwitchOffAListAndAFlag() {
+        campus.sets("{groups_excluded: 'guest', reservation_needed: true}");
+        campus.sets("{" + WEEK + ", groups_excluded: '', reservation_needed: false}");
+        ann.joins("guest");
+        refused(Refusal.NOT_FOR_GROUP, ann.sitsDown(DESK, campus.at("12:00")));
+        refused(Refusal.RESERVATION_NEEDED, campus.ben.sitsDown(DESK, campus.at("12:00")));
+        campus.waitsUntil("2026-03-09 08:00");
+        accepted(ann.sitsDown(DESK, campus.at("12:00")));
+    }
+
+    @Test
+    void aRuleKeepsItsTimeUntilItsValueChanges() {
+        campus.sets("{minutes_max: 240, minutes_min: 30, slots: '08:00-12:00', mealtimes: '12:00-13:00'}");
+        campus.waitsUntil("10:00");
+        campus.sets("{minutes_max: 240, minutes_min: 15, slots: '8:00 - 12:00', mealtimes: '12:00-14:00',"
+                + " away_minutes: 20, explanation: 'Many wait.'}");
+        BookingRules source = inEffect(SILENT, "2026-03-02").sources().get(BookingRule.MINUTES_MAX);
+        assertThat(source.terms().explanation()).isEqualTo("Many wait.");
+        assertThat(source.since())
+                .isEqualTo(Map.of(
+                        BookingRule.MINUTES_MAX, campus.at("08:00"),
+                        BookingRule.SLOTS, campus.at("08:00"),
+                        BookingRule.MINUTES_MIN, campus.at("10:00"),
+                        BookingRule.MEALTIMES, campus.at("10:00"),
+                        BookingRule.AWAY_MINUTES, campus.at("10:00")));
+    }
+
+    @Test
+    void theTimeOfAValueFromBeforeTheUpgradeIsUnknown() {
+        var old = Library.open();
+        old.raiseLevel(Level.ONE);
+        old.does(RuleFiles.commands("{minutes_max: 240}").getFirst());
+        old.raiseLevel();
+        old.does(RuleFiles.commands("{minutes_max: 240, minutes_min: 30}").getFirst());
+        assertThat(old.state
+                        .rules()
+                        .get(Scope.ALL, Optional.empty())
+                        .orElseThrow()
+                        .since())
+                .containsOnlyKeys(BookingRule.MINUTES_MIN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(BookingRule.class)
+    void eachRuleThatCameAfterTheHeldSeatsNeedsLevelTwo(BookingRule rule) {
+        String value = switch (rule.kind()) {
+            case NUMBER -> Integer.toString(rule.min());
+            case TIME_OF_DAY -> "'08:00'";
+            case FLAG -> "false";
+            case TEXT -> rule == BookingRule.PRESENCE ? "'none'" : "''";
+        };
+        assertThat(levelOf("{" + rule.field() + ": " + value + "}"))
+                .isEqualTo(rule.compareTo(BookingRule.HOLD_MINUTES) > 0 ? Level.TWO : Level.ONE);
+    }
+
+    @Test
+    void datesAnExplanationAndStepsOfOverAnHourNeedLevelTwo() {
+        assertThat(levelOf("{start_step_minutes: 60}")).isEqualTo(Level.ONE);
+        assertThat(levelOf("{start_step_minutes: 61}")).isEqualTo(Level.TWO);
+        assertThat(levelOf("{minutes_max: 60, " + WEEK + "}")).isEqualTo(Level.TWO);
+        assertThat(levelOf("{minutes_max: 60, explanation: 'Many wait.'}")).isEqualTo(Level.TWO);
+    }
+
+    private static Level levelOf(String json) {
+        return RuleFiles.commands(json).getFirst().since();
+    }
+}

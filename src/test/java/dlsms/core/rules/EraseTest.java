@@ -1,0 +1,160 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.LoanCommand;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class EraseTest {
+
+    private static final ExternalIdentity IDENTITY = new ExternalIdentity("https://login.example", "subject-7");
+
+    private final Library library = Library.open();
+
+    @Test
+    void nobodyCanTellWhoItWasAndTheSeatIsFree() {
+        Reservation made = library.reserved(1, 1, hours(1, 3));
+        library.waits(1, 2);
+        WaitlistEntry next = library.waits(2, 1);
+        library.does(new SeatCommand.EraseUser(new UserId(1)));
+
+        assertThat(library.status(made)).contains(Status.CANCELLED);
+        assertThat(library.told()).containsExactly(next.id());
+        assertThat(library.state.waitlistOf(new UserId(1))).isEmpty();
+        assertThat(library.state.userByStudentId("S1")).isEmpty();
+        assertThat(library.events.getLast().toString()).doesNotContain("Ann", "S1");
+        assertThat(library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(1), hours(1, 2))))
+                .isEqualTo(Refusal.BLOCKED.rejected());
+    }
+
+    @Test
+    void nothingThatNewerFeaturesStoreIsLeft() {
+        library.raiseLevel();
+        var ann = new UserId(1);
+        Reservation hosted = room(1, 2, hours(1, 2));
+        Reservation visited = room(2, 1, hours(3, 4));
+        giveEverythingTo(ann);
+        library.does(new MessagingCommand.QueueMessages(
+                List.of(invitation("from", hosted, 2, "Ann"), invitation("to", visited, 1, "Ben"))));
+        String[] traces = {"Ann", "S1", "CARD-7", "ann@uni.example", "subject-7", "push.example", "Passage", "code-7"};
+        assertThat(everything()).contains(traces);
+
+        library.does(new SeatCommand.EraseUser(ann));
+
+        assertThat(everything()).doesNotContain(traces);
+        assertThat(library.state.messages().all()).isEmpty();
+        assertThat(library.state.user(ann)).contains(User.nobody(ann, Library.MORNING, Library.MORNING));
+        assertThat(library.state.userWith(ProfileField.EMAIL, "ann@uni.example"))
+                .isEmpty();
+        assertThat(library.state.userByIdentity(IDENTITY)).isEmpty();
+        assertThat(library.state.parties().invitationsOf(ann)).isEmpty();
+        assertThat(library.state.loans().loansOf(ann)).singleElement().matches(loan -> loan.isOver(library.now()));
+        assertThat(library.status(visited)).contains(Status.CONFIRMED);
+    }
+
+    private Reservation room(int host, int guest, Slot slot) {
+        var party = new PartyWish(2, List.of(Guest.invited(new UserId(guest), true)));
+        var reserve = new SeatCommand.Reserve(new UserId(host), new SeatId(1), slot, false, party);
+        return ((Outcome.Reserved) library.does(reserve)).reservation();
+    }
+
+    private void giveEverythingTo(UserId user) {
+        UserChange texts = UserChange.NONE
+                .with(ProfileField.CARD, Optional.of("CARD-7"))
+                .with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
+        var keys = new PushSubscription.Keys("key", "secret");
+        library.does(new SeatCommand.LinkPerson(IDENTITY, "S1", "Ann", texts, "hash"));
+        library.does(new SeatCommand.Subscribe(user, "https://push.example/7", Optional.of(keys)));
+        library.does(new SeatCommand.MarkAddress(user, "ann@uni.example", true));
+        library.does(new SeatCommand.SetCode(user, "code-7", 3));
+        library.does(new PresenceCommand.PassGate(user, new Passage("Main", library.now(), 1, true), List.of()));
+        library.does(new AccountCommand.EndAccounts(List.of(user), 30));
+        library.does(new LoanCommand.AddLoanPlaces("Main", "Hall", LoanPlace.Kind.LOCKER, List.of("L1"), List.of()));
+        LocalDate today = LocalDate.ofInstant(library.now(), ZoneOffset.UTC);
+        library.does(new LoanCommand.Lend(1, user, new RuleTerms.Days(today, today.plusDays(90)), 0, false));
+        library.waits(user.value(), 2);
+    }
+
+    private QueuedMessage invitation(String id, Reservation room, int guest, String host) {
+        var notice = new PersonalNotice(
+                new NoticeId(1, 1),
+                new UserId(guest),
+                PersonalNotice.Kind.INVITED,
+                library.now(),
+                Optional.of(room),
+                Optional.of(room.seat()),
+                Optional.empty(),
+                Optional.empty(),
+                host,
+                Optional.empty(),
+                Optional.empty());
+        return new QueuedMessage(
+                id, MessageChannel.MAIL, "", notice, room.slot().end());
+    }
+
+    /** Returns all records that can speak of a person. A new kind of record has to be considered here. */
+    private String everything() {
+        assertThat(StateRecord.class.getPermittedSubclasses())
+                .containsExactly(
+                        User.class,
+                        Seat.class,
+                        Reservation.class,
+                        WaitlistEntry.class,
+                        PlaceRecord.class,
+                        LoanRecord.class);
+        return List.of(
+                        List.copyOf(library.state.users()),
+                        library.reservations(),
+                        library.waitlist(),
+                        library.state.loans().all().toList(),
+                        List.copyOf(library.state.messages().all()))
+                .toString();
+    }
+
+    @Test
+    void onlyStaffEraseAndNobodyThemselves() {
+        assertThat(library.does(student(2), new SeatCommand.EraseUser(new UserId(1))))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        var librarian = new Actor(new UserId(1), Role.STAFF, "Ann");
+        assertThat(library.does(librarian, new SeatCommand.EraseUser(new UserId(1))))
+                .isEqualTo(Refusal.OWN_ACCOUNT.rejected());
+    }
+}

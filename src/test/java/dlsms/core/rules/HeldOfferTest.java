@@ -1,0 +1,175 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hour;
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.state.SeatSchedule;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A free seat is held for whoever has waited longest. */
+class HeldOfferTest {
+
+    private final Library library = Library.open();
+
+    @BeforeEach
+    void holdSeats() {
+        library.raiseLevel();
+        library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        library.does(new SeatCommand.SetBookingRules(
+                Scope.ALL, new TreeMap<>(Map.of(BookingRule.HOLD_MINUTES, 10, BookingRule.OFFER_MINUTES, 60))));
+    }
+
+    private void free(Slot slot) {
+        library.cancel(library.reserved(1, 1, slot));
+    }
+
+    private Outcome reserve(int user, Slot slot) {
+        return library.does(student(user), new SeatCommand.Reserve(new UserId(user), new SeatId(1), slot));
+    }
+
+    private void later(int minutes) {
+        library.later(Duration.ofMinutes(minutes));
+        library.tick();
+    }
+
+    @Test
+    void whoWasToldOfASeatThatIsClosedWaitsOnInTheirPlace() {
+        library.waits(2, 1);
+        library.waits(3, 1);
+        free(hours(1, 3));
+        close(true);
+        assertThat(library.state.offersOf(new SeatId(1))).isEmpty();
+
+        close(false);
+        assertThat(library.state.offersOf(new SeatId(1))).singleElement().satisfies(entry -> {
+            assertThat(entry.user()).isEqualTo(new UserId(2));
+            assertThat(entry.offer().orElseThrow().slot()).isEqualTo(hours(0, 24));
+        });
+    }
+
+    private void close(boolean closed) {
+        var change = Library.closed(closed);
+        library.does(new SeatCommand.ChangeSeat(new SeatId(1), change, SeatCommand.WhenReserved.REFUSE));
+    }
+
+    @Test
+    void nobodyElseGetsTheSeatMeanwhile() {
+        library.waits(2, 1);
+        free(hours(1, 3));
+        assertThat(reserve(3, hours(2, 4)))
+                .isEqualTo(
+                        Refusal.OFFERED.rejected(hours(1, 3)).from(library.now().plus(Duration.ofMinutes(10))));
+        assertThat(reserve(3, hours(3, 4))).isInstanceOf(Outcome.Reserved.class);
+        assertThat(reserve(2, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void theSeatIsShownAsHeldUntilItIsTakenOrNobodysTurn() {
+        library.waits(2, 1);
+        var before = library.state.timetable();
+        free(hours(1, 3));
+        SeatSchedule seat = library.state.timetable().changedSince(before).getFirst();
+        assertThat(seat.offered()).containsExactly(hours(1, 3));
+        assertThat(seat.isTaken(hours(2, 4))).isTrue();
+        assertThat(seat.isTaken(hours(3, 4))).isFalse();
+        assertThat(seat.nextFree(hours(0, 2))).isEqualTo(hour(3));
+        assertThat(seat.held(hour(2)).unchanged()).isEqualTo(hours(1, 3));
+        assertThat(seat.held(hour(0)).unchanged().end()).isEqualTo(hour(1));
+
+        later(10);
+        assertThat(library.state.schedule(seat.seat().id()).orElseThrow().offered())
+                .isEmpty();
+    }
+
+    @Test
+    void theNextOneHasTheirTurnThenAndNobodyComesBetween() {
+        WaitlistEntry first = library.waits(2, 1);
+        WaitlistEntry second = library.waits(3, 1);
+        free(hours(1, 3));
+        library.later(Duration.ofMinutes(10)); // and no tick yet
+        assertThat(reserve(1, hours(1, 3))).isInstanceOf(Outcome.Rejected.class);
+        library.tick();
+        assertThat(library.told()).containsExactly(first.id(), second.id());
+        assertThat(reserve(2, hours(1, 3))).isInstanceOf(Outcome.Rejected.class);
+        later(10);
+        assertThat(reserve(2, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void whatIsLeftOfItIsForTheNext() {
+        library.waits(2, 1);
+        WaitlistEntry next = library.waits(3, 1);
+        free(hours(1, 4));
+        reserve(2, hours(1, 2));
+        assertThat(library.told()).endsWith(next.id());
+        assertThat(library.state.waitlistEntry(next.id()).flatMap(WaitlistEntry::offer))
+                .map(Offer::slot)
+                .contains(hours(2, 4));
+    }
+
+    @Test
+    void whoExtendsIntoItHasHadTheirTurn() {
+        var before = ((Outcome.Reserved) reserve(2, hours(0, 1))).reservation();
+        WaitlistEntry told = library.waits(2, 1);
+        free(hours(1, 3));
+        library.does(student(2), new SeatCommand.ChangeEnd(before.id(), hour(3)));
+        assertThat(library.state.waitlistEntry(told.id()).flatMap(WaitlistEntry::offer))
+                .isEmpty();
+    }
+
+    @Test
+    void whoLeavesGivesTheirTurnAway() {
+        WaitlistEntry first = library.waits(2, 1);
+        WaitlistEntry second = library.waits(3, 1);
+        free(hours(1, 3));
+        library.does(student(2), new SeatCommand.LeaveWaitlist(first.id()));
+        assertThat(library.told()).containsExactly(first.id(), second.id());
+        assertThat(reserve(3, hours(1, 3))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void whoMayNotReserveIsPassedOver() {
+        library.does(new SeatCommand.ChangeUser(new UserId(2), UserChange.NONE.blocked(Optional.of(true))));
+        library.waits(2, 1);
+        WaitlistEntry second = library.waits(3, 1);
+        free(hours(1, 3));
+        assertThat(library.told()).containsExactly(second.id());
+    }
+
+    @Test
+    void staffReserveForAnybody() {
+        library.waits(2, 1);
+        free(hours(1, 3));
+        assertThat(library.reserve(3, 1, hours(1, 2))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void aPlaceInTheQueueIsSeen() {
+        WaitlistEntry first = library.waits(2, 1);
+        WaitlistEntry second = library.waits(3, 1);
+        assertThat(library.state.placeInQueue(first, 1_000)).isEqualTo(1);
+        assertThat(library.state.placeInQueue(second, 1_000)).isEqualTo(2);
+        assertThat(library.state.placeInQueue(second, 1)).isEqualTo(1);
+        free(new Slot(hour(1), hour(2)));
+        assertThat(library.state.placeInQueue(second, 1_000)).isEqualTo(1);
+    }
+}

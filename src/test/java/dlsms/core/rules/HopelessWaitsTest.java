@@ -1,0 +1,152 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hour;
+import static dlsms.core.rules.Library.hours;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What people on the waitlist hear when staff close what they wait for; and waiting for an area. */
+class HopelessWaitsTest {
+
+    private static final SeatId FIRST = new SeatId(1);
+    private static final SeatId SECOND = new SeatId(2);
+
+    private final Library library = Library.open();
+
+    @BeforeEach
+    void raiseLevel() {
+        library.raiseLevel();
+    }
+
+    private Outcome waits(int user, Optional<SeatId> seat, Optional<Slot> span, String area) {
+        Optional<Instant> start = span.map(Slot::start);
+        return library.does(
+                new SeatCommand.JoinWaitlist(new UserId(user), seat, "Main", start, span.map(Slot::end), area));
+    }
+
+    /** Whether these events say that nobody can have what somebody waits for; false: they wait no longer. */
+    private List<Boolean> keepTheirPlace() {
+        return library.events.stream()
+                .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() == Cause.WAIT_HOPELESS)
+                .map(changed -> changed.after().isPresent())
+                .toList();
+    }
+
+    private void close(boolean isClosed) {
+        var day = hour(0).atZone(ZoneOffset.UTC).toLocalDate();
+        library.does(new SeatCommand.SetOpeningHours(
+                Scope.ALL,
+                Optional.empty(),
+                isClosed ? new TreeMap<>(Map.of(day, new SpecialDay(List.of(), "No heating"))) : new TreeMap<>(),
+                isClosed ? new TreeSet<>() : new TreeSet<>(List.of(day)),
+                true));
+    }
+
+    @Test
+    void whoWaitsForADayThatIsClosedIsToldOnceAndKeepsTheirPlace() {
+        library.reserved(1, 1, hours(1, 3));
+        library.reserved(1, 2, hours(1, 3));
+        waits(2, Optional.empty(), Optional.of(hours(2, 4)), "");
+        waits(2, Optional.empty(), Optional.of(hours(50, 52)), "");
+        close(true);
+        assertThat(keepTheirPlace()).containsExactly(true);
+        close(true);
+        assertThat(keepTheirPlace()).hasSize(1);
+
+        close(false);
+        assertThat(library.told()).contains(new WaitlistId(1));
+    }
+
+    /** It may open again before the day, but for the closing. */
+    @Test
+    void whoWaitsForASeatInMaintenanceIsToldToo() {
+        library.does(new SeatCommand.AddSeat("Main", "Silent", false, false, true));
+        waits(2, Optional.of(new SeatId(3)), Optional.of(hours(2, 4)), "");
+        close(true);
+        assertThat(keepTheirPlace()).containsExactly(true);
+    }
+
+    @Test
+    void whoWaitsForASeatThatIsRetiredWaitsNoLonger() {
+        library.reserved(1, 1, hours(0, 3));
+        waits(2, Optional.of(FIRST), Optional.empty(), "");
+        waits(2, Optional.empty(), Optional.empty(), "");
+        retire(FIRST);
+        assertThat(keepTheirPlace()).containsExactly(false);
+        assertThat(library.waitlist()).hasSize(1);
+
+        retire(SECOND);
+        assertThat(library.waitlist()).isEmpty();
+    }
+
+    @Test
+    void whoWaitsForABranchIsToldOnlyWhenItsLastSeatCloses() {
+        library.does(new SeatCommand.AddSeat("Main", "Group", false, false, false));
+        for (int seat = 1; seat <= 3; seat++) {
+            library.reserved(1, seat, hours(1, 3));
+        }
+        waits(2, Optional.empty(), Optional.of(hours(2, 4)), "");
+        paint(FIRST);
+        paint(new SeatId(3));
+        assertThat(keepTheirPlace())
+                .as("the second seat of the first area is left")
+                .isEmpty();
+
+        paint(SECOND);
+        assertThat(keepTheirPlace()).containsExactly(true);
+    }
+
+    private void paint(SeatId seat) {
+        var closed = SeatChanges.closed(hours(3, 8), "Paint");
+        library.does(new SeatCommand.ChangeSeat(seat, closed, SeatCommand.WhenReserved.REFUSE));
+    }
+
+    private void retire(SeatId seat) {
+        var retired = SeatChange.builder().retired(true).build();
+        library.does(new SeatCommand.ChangeSeat(seat, retired, SeatCommand.WhenReserved.CANCEL));
+    }
+
+    @Test
+    void rulesThatForbidTheTimeAreToldToo() {
+        library.reserved(1, 1, hours(1, 3));
+        waits(2, Optional.of(FIRST), Optional.of(hours(2, 6)), "");
+        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 120))));
+        assertThat(keepTheirPlace()).containsExactly(true);
+    }
+
+    @Test
+    void whoWaitsForAnAreaIsToldOfNoOther() {
+        library.does(new SeatCommand.AddSeat("Main", "Group", false, false, false));
+        library.reserved(1, 1, hours(1, 3));
+        Reservation second = library.reserved(1, 2, hours(1, 3));
+        waits(2, Optional.empty(), Optional.of(hours(1, 3)), "silent");
+        assertThat(library.told()).as("there is a free seat in the other area").isEmpty();
+
+        library.cancel(second);
+        assertThat(library.told()).hasSize(1);
+        assertThat(waits(2, Optional.empty(), Optional.empty(), "Cellar")).isEqualTo(Refusal.AREA_UNKNOWN.rejected());
+    }
+}

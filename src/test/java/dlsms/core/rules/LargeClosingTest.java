@@ -1,0 +1,100 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.lang.management.ManagementFactory;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/**
+ * A node answers nobody while it closes a day, so the work must grow with the sum of seats and waiting people, not with
+ * their product. The allocated bytes stand for the work, because they don't depend on the speed of the machine.
+ */
+class LargeClosingTest {
+
+    private static final int SEATS = 5_000;
+    private static final int AREAS = 20;
+
+    @Test
+    void hundredsWhoWaitAddLittleToTheWorkOfClosingADay() {
+        long withOne = bytesToClose(libraryWith(1));
+        Library library = libraryWith(500);
+        long withHundreds = bytesToClose(library);
+
+        assertThat(library.told()).isEmpty();
+        assertThat(library.events).filteredOn(LargeClosingTest::isHopeless).hasSize(500);
+        assertThat(withHundreds).isLessThan(3 * withOne);
+    }
+
+    private static boolean isHopeless(SeatEvent event) {
+        return event.changed()
+                .filter(changed -> changed.cause() == Cause.WAIT_HOPELESS)
+                .isPresent();
+    }
+
+    /** All its seats are reserved tomorrow. */
+    private static Library libraryWith(int waiting) {
+        var library = new Library(Policy.DEFAULT);
+        library.raiseLevel();
+        for (int id = 1; id <= SEATS + waiting; id++) {
+            library.state.restore(new User(
+                    new UserId(id), "S" + id, "Student", "hash", Role.STUDENT, Library.MORNING, AccountStanding.NEW));
+        }
+        for (int id = 1; id <= SEATS; id++) {
+            library.state.restore(
+                    new Seat(new SeatId(id), "Main", "Area " + id % AREAS, true, false, false, "", SeatDetails.USUAL));
+            library.reserved(id, id, Library.hours(24, 38));
+        }
+        for (int id = 1; id <= waiting; id++) {
+            library.state.restore(waiting(id, Library.minutes(24 * 60 + id, 25 * 60 + id)));
+        }
+        return library;
+    }
+
+    /** Each person waits for another time. */
+    private static WaitlistEntry waiting(int id, Slot span) {
+        return new WaitlistEntry(
+                new WaitlistId(id),
+                new UserId(SEATS + id),
+                Optional.empty(),
+                "Main",
+                Optional.of(span.start()),
+                Optional.of(span.end()),
+                Library.MORNING,
+                Optional.empty(),
+                Optional.empty(),
+                "");
+    }
+
+    private static long bytesToClose(Library library) {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        var tomorrow = Library.hour(24).atZone(ZoneOffset.UTC).toLocalDate();
+        var closed = new SpecialDay(List.of(), "No heating");
+        library.does(new SeatCommand.SetOpeningHours(
+                Scope.ALL, Optional.empty(), new TreeMap<>(Map.of(tomorrow, closed)), new TreeSet<>(), true));
+        return threads.getCurrentThreadAllocatedBytes() - before;
+    }
+}

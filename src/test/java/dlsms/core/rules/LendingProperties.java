@@ -1,0 +1,230 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.RecordCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.lot.RandomTickets;
+import dlsms.core.lot.Sha256;
+import dlsms.core.lot.Ticket;
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.FrozenList;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.seat.command.AllocationCommand.Apply;
+import dlsms.core.seat.command.AllocationCommand.EnterNumber;
+import dlsms.core.seat.command.AllocationCommand.Withdraw;
+import dlsms.core.seat.command.LendingCommand;
+import dlsms.core.seat.command.LoanCommand;
+import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** Random commands keep loans and allocations sound. {@code DrawProgramTest} compares their places with Python's. */
+class LendingProperties {
+
+    /** {@link SeatProperties} reaches all other causes. */
+    static final Set<Cause> CAUSES = EnumSet.range(Cause.LOAN_PLACE_ADDED, Cause.APPLICATION_FORGOTTEN);
+
+    private static final int STEPS = 300;
+
+    @Property(tries = 100)
+    void noPlaceIsGivenTwiceAndNobodyGetsAWorseWish(@ForAll long seed) {
+        var walk = new LendingWalk(seed);
+        Library library = walk.term.library;
+        library.watch(event -> event.changed().ifPresent(changed -> check(changed, library.state.loans())));
+        for (int step = 0; step < STEPS; step++) {
+            walk.step();
+            walk.term.book().places().forEach(place -> check(library, place));
+            walk.term.book().recentAllocations().forEach(allocation -> check(library, allocation));
+        }
+        walk.term.later(Duration.ofDays(2_000));
+        assertThat(walk.term.book().applications()).isEmpty();
+        assertThat(walk.term.book().loans()).allMatch(loan -> loan.key().isOut());
+    }
+
+    private static void check(SeatEvent.Changed changed, LoanBook book) {
+        if (changed.before().orElse(null) instanceof Application before
+                && changed.cause() != Cause.APPLICATION_FORGOTTEN) {
+            assertThat(book.applications()).as("the event begins at the state").contains(before);
+            var after = (Application) changed.record();
+            if (before.hasPlace()
+                    && after.hasPlace()
+                    && before.award().place() != after.award().place()) {
+                assertThat(before.award().kept()).isFalse();
+                assertThat(betterWishes(before)).contains(after.award().place());
+            } else if (before.hasPlace() && !after.hasPlace()) {
+                assertThat(changed.cause()).isIn(Cause.APPLICATION_LEFT, Cause.PLACE_LOST);
+            }
+        }
+    }
+
+    private static List<Integer> betterWishes(Application application) {
+        return application.ticket().wishes().stream()
+                .takeWhile(wish -> wish != application.award().place())
+                .toList();
+    }
+
+    private static void check(Library library, LoanPlace place) {
+        List<Loan> all = library.state.loans().loansAt(place.number()).toList();
+        assertThat(all.stream().filter(loan -> loan.key().isOut())).hasSizeLessThan(2);
+        var future = new Slot(library.now(), Instant.MAX);
+        List<Slot> times = all.stream()
+                .filter(loan -> !loan.isOver(library.now()))
+                .map(loan -> future.within(loan.term().slot()))
+                .toList();
+        assertThat(place.outOfOrder() && !times.isEmpty()).isFalse();
+        for (Slot time : times) {
+            assertThat(times.stream().filter(time::overlaps)).hasSize(1);
+            place.seat().ifPresent(seat -> {
+                assertThat(library.state.seat(seat).orElseThrow().isClosedThroughout(time))
+                        .isTrue();
+                assertThat(library.state.overlapping(seat, time)).isEmpty();
+            });
+        }
+    }
+
+    private static void check(Library library, Allocation allocation) {
+        LoanBook book = library.state.loans();
+        List<Application> all = book.applications(allocation.number()).all().toList();
+        allocation
+                .draw()
+                .freeze()
+                .ifPresent(freeze -> assertThat(freeze.sha256())
+                        .isEqualTo(new Sha256()
+                                .hex(FrozenList.text(
+                                        allocation,
+                                        book.placesOf(allocation),
+                                        all.stream().map(Application::ticket).toList()))));
+        if (!allocation.isRunning(library.now())) {
+            return;
+        }
+        List<Integer> taken = all.stream()
+                .filter(Application::hasPlace)
+                .map(each -> each.award().place())
+                .toList();
+        assertThat(taken).doesNotHaveDuplicates().allMatch(place -> allocation.holds(place, library.now()));
+        assertThat(book.loans().stream()
+                        .filter(loan -> loan.allocation() == allocation.number() && !loan.isOver(library.now()))
+                        .map(loan -> loan.user() + " at " + loan.place()))
+                .containsExactlyInAnyOrderElementsOf(all.stream()
+                        .filter(each -> each.status() == Application.Status.ACCEPTED)
+                        .map(each -> each.user() + " at " + each.award().place())
+                        .toList());
+        if (allocation.isDrawn()
+                && allocation.makesOffers(library.now())
+                && all.stream().allMatch(each -> each.award().answerBy().isEmpty())) {
+            assertThat(all.stream()
+                            .filter(each -> !each.hasLeft() && !each.award().kept())
+                            .flatMap(each -> betterWishes(each).stream()))
+                    .as("nobody waits for a free place")
+                    .allMatch(wish -> taken.contains(wish) || !allocation.holds(wish, library.now()));
+        }
+    }
+
+    @Property(tries = 20)
+    void neitherARestartNorTheEncodingChangesAnything(@ForAll long seed) {
+        var walk = new LendingWalk(seed);
+        Library library = walk.term.library;
+        for (int step = 0; step < STEPS; step++) {
+            Library restarted = library.restarted(LendingWalk.POLICY);
+            int before = library.events.size();
+            Request request = walk.step();
+            Request decoded = CommandCodec.decode(CommandCodec.encode(request));
+            assertThat(decoded).isEqualTo(request);
+            restarted.waitUntil(library.now());
+            restarted.does(decoded.actor(), decoded.command());
+            assertThat(restarted.events).isEqualTo(library.events.subList(before, library.events.size()));
+            assertThat(restarted.state.hash()).isEqualTo(library.state.hash());
+            assertThat(restarted.state.nextDue()).isEqualTo(library.state.nextDue());
+            Stream.concat(walk.term.book().all(), library.state.seats().stream())
+                    .forEach(record -> assertThat(RecordCodec.decode(RecordCodec.encodeAny(record)))
+                            .isEqualTo(record));
+        }
+    }
+
+    /** The same people apply in another order and at other times, withdraw, and change their minds on the way. */
+    @Property(tries = 100)
+    void nobodysPlaceDependsOnTheTimeOfApplying(@ForAll long seed) {
+        var dice = new Random(seed);
+        var tickets = new TreeMap<Integer, Ticket>();
+        dice.ints(dice.nextInt(1, 20), 1, Term.STUDENTS + 1)
+                .forEach(student -> tickets.put(student, RandomTickets.of(dice, List.of(1, 2, 3))));
+        String number = new Sha256().hex("number " + seed);
+        assertThat(drawn(tickets, number, dice)).isEqualTo(drawn(tickets, number, dice));
+    }
+
+    private static List<Object> drawn(SortedMap<Integer, Ticket> tickets, String number, Random dice) {
+        var term = new Term();
+        term.announce(1, 2, 3);
+        var students = new ArrayList<>(tickets.keySet());
+        Collections.shuffle(students, dice);
+        int beforeNewGroups = dice.nextInt(students.size());
+        for (int student : students) {
+            if (student == students.get(beforeNewGroups)) {
+                Stream.of(1, 2, 3).forEach(each -> term.setGroup(each, "PhD"));
+            }
+            Ticket ticket = tickets.get(student);
+            term.later(Duration.ofMinutes(dice.nextInt(150)));
+            term.by(student, new Apply(1, ticket.code(), List.of(dice.nextInt(1, 4)), true));
+            if (dice.nextBoolean()) {
+                term.by(student, new Withdraw(1));
+            }
+            term.by(student, new Apply(1, ticket.code(), ticket.wishes(), ticket.anyOther()));
+        }
+        term.later(Term.DAY.multipliedBy(2));
+        Stream.of(Term.DANA, Term.ELI).forEach(staff -> term.library.does(staff, new EnterNumber(1, number, false)));
+        assertThat(term.line().toString()).contains("OFFERED");
+        return List.of(
+                term.allocation().draw().freeze().orElseThrow().sha256(),
+                term.line(),
+                term.book()
+                        .applications(1)
+                        .inOrder(number)
+                        .map(Application::user)
+                        .toList());
+    }
+
+    @Example
+    void theWalksReachEveryCauseAndEachCommandNeedsLevelTwo() {
+        var causes = EnumSet.noneOf(Cause.class);
+        var commands = new HashSet<Class<?>>();
+        for (int seed = 0; seed < 60; seed++) {
+            var walk = new LendingWalk(seed);
+            for (int step = 0; step < STEPS; step++) {
+                if (walk.step().command() instanceof LendingCommand command) {
+                    assertThat(command.since()).isEqualTo(Level.TWO);
+                    commands.add(command.getClass());
+                }
+            }
+            walk.term.library.events.forEach(
+                    event -> event.changed().ifPresent(changed -> causes.add(changed.cause())));
+        }
+        assertThat(causes).containsAll(CAUSES);
+        assertThat(commands)
+                .containsAll(Stream.of(LoanCommand.class, AllocationCommand.class)
+                        .flatMap(type -> Stream.of(type.getDeclaredClasses()))
+                        .filter(Class::isRecord)
+                        .toList());
+    }
+}

@@ -1,0 +1,154 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.UpgradeHold;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LevelTest {
+
+    private final Library library = new Library(Policy.DEFAULT);
+
+    private Outcome raise(Actor actor, Level level, long asOf) {
+        return library.does(actor, new SeatCommand.RaiseLevel(level, asOf));
+    }
+
+    @Test
+    void aClusterBeginsAtTheFirstReleasesLevelAndIsRaisedOnce() {
+        assertThat(library.state.level()).isEqualTo(Level.ZERO);
+        long before = library.state.hash();
+        raise(Actor.SYSTEM, Level.ONE, 0);
+        assertThat(library.state.level()).isEqualTo(Level.ONE);
+        assertThat(library.state.hash()).isNotEqualTo(before);
+        int events = library.events.size();
+        raise(Actor.SYSTEM, Level.ONE, 0);
+        raise(Actor.SYSTEM, Level.ZERO, 0);
+        assertThat(library.state.level()).isEqualTo(Level.ONE);
+        assertThat(library.events).hasSize(events);
+    }
+
+    /** A node stops when it meets a command that its release doesn't know, so a new command must wait for a level. */
+    @Test
+    void eachCommandNeedsTheLevelOfTheReleaseThatBroughtIt() {
+        // The leader proposes RaiseLevel once all members know the level.
+        Set<String> firstRelease = Set.of(
+                "Register",
+                "AddSeat",
+                "Reserve",
+                "CheckIn",
+                "Cancel",
+                "JoinWaitlist",
+                "LeaveWaitlist",
+                "Notify",
+                "Operation",
+                "Tick",
+                "SetRetention",
+                "DropHistory",
+                "RaiseLevel");
+        Set<String> thirdRelease = Set.of(
+                "LinkPerson",
+                "ChooseMessages",
+                "Subscribe",
+                "MarkAddress",
+                "QueueMessages",
+                "SettleMessages",
+                "SetWebhook",
+                "RemoveWebhook");
+        assertThat(commands(kind -> kind.weight > 0)).allSatisfy(command -> {
+            String name = command.getClass().getSimpleName();
+            Level since =
+                    firstRelease.contains(name) ? Level.ZERO : thirdRelease.contains(name) ? Level.TWO : Level.ONE;
+            assertThat(command.since()).isEqualTo(since);
+        });
+    }
+
+    /** An older command needs level 2 as soon as it has a proof, a party or a newer rule. */
+    @Test
+    void presenceRoomsTheirRulesAndImportedReservationsNeedLevelTwo() {
+        Set<Step.Kind> older = Set.of(Step.Kind.MAKE_ROOM, Step.Kind.RESERVE_HOURS);
+        assertThat(commands(kind -> kind.weight == 0 && !older.contains(kind)))
+                .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
+    }
+
+    @Test
+    void eachRuleNeedsTheLevelOfTheReleaseThatBroughtIt() {
+        for (BookingRule rule : BookingRule.values()) {
+            var values = new TreeMap<BookingRule, Integer>();
+            var texts = new TreeMap<BookingRule, String>();
+            rule.text().ifPresentOrElse(any -> texts.put(rule, ""), () -> values.put(rule, rule.min()));
+            var set = new SeatCommand.SetBookingRules(Scope.ALL, values, new RuleTerms(texts, Optional.empty(), ""));
+            Level since = rule.compareTo(BookingRule.SLOTS) < 0 ? Level.ONE : Level.TWO;
+            assertThat(set.since()).as("%s", rule).isEqualTo(since);
+        }
+        assertThat(startsEvery(60).since()).isEqualTo(Level.ONE);
+        assertThat(startsEvery(61).since()).isEqualTo(Level.TWO);
+    }
+
+    private static SeatCommand startsEvery(int minutes) {
+        return new SeatCommand.SetBookingRules(
+                Scope.ALL, new TreeMap<>(Map.of(BookingRule.START_STEP_MINUTES, minutes)));
+    }
+
+    private static List<SeatCommand> commands(Predicate<Step.Kind> wanted) {
+        return Stream.of(Step.Kind.values())
+                .filter(wanted)
+                .map(kind -> SeatCommands.of(kind, Instant.EPOCH))
+                .toList();
+    }
+
+    @Test
+    void onlyStaffRaisesIt() {
+        assertThat(raise(Library.student(1), Level.ONE, 0)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(library.state.level()).isEqualTo(Level.ZERO);
+    }
+
+    @Test
+    void whatAnOperatorSaidAfterTheLeaderLookedStopsIt() {
+        library.state.restore(new UpgradeHold(8, true));
+        raise(Actor.SYSTEM, Level.ONE, 7);
+        assertThat(library.state.level()).isEqualTo(Level.ZERO);
+        raise(Actor.SYSTEM, Level.ONE, 8);
+        assertThat(library.state.level()).isEqualTo(Level.ONE);
+    }
+
+    @Test
+    void theNewestWordOfAnOperatorCounts() {
+        var held = UpgradeHold.of(5, new SeatEvent.OperationExecuted(UpgradeHold.HOLD, "n1"))
+                .orElseThrow();
+        var released = UpgradeHold.of(9, new SeatEvent.OperationExecuted(UpgradeHold.RELEASE, "n1"))
+                .orElseThrow();
+        assertThat(held).isEqualTo(new UpgradeHold(5, true));
+        assertThat(held.newer(released)).isEqualTo(released);
+        assertThat(released.newer(held)).isEqualTo(released);
+        assertThat(UpgradeHold.of(10, new SeatEvent.OperationExecuted("upgrade", "n1")))
+                .isEmpty();
+        for (UpgradeHold each : new UpgradeHold[] {UpgradeHold.NONE, held, released}) {
+            assertThat(UpgradeHold.decode(each.encoded())).isEqualTo(each);
+        }
+    }
+
+    @Test
+    void aLaterReleasesLevelIsNotKnown() {
+        assertThat(Level.of(Level.NEWEST.number())).contains(Level.NEWEST);
+        assertThat(Level.of(Level.NEWEST.number() + 1)).isEqualTo(Optional.empty());
+        assertThat(Level.of(-1)).isEqualTo(Optional.empty());
+    }
+}

@@ -1,0 +1,187 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A limit counts what is in the place for which it is set, in whatever order people reserve. */
+class LimitsOfPlacesTest {
+
+    private static final UserId ANN = new UserId(1);
+    private static final int DESK = 1;
+    private static final int ROOM = 3;
+    private static final int ELSEWHERE = 4;
+
+    private final Library library = Library.open();
+
+    @BeforeEach
+    void addRooms() {
+        library.does(new SeatCommand.AddSeat("Main", "Rooms", false, false, false));
+        library.does(new SeatCommand.AddSeat("Science", "Silent", false, false, false));
+    }
+
+    private void rule(String branch, String area, BookingRule rule, int value) {
+        library.does(new SeatCommand.SetBookingRules(new Scope(branch, area), new TreeMap<>(Map.of(rule, value))));
+    }
+
+    private Outcome reserve(int seat, Slot slot) {
+        return library.does(student(1), new SeatCommand.Reserve(ANN, new SeatId(seat), slot));
+    }
+
+    private void fine(int seat, Slot slot) {
+        assertThat(reserve(seat, slot)).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    private void refused(Refusal why, int seat, Slot slot) {
+        assertThat(reserve(seat, slot))
+                .isInstanceOfSatisfying(
+                        Outcome.Rejected.class, no -> assertThat(no.refusal()).isEqualTo(why));
+    }
+
+    private void giveAllBack() {
+        library.state.reservationsOf(ANN).forEach(library::cancel);
+    }
+
+    private void use(int seat, Slot slot) {
+        Reservation made = ((Outcome.Reserved) reserve(seat, slot)).reservation();
+        library.waitUntil(slot.start());
+        library.checkIn(made);
+        library.waitUntil(slot.end());
+        library.tick();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "DAY_MINUTES_MAX",
+                "DAY_RESERVATIONS_MAX",
+                "WEEK_MINUTES_MAX",
+                "WEEK_RESERVATIONS_MAX",
+                "OPEN_RESERVATIONS_MAX"
+            })
+    void aLimitForRoomsCountsRooms(BookingRule limit) {
+        library.raiseLevel();
+        boolean isNumber = limit.name().contains("RESERVATIONS");
+        rule("Main", "Rooms", limit, isNumber ? 1 : 120);
+        fine(DESK, hours(1, 4));
+        fine(ROOM, hours(6, 8));
+        assertThat(reserve(ROOM, hours(9, 10))).isInstanceOf(Outcome.Rejected.class);
+        giveAllBack();
+        fine(ROOM, hours(6, 8));
+        fine(DESK, hours(1, 4));
+    }
+
+    @Test
+    void belowLevelTwoItCountedDesksToo() {
+        library.raiseLevel(Level.ONE);
+        rule("Main", "Rooms", BookingRule.DAY_MINUTES_MAX, 120);
+        fine(DESK, hours(1, 4));
+        refused(Refusal.DAY_TOO_LONG, ROOM, hours(6, 8));
+    }
+
+    @Test
+    void aLimitForABranchCountsItsAreasAndNoOtherBranch() {
+        library.raiseLevel();
+        rule("Main", "", BookingRule.DAY_RESERVATIONS_MAX, 2);
+        fine(ELSEWHERE, hours(1, 2));
+        fine(DESK, hours(2, 3));
+        fine(ROOM, hours(3, 4));
+        refused(Refusal.DAY_HAS_ENOUGH, DESK, hours(4, 5));
+        fine(ELSEWHERE, hours(5, 6));
+    }
+
+    @Test
+    void aLimitForAllCountsAllButPlacesWithOneOfTheirOwn() {
+        library.raiseLevel();
+        rule("", "", BookingRule.DAY_MINUTES_MAX, 240);
+        rule("Main", "Rooms", BookingRule.DAY_MINUTES_MAX, 120);
+        for (List<Integer> order : List.of(List.of(DESK, ROOM), List.of(ROOM, DESK))) {
+            order.forEach(seat -> fine(seat, seat == ROOM ? hours(4, 6) : hours(1, 4)));
+            refused(Refusal.DAY_TOO_LONG, ELSEWHERE, hours(6, 8));
+            refused(Refusal.DAY_TOO_LONG, ROOM, hours(6, 8));
+            giveAllBack();
+        }
+    }
+
+    @Test
+    void nobodyHasADeskAndARoomAtOnceInEitherOrder() {
+        library.raiseLevel();
+        rule("Main", "Rooms", BookingRule.SEATS_AT_A_TIME_MAX, 1);
+        fine(DESK, hours(1, 3));
+        assertThat(reserve(ROOM, hours(2, 4))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(hours(1, 3), 1));
+        giveAllBack();
+        fine(ROOM, hours(2, 4));
+        assertThat(reserve(DESK, hours(1, 3))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(hours(2, 4), 1));
+        fine(DESK, hours(4, 5));
+    }
+
+    @Test
+    void seatsOneAfterTheOtherAreNotAtOnce() {
+        library.raiseLevel();
+        rule("", "", BookingRule.SEATS_AT_A_TIME_MAX, 2);
+        fine(1, hours(1, 2));
+        fine(2, hours(2, 3));
+        fine(ROOM, hours(1, 3));
+        refused(Refusal.HAS_SEAT_THEN, ELSEWHERE, hours(1, 3));
+    }
+
+    @Test
+    void whatWasUsedInTheWeekCountsWhereItWas() {
+        library.raiseLevel();
+        rule("Main", "", BookingRule.WEEK_RESERVATIONS_MAX, 2);
+        rule("Main", "Rooms", BookingRule.WEEK_RESERVATIONS_MAX, 1);
+        use(DESK, hours(0, 1));
+        use(ROOM, hours(24, 25));
+        library.waitUntil(hours(72, 73).start()); // by now the state has forgotten both
+        library.tick();
+        refused(Refusal.WEEK_HAS_ENOUGH, ROOM, hours(73, 74));
+        fine(DESK, hours(73, 74));
+        refused(Refusal.WEEK_HAS_ENOUGH, DESK, hours(75, 76));
+    }
+
+    /** Nobody knows any more where it was, so it counts as it did, until the week is over. */
+    @Test
+    void whatWasUsedBelowLevelTwoStillCounts() {
+        library.raiseLevel(Level.ONE);
+        rule("Main", "Rooms", BookingRule.WEEK_MINUTES_MAX, 180);
+        use(ROOM, hours(0, 2));
+        fine(ROOM, hours(100, 101));
+        giveAllBack();
+        fine(DESK, hours(48, 50));
+        library.raiseLevel();
+        refused(Refusal.WEEK_TOO_LONG, ROOM, hours(72, 74));
+        fine(ROOM, hours(72, 73));
+        refused(Refusal.WEEK_TOO_LONG, ROOM, hours(73, 74));
+    }
+
+    @Test
+    void whoLeavesARoomForADeskHasHadARoom() {
+        library.raiseLevel();
+        rule("Main", "Rooms", BookingRule.DAY_RESERVATIONS_MAX, 1);
+        fine(ROOM, hours(0, 3));
+        Reservation room = library.state.reservationsOf(ANN).getFirst();
+        library.checkIn(room);
+        library.waitUntil(hours(1, 2).start());
+        assertThat(library.does(student(1), new SeatCommand.Move(room.id(), new SeatId(DESK))))
+                .isInstanceOf(Outcome.Changed.class);
+        refused(Refusal.DAY_HAS_ENOUGH, ROOM, hours(4, 5));
+    }
+}

@@ -1,0 +1,118 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LinkTest {
+
+    private static final ExternalIdentity ANN = new ExternalIdentity("https://login.uni.example", "ann");
+
+    private final Library library = new Library(Policy.DEFAULT);
+
+    @BeforeEach
+    void raise() {
+        library.does(new SeatCommand.RaiseLevel(Level.TWO, 0));
+    }
+
+    private Outcome comes(ExternalIdentity who, String studentId, Optional<Role> role, String proof) {
+        var told = UserChange.described(Optional.empty(), role, Optional.empty());
+        return library.does(new SeatCommand.LinkPerson(who, studentId, "Ann", told, proof));
+    }
+
+    private User linked(ExternalIdentity who, String studentId) {
+        assertThat(comes(who, studentId, Optional.empty(), "")).isInstanceOf(Outcome.Changed.class);
+        return library.state.userByIdentity(who).orElseThrow();
+    }
+
+    private User imported(String studentId) {
+        library.does(
+                new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow(studentId, UserChange.NONE, "code")), 3));
+        return library.state.userByStudentId(studentId).orElseThrow();
+    }
+
+    @Test
+    void thePersonKeepsTheAccountAndItsIdFollows() {
+        User account = imported("s1");
+        assertThat(linked(ANN, "S1").id()).isEqualTo(account.id());
+        int events = library.events.size();
+        assertThat(linked(ANN, "s1").studentId()).isEqualTo("s1");
+        assertThat(library.events).hasSize(events);
+
+        assertThat(linked(ANN, "s9"))
+                .matches(user -> user.id().equals(account.id())
+                        && user.studentId().equals("s9")
+                        && user.name().equals("s1"));
+        assertThat(library.state.userByStudentId("s1")).isEmpty();
+    }
+
+    @Test
+    void anIdThatAnotherAccountHasStaysWithIt() {
+        User account = linked(ANN, "s1");
+        User other = imported("s2");
+        assertThat(linked(ANN, "s2")).isEqualTo(account);
+        assertThat(library.state.userByStudentId("s2")).contains(other);
+    }
+
+    @Test
+    void anErasedPersonWhoComesBackGetsANewAccount() {
+        User account = linked(ANN, "s1");
+        library.does(new SeatCommand.EraseUser(account.id()));
+        assertThat(library.state.userByIdentity(ANN)).isEmpty();
+        assertThat(library.state.user(account.id()).orElseThrow().standing().identities())
+                .isEmpty();
+        assertThat(library.events.getLast().toString()).doesNotContain(ANN.subject());
+        assertThat(linked(ANN, "s1").id()).isNotEqualTo(account.id());
+    }
+
+    /** Who has registered with somebody else's ID would go on knowing the password. */
+    @Test
+    void aCodeFromStaffReplacesThePassword() {
+        library.does(new SeatCommand.Register("s1", "Thief", "hash", Role.STUDENT));
+        var id = new UserId(1);
+        library.does(new SeatCommand.SetCode(id, "code", 3));
+        assertThat(comes(ANN, "s1", Optional.empty(), "code")).isInstanceOf(Outcome.Changed.class);
+
+        User user = library.state.userByIdentity(ANN).orElseThrow();
+        assertThat(user.passwordHash()).isEmpty();
+        assertThat(user.standing().signedOut()).contains(library.now());
+        assertThat(user.standing().code()).isEmpty();
+    }
+
+    @Test
+    void thePasswordLinksTheAccountAndStays() {
+        library.does(new SeatCommand.Register("s1", "Ann", "hash", Role.STAFF));
+        assertThat(comes(ANN, "s1", Optional.empty(), "other")).isEqualTo(Refusal.LINK_NEEDS_PASSWORD.rejected());
+        comes(ANN, "s1", Optional.of(Role.STUDENT), "hash");
+        assertThat(library.state.userByIdentity(ANN).orElseThrow())
+                .matches(user -> user.passwordHash().equals("hash") && user.role() == Role.STAFF);
+    }
+
+    /** A university that changes its service need not link everybody again. */
+    @Test
+    void theSamePersonMayComeFromSeveralServices() {
+        User account = linked(ANN, "s1");
+        for (int number = 1; number <= 5; number++) {
+            assertThat(linked(new ExternalIdentity("service " + number, "ann"), "s1")
+                            .id())
+                    .isEqualTo(account.id());
+        }
+        assertThat(library.state.user(account.id()).orElseThrow().standing().identities())
+                .extracting(ExternalIdentity::issuer)
+                .containsExactly("service 2", "service 3", "service 4", "service 5");
+        assertThat(library.state.userByIdentity(ANN)).isEmpty();
+    }
+}

@@ -1,0 +1,187 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** Steps and days are those of the clock on the library's wall. */
+class LocalTimesTest {
+
+    private static final UserId ANN = new UserId(1);
+
+    private final Library library = Library.open();
+
+    /** All offsets of a year, as a node would work them out. */
+    private static ZoneOffsets zone(String id) {
+        var rules = ZoneId.of(id).getRules();
+        var first = Instant.parse("2026-01-01T00:00:00Z");
+        var changes = new TreeMap<Instant, Integer>(
+                Map.of(first, rules.getOffset(first).getTotalSeconds()));
+        for (var next = rules.nextTransition(first);
+                next != null && changes.size() < 4;
+                next = rules.nextTransition(next.getInstant())) {
+            changes.put(next.getInstant(), next.getOffsetAfter().getTotalSeconds());
+        }
+        return new ZoneOffsets(
+                id,
+                "",
+                changes.entrySet().stream()
+                        .map(each -> new ZoneOffsets.Change(each.getKey(), each.getValue()))
+                        .toList(),
+                Instant.MAX);
+    }
+
+    private void lies(String zone, OpenSpan... open) {
+        var week = new TreeMap<DayOfWeek, List<OpenSpan>>();
+        if (open.length > 0) {
+            Arrays.stream(DayOfWeek.values()).forEach(day -> week.put(day, List.of(open)));
+        }
+        library.does(new SeatCommand.SetOpeningHours(
+                Scope.ALL,
+                Optional.of(new SeatCommand.UsualHours(Optional.of(zone(zone)), week)),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                false));
+    }
+
+    private void rule(BookingRule rule, int value) {
+        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
+    }
+
+    private static Instant at(String zone, String local) {
+        return LocalDateTime.parse(local).atZone(ZoneId.of(zone)).toInstant();
+    }
+
+    private Outcome reserve(Instant start, Instant end) {
+        return library.does(student(1), new SeatCommand.Reserve(ANN, new SeatId(1), new Slot(start, end)));
+    }
+
+    private Outcome begins(Instant start) {
+        return reserve(start, start.plusSeconds(3_600));
+    }
+
+    @Test
+    void fullHoursAreThoseOfIndia() {
+        library.raiseLevel();
+        lies("Asia/Kolkata");
+        rule(BookingRule.START_STEP_MINUTES, 60);
+        Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
+        assertThat(begins(ten.plusSeconds(1_800)))
+                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).from(ten.plusSeconds(3_600)));
+        assertThat(begins(ten)).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void belowLevelTwoTheyWereThoseOfUtc() {
+        library.raiseLevel(Level.ONE);
+        lies("Asia/Kolkata");
+        rule(BookingRule.START_STEP_MINUTES, 60);
+        Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
+        assertThat(begins(ten))
+                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).from(ten.plusSeconds(1_800)));
+    }
+
+    /** Fifty minutes don't fill a day: each midnight they begin anew. */
+    @Test
+    void stepsBeginAtMidnightOnEachDay() {
+        library.raiseLevel();
+        lies("Europe/Berlin");
+        for (int step : new int[] {40, 45, 50}) {
+            rule(BookingRule.START_STEP_MINUTES, step);
+            Instant tenth = at("Europe/Berlin", "2026-03-05T00:00:00").plusSeconds(600L * step);
+            assertThat(begins(tenth)).as("every %s minutes", step).isInstanceOf(Outcome.Reserved.class);
+            library.cancel(library.state.reservationsOf(ANN).getFirst());
+        }
+        assertThat(begins(at("Europe/Berlin", "2026-03-05T23:30:00")))
+                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(50).from(at("Europe/Berlin", "2026-03-06T00:00:00")));
+    }
+
+    @Test
+    void stepsAreTheUsualOnesWhereAClockIsChanged() {
+        library.raiseLevel();
+        lies("Europe/Berlin");
+        rule(BookingRule.START_STEP_MINUTES, 40);
+        for (String day : List.of("2026-03-29", "2026-10-25")) {
+            assertThat(begins(at("Europe/Berlin", day + "T10:00:00")))
+                    .as("as on other days: %s", day)
+                    .isInstanceOf(Outcome.Reserved.class);
+        }
+        // From 02:00 to 03:00 there is nothing: the next one that clocks show is 03:20.
+        assertThat(begins(at("Europe/Berlin", "2026-03-29T01:30:00")))
+                .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(40).from(at("Europe/Berlin", "2026-03-29T03:20:00")));
+    }
+
+    @Test
+    void nobodyHasTomorrowByBeginningToday() {
+        library.raiseLevel();
+        lies("UTC");
+        rule(BookingRule.AHEAD_DAYS_MAX, 0);
+        Instant midnight = at("UTC", "2026-03-03T00:00:00");
+        Outcome notYet = Refusal.DAY_NOT_OPEN_YET.rejected(0).from(midnight);
+        assertThat(reserve(midnight.minusSeconds(60), midnight.plusSeconds(82_800)))
+                .isEqualTo(notYet);
+        assertThat(reserve(midnight.minusSeconds(7_200), midnight)).isInstanceOf(Outcome.Reserved.class);
+        Reservation evening = library.state.reservationsOf(ANN).getFirst();
+        assertThat(library.does(student(1), new SeatCommand.ChangeEnd(evening.id(), midnight.plusSeconds(60))))
+                .as("by staying longer")
+                .isEqualTo(notYet);
+    }
+
+    @Test
+    void belowLevelTwoTheyHadIt() {
+        library.raiseLevel(Level.ONE);
+        rule(BookingRule.AHEAD_DAYS_MAX, 0);
+        Instant midnight = at("UTC", "2026-03-03T00:00:00");
+        assertThat(reserve(midnight.minusSeconds(60), midnight.plusSeconds(82_800)))
+                .isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void aNightBelongsToTheDayOnWhichItOpened() {
+        library.raiseLevel();
+        lies("Europe/Berlin", OpenSpan.of(480, 120));
+        rule(BookingRule.AHEAD_DAYS_MAX, 0);
+        Instant midnight = at("Europe/Berlin", "2026-03-03T00:00:00");
+        assertThat(reserve(midnight.minusSeconds(3_600), midnight.plusSeconds(7_200)))
+                .as("until closing time")
+                .isInstanceOf(Outcome.Reserved.class);
+        library.cancel(library.state.reservationsOf(ANN).getFirst());
+        assertThat(reserve(midnight.plusSeconds(1_800), midnight.plusSeconds(7_200)))
+                .as("only the night")
+                .isInstanceOf(Outcome.Reserved.class);
+        assertThat(begins(midnight.plusSeconds(10 * 3_600)))
+                .as("the next morning")
+                .isEqualTo(Refusal.DAY_NOT_OPEN_YET.rejected(0).from(midnight));
+    }
+
+    @Test
+    void hoursAheadCountToTheStart() {
+        library.raiseLevel();
+        rule(BookingRule.AHEAD_HOURS_MAX, 2);
+        Instant start = library.now().plusSeconds(7_200);
+        assertThat(reserve(start, start.plusSeconds(36_000))).isInstanceOf(Outcome.Reserved.class);
+    }
+}

@@ -1,0 +1,160 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the rules for booking forbid can't be had in two steps either, and nobody pays twice for one thing. */
+class LoopholesTest {
+
+    private final Library library = Library.open();
+
+    @BeforeEach
+    void raiseLevel() {
+        library.raiseLevel();
+    }
+
+    private void rules(Map<BookingRule, Integer> rules) {
+        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
+    }
+
+    private Outcome reserve(int seat, Slot slot) {
+        return library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(seat), slot));
+    }
+
+    private Reservation reserved(int seat, Slot slot) {
+        return ((Outcome.Reserved) reserve(seat, slot)).reservation();
+    }
+
+    private Outcome end(Reservation reservation, Instant end) {
+        return library.does(student(1), new SeatCommand.ChangeEnd(reservation.id(), end));
+    }
+
+    @Test
+    void nobodyHasTwoSeatsByExtendingOne() {
+        rules(Map.of(BookingRule.SEATS_AT_A_TIME_MAX, 1));
+        Reservation first = reserved(1, hours(1, 2));
+        reserved(2, hours(2, 4));
+        assertThat(end(first, hours(1, 3).end())).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(hours(2, 4), 1));
+    }
+
+    @Test
+    void whoIsBlockedDoesNotStayLonger() {
+        Reservation reservation = reserved(1, hours(1, 2));
+        var blocked = UserChange.NONE.blocked(Optional.of(true));
+        library.does(new SeatCommand.ChangeUser(new UserId(1), blocked));
+        assertThat(end(reservation, hours(1, 3).end())).isEqualTo(Refusal.BLOCKED.rejected());
+    }
+
+    @Test
+    void aLateScanGivesNoSeatBackToSomebodyWhoIsBlocked() {
+        Reservation missed = reserved(1, hours(1, 2));
+        library.waitUntil(missed.slot().start().plus(Duration.ofMinutes(16)));
+        library.tick();
+        var scan = new PresenceCommand.Arrive(
+                new UserId(1), Scope.ALL, library.now().minus(Duration.ofMinutes(2)), List.of(missed.id()));
+        library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(true))));
+        assertThat(library.does(student(1), scan)).isEqualTo(Refusal.NOTHING_DUE.rejected());
+        library.does(new SeatCommand.ChangeUser(new UserId(1), UserChange.NONE.blocked(Optional.of(false))));
+        assertThat(library.does(student(1), scan)).isInstanceOf(Outcome.ReservedSeveral.class);
+    }
+
+    @Test
+    void aReservationIsNotMadeShorterThanOneMayReserve() {
+        rules(Map.of(BookingRule.MINUTES_MIN, 15));
+        Reservation reservation = reserved(1, hours(0, 1));
+        Instant soon = reservation.slot().start().plusSeconds(1);
+        assertThat(end(reservation, soon)).isEqualTo(Refusal.TOO_SHORT.rejected(15));
+        library.checkIn(reservation);
+        assertThat(end(reservation, soon)).as("who has come may leave").isInstanceOf(Outcome.Changed.class);
+    }
+
+    @Test
+    void noCancellingGivesBackTheTimeThatWasUsed() {
+        rules(Map.of(BookingRule.DAY_MINUTES_MAX, 120));
+        Reservation there = reserved(1, hours(0, 2));
+        library.checkIn(there);
+        library.later(Duration.ofMinutes(90));
+        library.does(student(1), new SeatCommand.Cancel(there.id()));
+        assertThat(library.status(there)).contains(Status.COMPLETED);
+        assertThat(((Outcome.Rejected) reserve(1, hours(2, 3))).refusal()).isEqualTo(Refusal.DAY_TOO_LONG);
+    }
+
+    @Test
+    void whereNothingIsCountedWhoCancelsHasCancelled() {
+        Reservation there = reserved(1, hours(0, 2));
+        library.checkIn(there);
+        library.later(Duration.ofMinutes(90));
+        library.does(student(1), new SeatCommand.Cancel(there.id()));
+        assertThat(library.status(there)).contains(Status.CANCELLED);
+    }
+
+    @Test
+    void whoMovesHasOneReservation() {
+        rules(Map.of(BookingRule.DAY_RESERVATIONS_MAX, 1, BookingRule.WEEK_RESERVATIONS_MAX, 1));
+        Reservation there = reserved(1, hours(0, 2));
+        library.checkIn(there);
+        library.later(Duration.ofMinutes(30));
+        var move = new SeatCommand.Move(there.id(), new SeatId(2));
+        var moved = (Reservation) ((Outcome.Changed) library.does(student(1), move)).record();
+
+        assertThat(end(moved, hours(0, 3).end())).isInstanceOf(Outcome.Changed.class);
+        assertThat(library.does(student(1), new SeatCommand.Move(moved.id(), new SeatId(1))))
+                .isInstanceOf(Outcome.Changed.class);
+        assertThat(((Outcome.Rejected) reserve(2, hours(4, 5))).refusal()).isEqualTo(Refusal.DAY_HAS_ENOUGH);
+    }
+
+    @Test
+    void severalSeatsThatWereMissedTogetherAreOneAbsence() {
+        rules(Map.of(BookingRule.NO_SHOWS_MAX, 2));
+        reserved(1, hours(0, 1));
+        reserved(2, hours(0, 1));
+        library.later(Duration.ofMinutes(15));
+        library.tick();
+        AccountStanding standing =
+                library.state.user(new UserId(1)).orElseThrow().standing();
+        assertThat(standing.noShows()).hasSize(1);
+        assertThat(standing.pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void nobodyIsToldOfASeatThatTheyMayNotReserveYet() {
+        rules(Map.of(BookingRule.AHEAD_HOURS_MAX, 24));
+        Slot later = hours(30, 31);
+        Reservation reservation = library.reserved(2, 1, later);
+        library.waits(1, 1, later.start());
+        library.cancel(reservation);
+        assertThat(library.told()).isEmpty();
+    }
+
+    @Test
+    void nothingIsSetForAnAreaThatIsNotThere() {
+        var rules = new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60));
+        assertThat(library.does(new SeatCommand.SetBookingRules(new Scope("Main", "Silnt"), rules)))
+                .isEqualTo(Refusal.AREA_UNKNOWN.rejected());
+        assertThat(library.does(new SeatCommand.SetBookingRules(new Scope("Main", " silent"), rules)))
+                .isInstanceOf(Outcome.Changed.class);
+    }
+}

@@ -1,0 +1,148 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class MessageRulesTest {
+
+    private static final Duration SOON = Duration.ofMinutes(2);
+
+    private final Library library = new Library(Policy.DEFAULT);
+
+    @BeforeEach
+    void raise() {
+        library.raiseLevel();
+    }
+
+    private Outcome queue(int before) {
+        return library.does(Actor.SYSTEM, MessageSteps.queue(Library.MORNING, before, 1));
+    }
+
+    private List<String> waiting() {
+        return library.state.messages().all().stream().map(QueuedMessage::id).toList();
+    }
+
+    @Test
+    void noticesBecomeMessagesOnce() {
+        queue(0);
+        assertThat(waiting()).containsExactly("0-1-mail");
+        queue(1);
+        assertThat(waiting()).containsExactly("0-1-mail", "1-1-mail");
+        long before = library.state.hash();
+        assertThat(queue(1)).as("by a leader that is late").isEqualTo(new Outcome.Done());
+        assertThat(library.state.hash()).isEqualTo(before);
+    }
+
+    @Test
+    void aSentMessageIsGoneAndAFailedOneComesAgain() {
+        queue(0);
+        queue(1);
+        long before = library.state.hash();
+        library.does(Actor.SYSTEM, MessageSteps.settle(Library.MORNING, 0));
+        assertThat(library.state.hash()).isNotEqualTo(before);
+        assertThat(waiting()).containsExactly("1-1-mail");
+        assertThat(library.state.messages().due(MessageChannel.MAIL, Library.MORNING, 9))
+                .isEmpty();
+        assertThat(library.state.messages().due(MessageChannel.MAIL, Library.MORNING.plus(SOON), 9))
+                .singleElement()
+                .satisfies(message -> {
+                    assertThat(message.attempts()).isEqualTo(1);
+                    assertThat(message.problem()).isEqualTo("greylisted");
+                });
+    }
+
+    @Test
+    void nobodyWritesToAnErasedPerson() {
+        library.does(Library.STAFF, new SeatCommand.Register("S1", "Ann", "", Role.STUDENT));
+        queue(0);
+        library.does(Library.STAFF, new SeatCommand.EraseUser(new UserId(1)));
+        assertThat(waiting()).isEmpty();
+    }
+
+    @Test
+    void studentsCantQueueMessages() {
+        assertThat(library.does(Library.student(1), MessageSteps.queue(Library.MORNING, 0, 1)))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(waiting()).isEmpty();
+    }
+
+    /** Each change would be one more event that is read for messages. */
+    @Test
+    void consumersOfEventsHearNothingOfMessages() {
+        queue(0);
+        assertThat(library.events)
+                .filteredOn(SeatEvent.MessagesChanged.class::isInstance)
+                .isNotEmpty()
+                .noneMatch(SeatEvent::isInOutbox);
+    }
+
+    @Test
+    void aBounceStaysUntilTheAddressIsChangedOrConfirmed() {
+        library.does(Library.STAFF, new SeatCommand.Register("S1", "Ann", "", Role.STUDENT));
+        var ann = new UserId(1);
+        var address = UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
+        var bounce = new SeatCommand.MarkAddress(ann, "ann@uni.example", true);
+        assertThat(bouncesAfter(new SeatCommand.ChangeUser(ann, address))).isFalse();
+        long before = library.state.hash();
+        assertThat(library.does(Library.student(2), bounce)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(bouncesAfter(bounce)).isTrue();
+        assertThat(library.state.hash()).isNotEqualTo(before);
+        assertThat(bouncesAfter(new SeatCommand.ChangeUser(ann, address)))
+                .as("imported again")
+                .isTrue();
+        assertThat(bouncesAfter(new SeatCommand.ChooseMessages(ann, address.texts())))
+                .isFalse();
+        assertThat(bouncesAfter(bounce)).isTrue();
+        var other = address.with(ProfileField.EMAIL, Optional.of("anne@uni.example"));
+        assertThat(bouncesAfter(new SeatCommand.ChangeUser(ann, other))).isFalse();
+        assertThat(bouncesAfter(bounce)).as("of the former address").isFalse();
+    }
+
+    private boolean bouncesAfter(SeatCommand command) {
+        library.does(Library.STAFF, command);
+        return library.state
+                .user(new UserId(1))
+                .orElseThrow()
+                .standing()
+                .profile()
+                .bounced()
+                .isPresent();
+    }
+
+    @Test
+    void changesInARowAreOneStepAndSingleOnesDisplaceNothing() {
+        List<Announcement.Part> parts = new ArrayList<>();
+        for (int i = 1; i < 100; i++) {
+            Instant time = Library.MORNING.plusSeconds(i <= 3 ? i : 60L * i);
+            parts.add(new Announcement.Part(i, time, "Painting", List.of(new UserId(i))));
+        }
+        long before = library.state.hash();
+        library.does(
+                Actor.SYSTEM, new MessagingCommand.QueueMessages(Optional.empty(), Optional.empty(), List.of(), parts));
+        assertThat(library.state.messages().announcements())
+                .extracting(each -> each.people().size())
+                .containsExactly(1, 3);
+        assertThat(library.state.hash()).isNotEqualTo(before);
+    }
+}

@@ -1,0 +1,100 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.MessageProgress;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Commands about messages, with few ids, so that they meet one another. */
+final class MessageSteps {
+
+    private static final String EMAIL = "ann@uni.example";
+
+    private MessageSteps() {}
+
+    /** @param number of few, so that the commands meet one another */
+    static SeatCommand of(Step.Kind kind, Instant now, int number, int user) {
+        int one = Math.floorMod(number, 4);
+        return switch (kind) {
+            case CHOOSE_MESSAGES -> choose(one, user);
+            case SUBSCRIBE -> subscribe(number, user);
+            case MARK_ADDRESS -> new SeatCommand.MarkAddress(new UserId(user), EMAIL, one > 0);
+            case QUEUE_MESSAGES -> queue(now, one, user);
+            case SET_WEBHOOK -> new MessagingCommand.SetWebhook(webhook(now, "hook-" + one));
+            case REMOVE_WEBHOOK -> new MessagingCommand.RemoveWebhook("hook-" + one);
+            case SETTLE_MESSAGES -> settle(now, one);
+            default -> throw new IllegalStateException("no command for " + kind);
+        };
+    }
+
+    private static SeatCommand choose(int number, int user) {
+        var texts = new TreeMap<>(Map.of(ProfileField.LANGUAGE, number == 0 ? "" : "DE"));
+        if (number != 2) {
+            texts.put(ProfileField.EMAIL, number == 0 ? "other@uni.example" : EMAIL);
+        }
+        if (number > 1) {
+            texts.put(ProfileField.MESSAGES, number == 2 ? "reminders:mail" : "offers:none reminders:phone");
+        }
+        return new SeatCommand.ChooseMessages(new UserId(user), texts);
+    }
+
+    private static SeatCommand subscribe(int number, int user) {
+        var keys = new PushSubscription.Keys("key " + number % 2, "secret");
+        return new SeatCommand.Subscribe(
+                new UserId(user),
+                "https://push.example/" + number % 12,
+                Optional.of(keys).filter(any -> number % 5 > 0));
+    }
+
+    static QueuedMessage message(Instant now, int user, int number) {
+        var notice = new PersonalNotice(
+                new NoticeId(number, 1),
+                new UserId(user),
+                PersonalNotice.Kind.WAITS_ON,
+                now,
+                Optional.empty(),
+                Optional.of(new SeatId(1)),
+                Optional.empty(),
+                Optional.of(now),
+                "",
+                Optional.empty(),
+                Optional.empty());
+        return new QueuedMessage(number + "-1-mail", MessageChannel.MAIL, "", notice, now.plus(Duration.ofHours(1)));
+    }
+
+    /** @param before the position of the last such command, or another one */
+    static SeatCommand queue(Instant now, int before, int user) {
+        return new MessagingCommand.QueueMessages(
+                before == 0 ? Optional.empty() : Optional.of(new NoticeId(before, 0)),
+                Optional.of(new MessageProgress(new NoticeId(before + 1, 0), now)),
+                List.of(message(now, user, before % 4)),
+                List.of(new Announcement.Part(before, now, "closed", List.of(new UserId(user)))));
+    }
+
+    static Webhook webhook(Instant now, String name) {
+        return new Webhook(name, "https://sms.uni.example/seats", "whsec_c2VjcmV0", now, "");
+    }
+
+    static SeatCommand settle(Instant now, int number) {
+        return new MessagingCommand.SettleMessages(
+                List.of(number + "-1-mail"),
+                List.of("unknown"),
+                List.of(new MessagingCommand.Postponed(
+                        (number + 1) % 4 + "-1-mail", now.plusSeconds(60), "greylisted")));
+    }
+}

@@ -1,0 +1,153 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Holds people to the rules for booking of a {@link NaiveLibrary}. */
+final class NaiveBookingRules {
+
+    private final NaiveLibrary library;
+
+    NaiveBookingRules(NaiveLibrary library) {
+        this.library = library;
+    }
+
+    Optional<Outcome> lost(SeatCommand.Reserve command, Instant now) {
+        Instant latest =
+                checkInDeadline(command, now).orElse(command.slot().start().plus(library.policy.noShowGrace()));
+        return library.isBelowLevelTwo() || command.late() || latest.isAfter(now)
+                ? Optional.empty()
+                : Optional.of(Refusal.STARTED_TOO_LONG_AGO.rejected(15).from(now));
+    }
+
+    Optional<Outcome> refused(
+            Actor actor, Instant now, SeatCommand.Reserve command, List<Reservation> others, NaiveWay way) {
+        if (actor.staff()) {
+            return Optional.empty();
+        }
+        NaiveRules rules = library.book.of(command);
+        Slot slot = command.slot();
+        boolean isRest = way.isChange() && !slot.start().isAfter(now);
+        return barred(command.user(), now)
+                .or(() -> wrongGroup(rules, command.user()))
+                .or(() -> NaiveTimes.tooLateToAsk(rules, way, slot.start(), now))
+                .or(() -> isRest ? library.times.notASlot(now, command) : library.times.wrongForm(now, command))
+                .or(() -> tooShort(rules, slot))
+                .or(() -> rules.value(BookingRule.MINUTES_MAX)
+                        .filter(max -> slot.length().toMinutes() > max)
+                        .map(Refusal.LONGER_THAN_ALLOWED::rejected))
+                .or(() -> library.times.wrongStart(now, command))
+                .or(() -> NaiveTimes.tooEarlyToAsk(rules, slot.start(), now))
+                .or(() -> hasSeatThen(now, rules, command, others))
+                .or(() -> tooMany(now, command, others));
+    }
+
+    Optional<Outcome> wrongGroup(NaiveRules rules, UserId user) {
+        String group = library.user(user).orElseThrow().standing().group();
+        List<String> only = rules.list(BookingRule.GROUPS_ONLY);
+        if (!only.isEmpty() && !only.contains(group)) {
+            return Optional.of(Refusal.ONLY_FOR_GROUPS.rejected("groups_only", String.join(", ", only)));
+        }
+        List<String> excluded = rules.list(BookingRule.GROUPS_EXCLUDED);
+        return excluded.contains(group)
+                ? Optional.of(Refusal.NOT_FOR_GROUP.rejected("groups_excluded", String.join(", ", excluded)))
+                : Optional.empty();
+    }
+
+    static Optional<Outcome> tooShort(NaiveRules rules, Slot slot) {
+        return rules.value(BookingRule.MINUTES_MIN)
+                .filter(min -> slot.length().toMinutes() < min)
+                .map(Refusal.TOO_SHORT::rejected);
+    }
+
+    Optional<Outcome> barred(UserId user, Instant now) {
+        AccountStanding standing = library.user(user).orElseThrow().standing();
+        if (standing.blocked()) {
+            return Optional.of(Refusal.BLOCKED.rejected());
+        }
+        return standing.pausedUntil()
+                .filter(now::isBefore)
+                .map(until -> Refusal.PAUSED.rejected().from(until));
+    }
+
+    private static List<Reservation> open(Instant now, UserId user, List<Reservation> reservations) {
+        return reservations.stream()
+                .filter(each -> each.user().equals(user)
+                        && each.status().isOpen()
+                        && each.slot().end().isAfter(now))
+                .sorted(Comparator.comparing(each -> each.slot().end()))
+                .toList();
+    }
+
+    Optional<Outcome> hasSeatThen(
+            Instant now, NaiveRules rules, SeatCommand.Reserve command, List<Reservation> reservations) {
+        List<Reservation> then = open(now, command.user(), reservations).stream()
+                .filter(each -> each.slot().overlaps(command.slot()))
+                .toList();
+        int max = seatsMax(rules);
+        if (!library.isBelowLevelTwo()) {
+            return hasTooManyAtATime(command.slot(), max, then);
+        }
+        return then.size() < max
+                ? Optional.empty()
+                : Optional.of(Refusal.HAS_SEAT_THEN.rejected(then.getFirst().slot()));
+    }
+
+    private static int seatsMax(NaiveRules rules) {
+        return rules.value(BookingRule.SEATS_AT_A_TIME_MAX).orElse(1_000);
+    }
+
+    /** At each moment, the strictest limit of the seats that would be theirs then counts. */
+    private Optional<Outcome> hasTooManyAtATime(Slot slot, int max, List<Reservation> own) {
+        for (Instant piece : NaiveOpeningHours.pieces(slot).toList()) {
+            List<Reservation> then = own.stream()
+                    .filter(each -> each.slot().contains(piece))
+                    .sorted(Comparator.comparing(Reservation::id))
+                    .toList();
+            int least =
+                    then.stream().map(each -> seatsMax(library.book.of(each))).reduce(max, Math::min);
+            if (then.size() >= least) {
+                return Optional.of(
+                        Refusal.HAS_SEAT_THEN.rejected(then.getFirst().slot(), least));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private Optional<Outcome> tooMany(Instant now, SeatCommand.Reserve command, List<Reservation> reservations) {
+        BookingRule limit = BookingRule.OPEN_RESERVATIONS_MAX;
+        List<Reservation> open = open(now, command.user(), library.book.counted(limit, command, reservations));
+        int max = library.book.of(command).value(limit).orElse(1_000_000);
+        return open.size() < max
+                ? Optional.empty()
+                : Optional.of(Refusal.TOO_MANY_OPEN
+                        .rejected(max)
+                        .from(open.get(open.size() - max).slot().end()));
+    }
+
+    Optional<Instant> checkInDeadline(SeatCommand.Reserve command, Instant now) {
+        Instant start = command.slot().start();
+        return library.book
+                .of(command)
+                .value(BookingRule.CHECK_IN_LATE_MINUTES)
+                .filter(minutes -> minutes != 0)
+                .map(minutes -> (start.isBefore(now) ? now : start).plus(Duration.ofMinutes(minutes)));
+    }
+
+    Instant checkInFrom(Reservation reservation) {
+        int minutes = library.book.of(reservation).number(BookingRule.CHECK_IN_EARLY_MINUTES);
+        return reservation.slot().start().minus(Duration.ofMinutes(minutes));
+    }
+}

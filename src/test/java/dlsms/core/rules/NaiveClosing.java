@@ -1,0 +1,170 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountFlag;
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Profile;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Closing seats of a {@link NaiveLibrary}: each reservation is given to the nearest seat that is free. */
+final class NaiveClosing {
+
+    private final NaiveLibrary library;
+
+    NaiveClosing(NaiveLibrary library) {
+        this.library = library;
+    }
+
+    Outcome changeSeat(Actor actor, Instant now, SeatCommand.ChangeSeat command) {
+        if (!actor.staff()) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        Optional<Seat> found = library.seat(command.seat());
+        if (found.isEmpty()) {
+            return Refusal.SEAT_UNKNOWN.rejected();
+        }
+        Seat seat = found.get();
+        Seat changed = command.change().at(library::area).of(seat);
+        if (NaiveImports.isOneTooMany(library, seat, changed)) {
+            return Refusal.limitReached("seatsMax", library.policy.seatsMax());
+        }
+        List<Reservation> hit = hit(seat, changed, now);
+        if (!hit.isEmpty() && command.reserved() == SeatCommand.WhenReserved.REFUSE) {
+            return Refusal.SEAT_HAS_RESERVATIONS.rejected(hit.size());
+        }
+        if (hit.size() > library.policy.duePerTickMax()) {
+            return Refusal.limitReached("duePerTickMax", library.policy.duePerTickMax());
+        }
+        for (Reservation each : hit) {
+            Optional<Seat> other = command.reserved() == SeatCommand.WhenReserved.MOVE
+                    ? nearest(seat, rest(each, now))
+                    : Optional.empty();
+            other.ifPresentOrElse(free -> move(each, free, now), () -> library.replace(NaiveStays.left(each, now)));
+        }
+        library.seats.set(library.seats.indexOf(seat), changed);
+        library.waitlist.waitOn(changed, now);
+        var moment = new Slot(now, now.plusNanos(1_000));
+        if (isClosed(seat, moment) && !isClosed(changed, moment)) {
+            library.waitlist.opened(changed, now);
+        }
+        return new Outcome.Changed(changed);
+    }
+
+    private List<Reservation> hit(Seat seat, Seat changed, Instant now) {
+        return library.kept().stream()
+                .filter(each -> each.seat().equals(seat.id())
+                        && each.status().isOpen()
+                        && each.slot().end().isAfter(now)
+                        && !isClosed(seat, rest(each, now))
+                        && isClosed(changed, rest(each, now)))
+                .sorted((one, other) ->
+                        one.slot().start().compareTo(other.slot().start()))
+                .toList();
+    }
+
+    /** Everything is given back, one thing after the other. */
+    Outcome erase(Actor actor, Instant now, UserId id) {
+        if (!actor.staff()) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        if (actor.user().equals(id)) {
+            return Refusal.OWN_ACCOUNT.rejected();
+        }
+        if (library.user(id).isEmpty()) {
+            return Refusal.ACCOUNT_UNKNOWN.rejected();
+        }
+        List<Reservation> open = library.kept().stream()
+                .filter(each -> each.user().equals(id) && each.status().isOpen())
+                .toList();
+        if (open.size() > library.policy.duePerTickMax()) {
+            return Refusal.limitReached("duePerTickMax", library.policy.duePerTickMax());
+        }
+        library.waitlist.leaveAll(id, now);
+        for (Reservation each : open) {
+            library.replace(NaiveStays.left(each, now));
+            library.waitlist.tellAWaiter(each, now);
+        }
+        library.kept().stream()
+                .filter(each -> each.status().isOpen() && each.party().guest(id).isPresent())
+                .limit(library.policy.duePerTickMax())
+                .forEach(room -> library.replace(
+                        room.with(room.details().with(room.party().without(id)))));
+        User user = library.user(id).orElseThrow();
+        return new Outcome.Changed(
+                library.replace(new User(id, "erased-" + id, "", "", Role.STUDENT, user.created(), nobodys(now))));
+    }
+
+    static boolean isClosed(Seat seat, Slot slot) {
+        return seat.maintenance()
+                || seat.details().closing().isPresent()
+                        && seat.details().closing().get().slot().start().isBefore(slot.end())
+                        && seat.details().closing().get().slot().end().isAfter(slot.start());
+    }
+
+    static boolean isAllClosed(Seat seat, Slot slot) {
+        return seat.maintenance()
+                || seat.details().closing().isPresent()
+                        && !seat.details().closing().get().slot().start().isAfter(slot.start())
+                        && !seat.details().closing().get().slot().end().isBefore(slot.end());
+    }
+
+    private static AccountStanding nobodys(Instant now) {
+        return new AccountStanding(
+                Profile.EMPTY,
+                List.of(AccountFlag.BLOCKED),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(now),
+                List.of(),
+                AccountHistory.NONE,
+                List.of(),
+                List.of());
+    }
+
+    static Slot rest(Reservation reservation, Instant now) {
+        Instant start = reservation.slot().start();
+        return new Slot(start.isBefore(now) ? now : start, reservation.slot().end());
+    }
+
+    private Optional<Seat> nearest(Seat closed, Slot slot) {
+        List<Seat> free = new ArrayList<>();
+        for (Seat seat : library.seats) {
+            boolean alike = seat.branch().equals(closed.branch())
+                    && seat.area().equals(closed.area())
+                    && !seat.equals(closed)
+                    && !isClosed(seat, slot)
+                    && seat.details().features().containsAll(closed.details().features())
+                    && seat.details().people() >= closed.details().people()
+                    && (seat.power() || !closed.power())
+                    && (seat.monitor() || !closed.monitor());
+            if (alike && library.isFree(seat.id(), slot) && !library.waitlist.isHeld(seat.id(), slot)) {
+                free.add(seat);
+            }
+        }
+        return free.stream().min((one, other) -> Integer.compare(distance(one, closed), distance(other, closed)));
+    }
+
+    private static int distance(Seat one, Seat other) {
+        return Math.abs(one.number() - other.number());
+    }
+
+    private void move(Reservation from, Seat to, Instant now) {
+        Reservation there = NaiveChanges.continued(library, from, to.id(), now);
+        library.periods.moveOn(NaiveStays.left(from, now), to.id());
+        library.add(from.isAway() ? there.withCheckInDeadline(from.checkInDeadline()) : there);
+    }
+}

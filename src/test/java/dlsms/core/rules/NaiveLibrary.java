@@ -1,0 +1,368 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.LendingCommand;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The rules told a second time, as slowly and plainly as can be: lists that hold everything for ever and are searched
+ * from end to end. What it answers is what the quick one must answer.
+ */
+final class NaiveLibrary {
+
+    final Policy policy;
+    final List<User> users = new ArrayList<>();
+    final List<Seat> seats = new ArrayList<>();
+    final List<Reservation> reservations = new ArrayList<>();
+    final NaiveWaitlist waitlist;
+    final NaiveSpans spans = new NaiveSpans(this);
+    final NaiveReserving reserving = new NaiveReserving(this);
+    final NaiveStays stays = new NaiveStays(this);
+    private final NaiveChanges changes = new NaiveChanges(this);
+    private final NaiveClosing closing = new NaiveClosing(this);
+    private final NaiveAccounts accounts = new NaiveAccounts(this);
+    private final NaiveImports imports = new NaiveImports(this);
+    final NaiveBookingRules rules = new NaiveBookingRules(this);
+    final NaiveOpeningHours hours = new NaiveOpeningHours(this);
+    final NaiveRuleBook book = new NaiveRuleBook(this);
+    final NaiveTimes times = new NaiveTimes(this);
+    final NaivePeriods periods = new NaivePeriods(this);
+    final NaiveNoShows noShows = new NaiveNoShows(this);
+    final NaiveParties parties = new NaiveParties(this);
+    final NaiveProofs proofs = new NaiveProofs(this);
+    private final NaiveArrivals arrivals = new NaiveArrivals(this);
+    private final NaiveHistory history = new NaiveHistory(this);
+    final NaiveNames names = new NaiveNames(this);
+    final NaivePlaces places = new NaivePlaces(this);
+    private final NaiveBranchStaff branchStaff = new NaiveBranchStaff(this);
+    Level level = Level.ZERO;
+
+    /** The number of reservations before the current command. */
+    int madeBefore;
+
+    int removedUsers;
+
+    NaiveLibrary(Policy policy) {
+        this.policy = policy;
+        this.waitlist = new NaiveWaitlist(policy, this);
+    }
+
+    Outcome does(Actor asks, Instant now, SeatCommand command) {
+        madeBefore = reservations.size();
+        return spans.after(now, () -> decide(branchStaff.withRights(asks, command), now, command));
+    }
+
+    private Outcome decide(Actor actor, Instant now, SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.InitializeCluster found -> new Outcome.Done();
+            case SeatCommand.Register register -> accounts.register(actor, now, register);
+            case SeatCommand.AddSeat addSeat -> addSeat(actor, addSeat);
+            case SeatCommand.Reserve reserve -> reserving.reserve(actor, now, reserve);
+            case SeatCommand.CheckIn checkIn -> reserving.checkIn(actor, now, checkIn);
+            case SeatCommand.ChangeEnd change -> changes.changeEnd(actor, now, change);
+            case SeatCommand.Move move -> changes.move(actor, now, move);
+            case SeatCommand.ReserveSeveral several -> changes.reserveSeveral(actor, now, several);
+            case SeatCommand.Cancel(ReservationId id) -> reserving.cancel(actor, now, id);
+            case SeatCommand.JoinWaitlist join -> waitlist.join(actor, now, join);
+            case SeatCommand.LeaveWaitlist(WaitlistId id) -> waitlist.leave(actor, now, id);
+            case SeatCommand.Notify notify -> waitlist.notify(actor, now, notify);
+            case SeatCommand.Operation operation -> execute(actor, operation.text());
+            case SeatCommand.Tick tick -> tick(actor, now);
+            case SeatCommand.SetRetention(int days) -> history.setRetention(actor, days);
+            case SeatCommand.DropHistory drop -> history.drop(actor, now);
+            case SeatCommand.SetTimeBack(Instant to) -> NaiveHistory.setTimeBack(actor, now, to);
+            case SeatCommand.SitDown sitDown -> stays.sitDown(actor, now, sitDown);
+            case SeatCommand.StepAway(ReservationId id) -> stays.stepAway(actor, now, id);
+            case SeatCommand.End(ReservationId id) -> stays.end(actor, now, id);
+            case SeatCommand.ChangeSeat change -> closing.changeSeat(actor, now, change);
+            case SeatCommand.SetPassword(UserId user, String hash) -> stays.setPassword(actor, now, user, hash);
+            case SeatCommand.SetBookingRules set -> book.set(actor, now, set);
+            case SeatCommand.ChangePlace change -> places.change(actor, change);
+            case SeatCommand.EraseUser(UserId user) -> closing.erase(actor, now, user);
+            case SeatCommand.SignOut(UserId user) -> stays.signOut(actor, now, user);
+            case SeatCommand.LinkPerson link -> accounts.link(actor, now, link);
+            case SeatCommand.SetCode code -> imports.setCode(actor, now, code);
+            case SeatCommand.ImportUsers list -> imports.users(actor, now, list);
+            case SeatCommand.ImportSeats list -> imports.seats(actor, now, list);
+            case SeatCommand.ChangeUser(UserId user, UserChange change) -> stays.changeUser(actor, now, user, change);
+            case SeatCommand.SetOpeningHours set -> hours.set(actor, now, set);
+            case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> hours.renew(actor, zone);
+            case SeatCommand.SinceTwo newer -> decideNewer(actor, now, newer);
+            case SeatCommand.RaiseLevel raise -> raiseLevel(actor, raise.level());
+        };
+    }
+
+    private Outcome decideNewer(Actor actor, Instant now, SeatCommand.SinceTwo command) {
+        return switch (command) {
+            case SeatCommand.OwnMessages own -> accounts.messages(actor, now, own);
+            case MessagingCommand messages -> actor.staff() ? new Outcome.Done() : Refusal.NOT_ALLOWED.rejected();
+            case NamesCommand old -> names.decide(actor, now, old);
+            case PresenceCommand presence -> arrivals.decide(actor, now, presence);
+            case PartyCommand party -> parties.decide(actor, now, party);
+            case ImportReservations list -> history.take(actor, now, list);
+            case AccountCommand ends -> new NaiveAccountEnds(this, now).decide(actor, ends);
+            case LendingCommand lending -> throw new IllegalArgumentException("LendingProperties checks " + lending);
+        };
+    }
+
+    private static Outcome execute(Actor actor, String text) {
+        return actor.staff() ? new Outcome.Executed(text.isEmpty() ? "noop" : text) : Refusal.NOT_ALLOWED.rejected();
+    }
+
+    private Outcome addSeat(Actor actor, SeatCommand.AddSeat command) {
+        if (!actor.staff()) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        if (isFullOfSeats()) {
+            return Refusal.limitReached("seatsMax", policy.seatsMax());
+        }
+        seats.add(new Seat(
+                new SeatId(seats.size() + 1),
+                branch(command.branch()),
+                area(command.area()),
+                command.power(),
+                command.monitor(),
+                command.maintenance(),
+                "",
+                SeatDetails.USUAL));
+        return new Outcome.SeatAdded(seats.getLast());
+    }
+
+    boolean isFullOfSeats() {
+        return seats.stream()
+                        .filter(each -> isBelowLevelTwo() || !each.details().retired())
+                        .count()
+                >= policy.seatsMax();
+    }
+
+    boolean isFullOfUsers() {
+        return users.stream()
+                        .filter(each -> isBelowLevelTwo() || !NaiveAccountEnds.isErased(each))
+                        .count()
+                >= policy.usersMax();
+    }
+
+    UserId nextUser() {
+        return new UserId(users.size() + removedUsers + 1);
+    }
+
+    /** Whether it decides as the first two releases did. */
+    boolean isBelowLevelTwo() {
+        return level.compareTo(Level.TWO) < 0;
+    }
+
+    boolean isFree(SeatId seat, Slot slot) {
+        return reservations.stream()
+                .noneMatch(each -> each.seat().equals(seat)
+                        && each.status().blocks()
+                        && each.slot().overlaps(slot));
+    }
+
+    private Outcome raiseLevel(Actor actor, Level known) {
+        if (!actor.staff()) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        level = known.compareTo(level) > 0 ? known : level;
+        return new Outcome.Done();
+    }
+
+    boolean areSame(String one, String other) {
+        return one.equals(other) || level != Level.ZERO && one.strip().equalsIgnoreCase(other.strip());
+    }
+
+    String branch(String typed) {
+        return named(typed, seats.stream().map(Seat::branch));
+    }
+
+    String area(String typed) {
+        return named(typed, seats.stream().map(Seat::area));
+    }
+
+    /** The spelling that is in use, else the given one. */
+    private String named(String typed, Stream<String> names) {
+        List<String> inUse = names.toList();
+        return inUse.contains(typed)
+                ? typed
+                : first(inUse, name -> areSame(name, typed)).orElse(level == Level.ZERO ? typed : typed.strip());
+    }
+
+    /** Returns the reservation as it is made when nothing is in the way. */
+    Reservation made(SeatCommand.Reserve command, Instant now) {
+        return new Reservation(
+                new ReservationId(reservations.size() + 1),
+                command.user(),
+                command.seat(),
+                command.slot(),
+                Status.CONFIRMED,
+                now,
+                Optional.empty(),
+                rules.checkInDeadline(command, now),
+                ReservationDetails.USUAL);
+    }
+
+    Reservation add(Reservation made) {
+        reservations.add(made);
+        return made;
+    }
+
+    Optional<Outcome> full(Instant now) {
+        long live = reservations.stream()
+                .filter(each -> each.status().blocks())
+                .filter(each -> each.status() != Status.COMPLETED
+                        || now.isBefore(each.slot().end().plus(Duration.ofHours(24))))
+                .count();
+        return live == policy.liveReservationsMax()
+                ? Optional.of(Refusal.limitReached("liveReservationsMax", policy.liveReservationsMax()))
+                : Optional.empty();
+    }
+
+    /** What somebody does with a reservation that they may change, as it stands now. */
+    Outcome own(Actor actor, Instant now, ReservationId id, Function<Reservation, Outcome> change) {
+        Optional<Reservation> found = first(kept(), each -> each.id().equals(id));
+        if (found.isEmpty()) {
+            return Refusal.RESERVATION_UNKNOWN.rejected();
+        }
+        return actor.mayActFor(found.get().user())
+                ? change.apply(endedIfDue(found.get(), now))
+                : Refusal.NOT_ALLOWED.rejected();
+    }
+
+    Reservation endedIfDue(Reservation reservation, Instant now) {
+        if (now.isBefore(dueAt(reservation))) {
+            return reservation;
+        }
+        if (reservation.isAway()) {
+            Reservation over = replace(NaiveStays.cut(reservation, now));
+            if (now.isBefore(reservation.slot().end()) && book.of(over).isOn(BookingRule.LATE_RETURN_COUNTS)) {
+                noShows.missed(over, now);
+            }
+            waitlist.tellAWaiter(reservation, now);
+            return over;
+        }
+        if (reservation.status() == Status.CHECKED_IN) {
+            return replace(reservation.with(Status.COMPLETED));
+        }
+        boolean isPending = NaiveParties.isPending(reservation);
+        Reservation unused = replace(reservation.with(isPending ? Status.CANCELLED : Status.NO_SHOW));
+        if (!isPending && (isBelowLevelTwo() || releasedAt(reservation).isAfter(reservation.created()))) {
+            noShows.missed(unused, now);
+        }
+        waitlist.tellAWaiter(unused, now);
+        return unused;
+    }
+
+    /** Returns the time until which the user must check in for the first time. */
+    static Instant releasedAt(Reservation reservation) {
+        return reservation.checkInDeadline().orElse(reservation.slot().start().plus(Duration.ofMinutes(15)));
+    }
+
+    static Instant dueAt(Reservation reservation) {
+        return switch (reservation.status()) {
+            case CONFIRMED ->
+                Stream.concat(Stream.of(releasedAt(reservation)), NaiveParties.deadlines(reservation.party()).stream())
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow();
+            case CHECKED_IN ->
+                reservation
+                        .checkInDeadline()
+                        .filter(by -> by.isBefore(reservation.slot().end()))
+                        .orElse(reservation.slot().end());
+            case COMPLETED, CANCELLED, NO_SHOW -> Instant.MAX;
+        };
+    }
+
+    private Outcome tick(Actor actor, Instant now) {
+        if (!actor.staff()) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        int offers = waitlist.offersOver(now, policy.duePerTickMax());
+        List<Reservation> due = reservations.stream()
+                .filter(each -> !now.isBefore(dueAt(each)))
+                .sorted(Comparator.comparing(NaiveLibrary::dueAt).thenComparing(Reservation::id))
+                .limit(policy.duePerTickMax() - offers)
+                .toList();
+        due.forEach(reservation -> endedIfDue(reservation, now));
+        return new Outcome.Done();
+    }
+
+    /** Without those that were dropped. */
+    List<Reservation> kept() {
+        return reservations.stream().skip(history.dropped).filter(names::isKept).toList();
+    }
+
+    Reservation replace(Reservation changed) {
+        Reservation before = reservations.set(changed.id().value() - 1, changed);
+        if (changed.status() == Status.COMPLETED && before.status() != Status.COMPLETED) {
+            periods.over(changed, Optional.empty());
+        }
+        return changed;
+    }
+
+    User replace(User changed) {
+        users.replaceAll(each -> each.id().equals(changed.id()) ? changed : each);
+        return changed;
+    }
+
+    Optional<User> user(UserId id) {
+        return first(users, user -> user.id().equals(id));
+    }
+
+    /** The account with exactly this ID, else the only one whose ID is the same to people. */
+    Optional<User> byStudentId(String typed) {
+        List<User> alike = users.stream()
+                .filter(each -> each.studentId().strip().equalsIgnoreCase(typed.strip()))
+                .toList();
+        return first(alike, each -> each.studentId().equals(typed))
+                .or(() -> alike.size() == 1 ? Optional.of(alike.getFirst()) : Optional.empty());
+    }
+
+    Optional<Seat> seat(SeatId id) {
+        return first(seats, seat -> seat.id().equals(id));
+    }
+
+    String branchOf(SeatId id) {
+        return seat(id).orElseThrow().branch();
+    }
+
+    Scope areaOf(SeatId id) {
+        return new Scope(branchOf(id), seat(id).orElseThrow().area());
+    }
+
+    static <T> Optional<T> first(List<T> all, Predicate<T> wanted) {
+        return all.stream().filter(wanted).findFirst();
+    }
+}

@@ -1,0 +1,84 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The no-shows and pauses of a {@link NaiveLibrary}. */
+final class NaiveNoShows {
+
+    private final NaiveLibrary library;
+
+    NaiveNoShows(NaiveLibrary library) {
+        this.library = library;
+    }
+
+    /** Counts that the user didn't come, or didn't come back. */
+    void missed(Reservation reservation, Instant now) {
+        NaiveRules rules = library.book.of(reservation);
+        if (!rules.isOn(BookingRule.NO_SHOWS_MAX) || library.proofs.wereScreensOff(reservation, now)) {
+            return;
+        }
+        User user = library.user(reservation.user()).orElseThrow();
+        AccountStanding before = user.standing();
+        if (before.noShows().contains(reservation.slot().start())
+                || before.pausedUntil().equals(Optional.of(now.plus(pause(rules, 0))))
+                || before.history().pauses().stream()
+                        .anyMatch(each -> each.start().equals(now))) {
+            return; // It was missed together with another one.
+        }
+        int days = rules.value(BookingRule.NO_SHOW_DAYS).orElse(30);
+        List<Instant> missed = new ArrayList<>(before.noShows());
+        missed.removeIf(each -> !each.plus(Duration.ofDays(days)).isAfter(now));
+        missed.add(reservation.slot().start());
+        boolean tooOften = missed.size() >= rules.number(BookingRule.NO_SHOWS_MAX);
+        library.replace(
+                user.with(tooOften ? paused(before, missed, rules, now) : before.with(missed, before.pausedUntil())));
+    }
+
+    private AccountStanding paused(AccountStanding before, List<Instant> missed, NaiveRules rules, Instant now) {
+        List<Slot> pauses = new ArrayList<>(before.history().pauses());
+        pauses.removeIf(each -> each.end().until(now).toDays() >= 365);
+        Instant until = now.plus(pause(rules, pauses.size()));
+        if (!rules.list(BookingRule.FURTHER_PAUSE_DAYS).isEmpty()) {
+            pauses.add(new Slot(now, until));
+        }
+        AccountStanding paused = before.with(List.of(), Optional.of(until));
+        return library.isBelowLevelTwo() ? paused : paused.with(before.history().withPauses(pauses, missed));
+    }
+
+    private static Duration pause(NaiveRules rules, int earlier) {
+        var days = new ArrayList<>(List.of(rules.value(BookingRule.PAUSE_DAYS).orElse(7)));
+        rules.list(BookingRule.FURTHER_PAUSE_DAYS).forEach(each -> days.add(Integer.valueOf(each)));
+        return Duration.ofDays(earlier < days.size() ? days.get(earlier) : days.getLast());
+    }
+
+    /** Takes back the no-show and the pause that it has caused. */
+    void forgive(Reservation reservation) {
+        Instant start = reservation.slot().start();
+        User user = library.user(reservation.user()).orElseThrow();
+        AccountStanding standing = user.standing();
+        AccountHistory history = standing.history();
+        if (history.pausedFor().contains(start)) {
+            Instant until = standing.pausedUntil().orElseThrow();
+            List<Slot> others = history.pauses().stream()
+                    .filter(each -> !each.end().equals(until))
+                    .toList();
+            List<Instant> all = Stream.concat(history.pausedFor().stream(), standing.noShows().stream())
+                    .toList();
+            standing = standing.with(all, Optional.empty()).with(history.withPauses(others, List.of()));
+        }
+        List<Instant> left =
+                standing.noShows().stream().filter(each -> !each.equals(start)).toList();
+        library.replace(user.with(standing.with(left, standing.pausedUntil())));
+    }
+}

@@ -1,0 +1,214 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The guests and approvals of a {@link NaiveLibrary}. */
+final class NaiveParties {
+
+    private final NaiveLibrary library;
+
+    NaiveParties(NaiveLibrary library) {
+        this.library = library;
+    }
+
+    static List<Instant> deadlines(Party party) {
+        return Stream.concat(party.confirmBy().stream(), party.approveBy().stream())
+                .toList();
+    }
+
+    static boolean isPending(Reservation reservation) {
+        return reservation.status() == Status.CONFIRMED
+                && !deadlines(reservation.party()).isEmpty();
+    }
+
+    /** Returns why the user can't check in yet. */
+    static Optional<Outcome> pending(Actor actor, Reservation reservation) {
+        if (actor.staff() || !isPending(reservation)) {
+            return Optional.empty();
+        }
+        return reservation.party().confirmBy().isEmpty()
+                ? Optional.of(Refusal.NOT_APPROVED_YET.rejected())
+                : Optional.of(
+                        Refusal.NOT_CONFIRMED_YET.rejected(reservation.party().confirmationsNeeded()));
+    }
+
+    Optional<Outcome> refused(Actor actor, SeatCommand.Reserve command, NaiveWay way) {
+        NaiveRules rules = library.book.of(command).binding(actor);
+        PartyWish wish = command.party();
+        int peopleMin = rules.number(BookingRule.PEOPLE_MIN);
+        int guestsMin = rules.number(BookingRule.CONFIRMATIONS_MIN);
+        if (way == NaiveWay.SITS_DOWN && (peopleMin > 1 || guestsMin > 0 || rules.isOn(BookingRule.APPROVAL_HOURS))) {
+            return Optional.of(Refusal.RESERVATION_NEEDED.rejected());
+        }
+        if (wish.guests().size() > 20) {
+            return Optional.of(Refusal.limitReached("guestsMax", 20));
+        }
+        var named = new ArrayList<>(List.of(command.user()));
+        for (Guest guest : wish.guests()) {
+            if (named.contains(guest.user()) || library.user(guest.user()).isEmpty()) {
+                return Optional.of(
+                        Refusal.GUEST_UNKNOWN.rejected("guest", guest.user().toString()));
+            }
+            named.add(guest.user());
+        }
+        int room = library.seat(command.seat()).orElseThrow().details().people();
+        if (!actor.staff() && wish.people() > room) {
+            return Optional.of(Refusal.TOO_MANY_PEOPLE.rejected(room));
+        }
+        if (wish.guests().size() - answered(wish, false) < guestsMin) {
+            return Optional.of(Refusal.TOO_FEW_GUESTS.rejected(guestsMin));
+        }
+        return wish.people() < peopleMin ? Optional.of(Refusal.TOO_FEW_PEOPLE.rejected(peopleMin)) : Optional.empty();
+    }
+
+    private static long answered(PartyWish wish, boolean answer) {
+        return wish.guests().stream()
+                .filter(each -> each.accepted().equals(Optional.of(answer)))
+                .count();
+    }
+
+    /** Returns the party of a new reservation. @param confirmBy the deadline that it had at another seat */
+    Party party(Actor actor, Instant now, SeatCommand.Reserve command, Optional<Instant> confirmBy) {
+        NaiveRules rules = library.book.of(command).binding(actor);
+        PartyWish wish = command.party();
+        int needed = rules.number(BookingRule.CONFIRMATIONS_MIN);
+        int hours = rules.number(BookingRule.APPROVAL_HOURS);
+        return new Party(
+                wish.people(),
+                wish.guests(),
+                needed,
+                confirmBy(now, command, needed, confirmBy),
+                hours == 0 ? Optional.empty() : Optional.of(now.plus(Duration.ofHours(hours))),
+                false);
+    }
+
+    private Optional<Instant> confirmBy(Instant now, SeatCommand.Reserve command, int needed, Optional<Instant> old) {
+        if (answered(command.party(), true) >= needed) {
+            return Optional.empty();
+        }
+        long usual = Math.max(15, now.until(command.slot().start()).toMinutes());
+        int set = library.book.of(command).number(BookingRule.CONFIRM_MINUTES);
+        return Optional.of(old.orElse(now.plus(Duration.ofMinutes(set == 0 ? usual : set))));
+    }
+
+    Outcome decide(Actor actor, Instant now, PartyCommand command) {
+        return switch (command) {
+            case PartyCommand.ChangeParty change ->
+                library.own(actor, now, change.reservation(), found -> change(actor, now, found, change.party()));
+            case PartyCommand.AnswerInvitation answer -> answer(actor, now, answer);
+            case PartyCommand.DecideApproval(ReservationId id, boolean approved) ->
+                actor.staff()
+                        ? library.own(actor, now, id, found -> approve(now, found, approved))
+                        : Refusal.NOT_ALLOWED.rejected();
+        };
+    }
+
+    private Outcome change(Actor actor, Instant now, Reservation found, PartyWish asked) {
+        if (!found.status().isOpen()) {
+            return Refusal.CANNOT_CHANGE_PARTY.rejected(found.status());
+        }
+        List<Guest> guests = asked.guests().stream()
+                .map(named -> guest(found, named.user()).orElse(named))
+                .toList();
+        SeatCommand.Reserve wanted = with(found, new PartyWish(asked.people(), guests));
+        return refused(actor, wanted, NaiveWay.CHANGES).orElseGet(() -> changed(now, found, wanted));
+    }
+
+    private static SeatCommand.Reserve with(Reservation found, PartyWish wish) {
+        return new SeatCommand.Reserve(found.user(), found.seat(), found.slot(), false, wish);
+    }
+
+    private static Optional<Guest> guest(Reservation reservation, UserId user) {
+        return NaiveLibrary.first(
+                reservation.party().guests(), each -> each.user().equals(user));
+    }
+
+    private Outcome changed(Instant now, Reservation found, SeatCommand.Reserve wanted) {
+        Party old = found.party();
+        var party = new Party(
+                wanted.party().people(),
+                wanted.party().guests(),
+                old.confirmationsNeeded(),
+                confirmBy(now, wanted, old.confirmationsNeeded(), old.confirmBy()),
+                old.approveBy(),
+                old.approved());
+        return new Outcome.Changed(library.replace(found.with(found.details().with(party))));
+    }
+
+    private Outcome answer(Actor actor, Instant now, PartyCommand.AnswerInvitation command) {
+        UserId guest = command.guest();
+        if (!actor.mayActFor(guest)) {
+            return Refusal.NOT_ALLOWED.rejected();
+        }
+        Optional<Reservation> open = NaiveLibrary.first(
+                        library.kept(),
+                        each -> each.id().equals(command.reservation())
+                                && guest(each, guest).isPresent())
+                .map(each -> library.endedIfDue(each, now))
+                .filter(each -> each.status().isOpen());
+        if (open.isEmpty()) {
+            return Refusal.NOT_INVITED.rejected();
+        }
+        Reservation found = open.get();
+        Optional<Reservation> elsewhere = elsewhere(guest, found);
+        if (command.accepted() && elsewhere.isPresent()) {
+            return Refusal.GUEST_BUSY.rejected(elsewhere.get().slot());
+        }
+        var guests = new ArrayList<>(found.party().guests());
+        guests.replaceAll(each ->
+                each.user().equals(guest) ? new Guest(guest, each.byMail(), Optional.of(command.accepted())) : each);
+        return changed(now, found, with(found, new PartyWish(found.party().people(), guests)));
+    }
+
+    boolean hasGuestElsewhere(Reservation room) {
+        return room.party().guests().stream()
+                .anyMatch(each -> each.accepted().orElse(false)
+                        && elsewhere(each.user(), room).isPresent());
+    }
+
+    /** Finds another host's room for that time which the guest has confirmed, or else a room of their own. */
+    private Optional<Reservation> elsewhere(UserId guest, Reservation wanted) {
+        List<Reservation> rooms = library.reservations.stream()
+                .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty())
+                .filter(each ->
+                        !each.user().equals(wanted.user()) && each.slot().overlaps(wanted.slot()))
+                .toList();
+        return NaiveLibrary.first(
+                        rooms,
+                        each -> guest(each, guest).flatMap(Guest::accepted).orElse(false))
+                .or(() -> NaiveLibrary.first(rooms, each -> each.user().equals(guest)));
+    }
+
+    private Outcome approve(Instant now, Reservation found, boolean approved) {
+        Party old = found.party();
+        if (found.status() != Status.CONFIRMED || old.approveBy().isEmpty()) {
+            return Refusal.NOT_AWAITING_APPROVAL.rejected(found.status());
+        }
+        if (!approved) {
+            Reservation cancelled = library.replace(found.with(Status.CANCELLED));
+            library.waitlist.tellAWaiter(found, now);
+            return new Outcome.Changed(cancelled);
+        }
+        var party = new Party(
+                old.people(), old.guests(), old.confirmationsNeeded(), old.confirmBy(), Optional.empty(), true);
+        return new Outcome.Changed(library.replace(found.with(found.details().with(party))));
+    }
+}

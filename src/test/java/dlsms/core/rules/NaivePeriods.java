@@ -1,0 +1,199 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.LimitPeriod;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PeriodUse;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.MonthDay;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** What people have had in a week, a month and a term of a {@link NaiveLibrary}. */
+final class NaivePeriods {
+
+    private static final List<Limit> LIMITS = List.of(
+            new Limit(LimitPeriod.WEEK, Refusal.WEEK_TOO_LONG, Refusal.WEEK_HAS_ENOUGH, 1),
+            new Limit(LimitPeriod.MONTH, Refusal.MONTH_TOO_LONG, Refusal.MONTH_HAS_ENOUGH, 1),
+            new Limit(LimitPeriod.TERM, Refusal.TERM_TOO_LONG, Refusal.TERM_HAS_ENOUGH, 4));
+
+    private final NaiveLibrary library;
+
+    /** @param remembered the number of such periods that an account remembers */
+    private record Limit(LimitPeriod period, Refusal tooLong, Refusal hasEnough, int remembered) {
+
+        BookingRule minutes() {
+            return BookingRule.valueOf(period + "_MINUTES_MAX");
+        }
+
+        BookingRule number() {
+            return BookingRule.valueOf(period + "_RESERVATIONS_MAX");
+        }
+
+        boolean isSet(NaiveRules rules) {
+            return rules.isOn(minutes()) || rules.isOn(number());
+        }
+
+        /** Goes from day to day, forwards or backwards, until a period begins. */
+        LocalDate boundary(LocalDate from, int direction, NaiveRules rules) {
+            List<String> set = rules.list(BookingRule.TERM_STARTS);
+            List<MonthDay> terms = (set.isEmpty() ? List.of("01-01") : set)
+                    .stream().map(text -> MonthDay.parse("--" + text)).toList();
+            return Stream.iterate(from, day -> day.plusDays(direction))
+                    .filter(day -> switch (period) {
+                        case WEEK -> day.getDayOfWeek() == DayOfWeek.MONDAY;
+                        case MONTH -> day.getDayOfMonth() == 1;
+                        case TERM -> terms.contains(MonthDay.from(day));
+                    })
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    NaivePeriods(NaiveLibrary library) {
+        this.library = library;
+    }
+
+    /** Returns the first day after the period of that use. */
+    LocalDate nextBegins(PeriodUse use, NaiveRules rules) {
+        return NaiveLibrary.first(LIMITS, limit -> limit.period() == use.period())
+                .orElseThrow()
+                .boundary(use.first().plusDays(1), 1, rules);
+    }
+
+    private LocalDate day(SeatId seat, Slot slot) {
+        return library.hours.local(seat, slot.start()).toLocalDate();
+    }
+
+    /** @param others of all people */
+    Optional<Outcome> refused(SeatCommand.Reserve command, List<Reservation> others) {
+        NaiveRules rules = library.book.of(command);
+        LocalDate day = day(command.seat(), command.slot());
+        for (Limit limit : LIMITS.stream().filter(each -> each.isSet(rules)).toList()) {
+            LocalDate first = limit.boundary(day, -1, rules);
+            LocalDate next = limit.boundary(day.plusDays(1), 1, rules);
+            List<Reservation> then = others.stream()
+                    .filter(each -> each.status().isOpen() && !each.details().uncounted())
+                    .filter(each -> !day(command.seat(), each.slot()).isBefore(first)
+                            && day(command.seat(), each.slot()).isBefore(next))
+                    .toList();
+            List<PeriodUse> used = library.user(command.user()).orElseThrow().standing().history().uses().stream()
+                    .filter(each ->
+                            each.period() == limit.period() && each.first().equals(first))
+                    .toList();
+            Instant from = library.hours.begins(command.seat(), next);
+            int minutesMax = rules.value(limit.minutes()).orElse(1_000_000);
+            int numberMax = rules.value(limit.number()).orElse(1_000_000);
+            long wanted = command.slot().length().toMinutes();
+            if (had(limit.minutes(), command, then, used).minutes() + wanted > minutesMax) {
+                return Optional.of(limit.tooLong().rejected(minutesMax).from(from));
+            }
+            if (had(limit.number(), command, then, used).reservations() >= numberMax) {
+                return Optional.of(limit.hasEnough().rejected(numberMax).from(from));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private PeriodUse.Amount had(
+            BookingRule limit, SeatCommand.Reserve command, List<Reservation> open, List<PeriodUse> used) {
+        var amounts = new ArrayList<PeriodUse.Amount>();
+        for (Reservation each : library.book.counted(limit, command, open)) {
+            amounts.add(new PeriodUse.Amount((int) each.slot().length().toMinutes(), 1));
+        }
+        for (PeriodUse use : used) {
+            amounts.add(use.somewhere());
+            use.areas().forEach((area, amount) -> {
+                if (library.book.isSameLimit(limit, command, area.branch())) {
+                    amounts.add(amount);
+                }
+            });
+        }
+        return amounts.stream().reduce(PeriodUse.Amount.NONE, NaivePeriods::sum);
+    }
+
+    private static PeriodUse.Amount sum(PeriodUse.Amount one, PeriodUse.Amount other) {
+        return new PeriodUse.Amount(one.minutes() + other.minutes(), one.reservations() + other.reservations());
+    }
+
+    /** The user goes to another seat, where the reservation is over later. */
+    void moveOn(Reservation left, SeatId next) {
+        library.reservations.set(left.id().value() - 1, left);
+        if (left.status() == Status.COMPLETED) {
+            over(left, Optional.of(next));
+        }
+    }
+
+    /** Whether the user left it for a seat with the same limit. What the current command has made doesn't count. */
+    boolean hasMovedOn(Reservation left, BookingRule limit, SeatCommand.Reserve wanted) {
+        var there = new SeatCommand.Reserve(left.user(), left.seat(), wanted.slot());
+        return left.status() == Status.COMPLETED
+                && library.reservations.subList(0, library.madeBefore).stream()
+                        .anyMatch(next -> next.user().equals(left.user())
+                                && next.status().blocks()
+                                && next.created().equals(left.slot().end())
+                                && next.slot().start().equals(left.slot().end())
+                                && library.book.isSameLimit(limit, there, library.branchOf(next.seat())));
+    }
+
+    boolean isLimited(Reservation reservation) {
+        NaiveRules rules = library.book.of(reservation);
+        return rules.isOn(BookingRule.DAY_MINUTES_MAX)
+                || rules.isOn(BookingRule.DAY_RESERVATIONS_MAX)
+                || LIMITS.stream().anyMatch(limit -> limit.isSet(rules));
+    }
+
+    /** Counts a reservation that was used and is over. @param next the seat to which its user has moved */
+    void over(Reservation used, Optional<SeatId> next) {
+        NaiveRules rules = library.book.of(used);
+        for (Limit limit : LIMITS) {
+            if (limit.isSet(rules) && !used.details().uncounted()) {
+                boolean goesOn = next.isPresent() && library.book.isSameLimit(limit.number(), used, next.get());
+                var amount = new PeriodUse.Amount((int) used.slot().length().toMinutes(), goesOn ? 0 : 1);
+                remember(used, limit, limit.boundary(day(used.seat(), used.slot()), -1, rules), amount);
+            }
+        }
+    }
+
+    private void remember(Reservation used, Limit limit, LocalDate first, PeriodUse.Amount amount) {
+        User user = library.user(used.user()).orElseThrow();
+        AccountHistory history = user.standing().history();
+        var uses = new ArrayList<>(history.uses());
+        PeriodUse old = NaiveLibrary.first(
+                        uses,
+                        each -> each.period() == limit.period() && each.first().equals(first))
+                .orElse(new PeriodUse(limit.period(), first, PeriodUse.Amount.NONE, new TreeMap<>()));
+        var areas = new TreeMap<>(old.areas());
+        if (!library.isBelowLevelTwo()) {
+            areas.merge(library.areaOf(used.seat()), amount, NaivePeriods::sum);
+        }
+        uses.remove(old);
+        uses.add(new PeriodUse(
+                limit.period(),
+                first,
+                library.isBelowLevelTwo() ? sum(old.somewhere(), amount) : old.somewhere(),
+                areas));
+        uses.sort(Comparator.comparing(PeriodUse::period).thenComparing(PeriodUse::first));
+        List<PeriodUse> alike =
+                uses.stream().filter(each -> each.period() == limit.period()).toList();
+        if (alike.size() > limit.remembered()) {
+            uses.remove(alike.getFirst());
+        }
+        var after = new AccountHistory(uses, history.pauses(), history.pausedFor(), history.passage(), history.life());
+        library.replace(user.with(user.standing().with(after)));
+    }
+}

@@ -1,0 +1,51 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Scope;
+import java.util.List;
+import java.util.Optional;
+
+/** The rules that apply to one reservation of a {@link NaiveLibrary}. The first record that names a rule decides. */
+record NaiveRules(List<BookingRules> nearestFirst) {
+
+    static final NaiveRules NONE = new NaiveRules(List.of());
+
+    /** Staff are not bound by any rule. */
+    NaiveRules binding(Actor actor) {
+        return actor.staff() ? NONE : this;
+    }
+
+    Optional<Integer> value(BookingRule rule) {
+        return source(rule).map(each -> each.values().get(rule));
+    }
+
+    /** Returns 0 for a rule that is not set. */
+    int number(BookingRule rule) {
+        return value(rule).orElse(0);
+    }
+
+    boolean isOn(BookingRule rule) {
+        return number(rule) != 0;
+    }
+
+    /** Returns an empty text for a rule that is not set. */
+    String text(BookingRule rule) {
+        return source(rule).map(each -> each.terms().texts().get(rule)).orElse("");
+    }
+
+    List<String> list(BookingRule rule) {
+        return text(rule).isEmpty() ? List.of() : List.of(text(rule).split(", "));
+    }
+
+    Optional<Scope> setFor(BookingRule rule) {
+        return source(rule).map(BookingRules::scope);
+    }
+
+    private Optional<BookingRules> source(BookingRule rule) {
+        return NaiveLibrary.first(
+                nearestFirst,
+                each -> each.values().containsKey(rule) || each.terms().texts().containsKey(rule));
+    }
+}

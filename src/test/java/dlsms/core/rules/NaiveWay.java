@@ -1,0 +1,26 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Reservation;
+
+/** The way in which somebody asks a {@link NaiveLibrary} for a seat. */
+enum NaiveWay {
+    RESERVES,
+    SITS_DOWN,
+    /** The user moves or extends a reservation. */
+    CHANGES,
+    /** The user moves or extends a reservation that the limits leave out. */
+    CHANGES_UNCOUNTED;
+
+    static NaiveWay changing(Reservation old) {
+        return old.details().uncounted() ? CHANGES_UNCOUNTED : CHANGES;
+    }
+
+    boolean isChange() {
+        return this == CHANGES || this == CHANGES_UNCOUNTED;
+    }
+
+    boolean isUncounted(NaiveRules rules) {
+        return (this == SITS_DOWN || this == CHANGES_UNCOUNTED) && rules.isOn(BookingRule.SITTING_DOWN_IS_FREE);
+    }
+}

@@ -1,0 +1,163 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.PartyWish;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** Makes the commands of level 2 from the numbers of a {@link Step}. */
+final class NewerCommands {
+
+    private static final int RECENT = 4;
+
+    private NewerCommands() {}
+
+    /** @param newest the reservation that the step is about */
+    static SeatCommand of(Step step, Instant now, ReservationId newest) {
+        var user = new UserId(step.user());
+        var seat = new SeatId(step.seat());
+        return switch (step.kind()) {
+            case SET_NEWER_RULES -> RuleSteps.newer(step, now);
+            case MAKE_ROOM -> new SeatCommand.ChangeSeat(seat, room(step), SeatCommand.WhenReserved.REFUSE);
+            case RESERVE_HOURS -> new SeatCommand.Reserve(user, seat, hours(step, now));
+            case RESERVE_ROOM -> new SeatCommand.Reserve(user, seat, step.slot(now), false, party(step));
+            case RESERVE_ROOMS -> new SeatCommand.ReserveSeveral(user, step.several(now), party(step));
+            case CHECK_IN_WITH_PROOF -> new SeatCommand.CheckIn(newest, proof(step));
+            case SIT_DOWN_WITH_PROOF ->
+                new SeatCommand.SitDown(user, seat, now.plus(Step.minutes(step.length())), proof(step));
+            case MOVE_WITH_PROOF -> new SeatCommand.Move(newest, seat, proof(step), Optional.empty());
+            case MOVE_IN_TIME -> new SeatCommand.Move(newest, seat, Optional.empty(), Optional.of(anyTime(step, now)));
+            case KEEP_NAMES ->
+                new NamesCommand.KeepNames(step.length() % 6 == 0 ? step.length() - 7 : step.from() % 2 + 1);
+            case DROP_NAMES -> NaiveNames.command(step, now, newest);
+            case ARRIVE -> new PresenceCommand.Arrive(user, place(step), time(step, now), recent(newest));
+            case PASS_GATE -> new PresenceCommand.PassGate(user, passage(step, now), recent(newest));
+            case REPORT_EMPTY ->
+                new PresenceCommand.ReportEmpty(seat, proof(step).filter(any -> step.length() % 4 != 0));
+            case SEE_SCREEN -> new PresenceCommand.SeeScreen(place(step));
+            case SUSPEND_PRESENCE -> new PresenceCommand.SuspendPresence(new Scope(branch(step), "Silent"));
+            case CHANGE_PARTY -> new PartyCommand.ChangeParty(newest, party(step));
+            case ANSWER_INVITATION -> new PartyCommand.AnswerInvitation(newest, user, step.length() % 5 != 0);
+            case DECIDE_APPROVAL -> new PartyCommand.DecideApproval(newest, step.length() % 3 != 1);
+            case IMPORT_RESERVATIONS -> new ImportReservations(List.of(past(step, now, 0), past(step, now, 1)), 0);
+            case SET_UNUSED_MONTHS -> new AccountCommand.SetUnusedMonths(step.length() % 4 == 0 ? 0 : 3);
+            case NOTE_USE -> new AccountCommand.NoteUse(List.of(user, user));
+            case END_ACCOUNTS -> new AccountCommand.EndAccounts(List.of(user), 1 + Math.floorMod(step.length(), 3));
+            case REVIEW_ACCOUNTS ->
+                new AccountCommand.ReviewAccounts(IntStream.rangeClosed(0, step.length() == 0 ? 200 : 8)
+                        .mapToObj(UserId::new)
+                        .toList());
+            default -> throw new IllegalStateException("no command for " + step.kind());
+        };
+    }
+
+    private static Slot anyTime(Step step, Instant now) {
+        return step.length() % 2 == 0 ? step.slot(now) : hours(step, now);
+    }
+
+    /** Most are over, some for more than a day. They end at full hours, so that the same one comes again. */
+    private static ImportReservations.Row past(Step step, Instant now, int number) {
+        int hoursAgo = step.from() + number * Math.floorMod(step.length(), 3) + (step.length() % 5 == 0 ? 30 : 0);
+        Instant end = now.truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(hoursAgo));
+        var slot = new Slot(end.minus(Step.minutes(step.length())), end);
+        Reservation.Status status = switch (Math.floorMod(step.length() + number * step.user(), 13)) {
+            case 0 -> Reservation.Status.CONFIRMED;
+            case 1, 2 -> Reservation.Status.NO_SHOW;
+            case 3, 4 -> Reservation.Status.CANCELLED;
+            default -> Reservation.Status.COMPLETED;
+        };
+        return new ImportReservations.Row(
+                new UserId(step.user()), new SeatId(step.seat()), slot, status, slot.start(), Optional.empty());
+    }
+
+    /** Opens a seat for two or three people. */
+    private static SeatChange room(Step step) {
+        return new SeatChange(
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(false),
+                new TreeMap<>(),
+                new TreeMap<>(Map.of(SeatQuantity.PEOPLE, step.length() % 3 == 0 ? 2 : 3)),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                new TreeMap<>());
+    }
+
+    /** Returns a time that ends at a full hour, and begins now or at a full hour. */
+    private static Slot hours(Step step, Instant now) {
+        Instant hour = now.truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(Math.floorMod(step.from(), 4)));
+        Instant end = hour.plus(Duration.ofHours(1 + Math.floorMod(step.length(), 2)));
+        return new Slot(hour.isBefore(now) ? now : hour, end);
+    }
+
+    /** The guests are mostly one or both of the other first three users. */
+    private static PartyWish party(Step step) {
+        int next = step.user() % 3 + 1;
+        List<Integer> guests = switch (Math.floorMod(step.length() + step.from(), 24)) {
+            case 0 -> List.of();
+            case 21 -> List.of(next, step.user());
+            case 22 -> List.of(next, next);
+            case 23 ->
+                IntStream.rangeClosed(4, step.pause() == 0 ? 4 : 24).boxed().toList();
+            default -> step.length() % 5 < 3 ? List.of(next, next % 3 + 1) : List.of(next);
+        };
+        return new PartyWish(
+                Math.floorMod(step.length(), 7) / 2,
+                guests.stream()
+                        .map(guest -> Guest.invited(new UserId(guest), guest == 2))
+                        .toList());
+    }
+
+    private static Optional<Proof> proof(Step step) {
+        return Optional.of(step.length() % 3 == 0 ? Proof.NETWORK : Proof.CODE);
+    }
+
+    static String branch(Step step) {
+        return step.seat() == 2 ? "Science" : "Main";
+    }
+
+    private static Scope place(Step step) {
+        return new Scope(branch(step), step.length() % 4 == 0 ? "" : "Silent");
+    }
+
+    private static Passage passage(Step step, Instant now) {
+        return new Passage(branch(step), time(step, now), step.length(), step.length() % 3 != 0);
+    }
+
+    /** Half of the scans and passages are reported late, and a few by a clock that is ahead. */
+    private static Instant time(Step step, Instant now) {
+        int late = step.from() > 0 ? Math.floorMod(step.length(), 7) - 1 : Math.min(-step.from(), 90);
+        return now.minus(Step.minutes(late));
+    }
+
+    private static List<ReservationId> recent(ReservationId newest) {
+        return IntStream.range(0, RECENT)
+                .mapToObj(back -> new ReservationId(newest.value() + 1 - back))
+                .toList();
+    }
+}

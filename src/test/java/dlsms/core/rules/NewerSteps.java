@@ -1,0 +1,216 @@
+package dlsms.core.rules;
+
+import dlsms.core.rules.Step.Kind;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.Tuple;
+
+/**
+ * Draws lists of steps for a library at the newest level. Independent steps seldom meet under rules this strict, so the
+ * lists mix them with episodes: staff set rules of one topic, a student reserves, and more steps are about that
+ * reservation.
+ */
+final class NewerSteps {
+
+    /** The last morning of the month is this many units of five minutes after the test's first morning. */
+    private static final int TO_END_OF_MONTH = 29 * 288;
+
+    /** Rules don't bind staff, so these come mostly from the student whom they concern. */
+    private static final Set<Kind> OF_STUDENTS = EnumSet.of(
+            Kind.RESERVE,
+            Kind.RESERVE_SEVERAL,
+            Kind.RESERVE_HOURS,
+            Kind.RESERVE_ROOM,
+            Kind.RESERVE_ROOMS,
+            Kind.CHECK_IN,
+            Kind.CHECK_IN_WITH_PROOF,
+            Kind.SIT_DOWN,
+            Kind.SIT_DOWN_WITH_PROOF,
+            Kind.MOVE,
+            Kind.MOVE_WITH_PROOF,
+            Kind.MOVE_IN_TIME,
+            Kind.CHANGE_END,
+            Kind.CANCEL,
+            Kind.ARRIVE,
+            Kind.REPORT_EMPTY,
+            Kind.CHANGE_PARTY,
+            Kind.ANSWER_INVITATION);
+
+    /** In an episode these are steps of somebody else than the user who has reserved. */
+    private static final Set<Kind> OF_OTHERS =
+            EnumSet.of(Kind.ANSWER_INVITATION, Kind.REPORT_EMPTY, Kind.JOIN, Kind.RESERVE_ROOM);
+
+    /** These are about the seat of the episode. All others are about its reservation or any seat. */
+    private static final Set<Kind> AT_THE_SEAT = EnumSet.of(
+            Kind.ARRIVE,
+            Kind.PASS_GATE,
+            Kind.REPORT_EMPTY,
+            Kind.JOIN,
+            Kind.SEE_SCREEN,
+            Kind.SUSPEND_PRESENCE,
+            Kind.CHANGE_SEAT);
+
+    private NewerSteps() {}
+
+    /** Each list begins by raising the level, opening three rooms and making the third user a doctoral student. */
+    static Arbitrary<List<Step>> lists(int max) {
+        List<Tuple.Tuple2<Integer, Kind>> weighted = Stream.of(Kind.values())
+                .map(kind -> Tuple.of(kind.weight == 0 ? 3 : kind.weight, kind))
+                .toList();
+        Arbitrary<List<Step>> single = steps(Arbitraries.frequency(weighted)).map(List::of);
+        Arbitrary<List<Step>> episode = Arbitraries.oneOf(
+                Stream.of(RuleSteps.Topic.values()).map(NewerSteps::episodes).toList());
+        Arbitrary<List<List<Step>>> parts = Arbitraries.frequencyOf(
+                        Tuple.of(8, single), Tuple.of(4, episode), Tuple.of(1, episodes(RuleSteps.Topic.ROOMS)))
+                .list()
+                .ofMinSize(max / 10)
+                .ofMaxSize(max / 4);
+        return Combinators.combine(Arbitraries.of(0, 0, TO_END_OF_MONTH), parts, lastMonths(single))
+                .as((pause, drawn, last) -> {
+                    var all = new ArrayList<>(List.of(new Step(Kind.RAISE_LEVEL, pause, 0, 1, 1, 0, 1)));
+                    List.of(1, 2, 3).forEach(seat -> all.add(new Step(Kind.MAKE_ROOM, 0, 0, 1, seat, 0, seat)));
+                    all.add(new Step(Kind.CHANGE_USER, 0, 0, 3, 1, 7, 2));
+                    drawn.forEach(part -> part.forEach(step -> all.add(withActor(step))));
+                    last.forEach(step -> all.add(withActor(step)));
+                    return all;
+                });
+    }
+
+    /** Lets some months pass at the end of a list, so that accounts end. */
+    private static Arbitrary<List<Step>> lastMonths(Arbitrary<List<Step>> single) {
+        return single.list().ofMaxSize(12).map(between -> {
+            var all = new ArrayList<>(List.of(new Step(Kind.SET_UNUSED_MONTHS, 0, 0, 1, 1, 0, 1)));
+            for (List<Step> some : between) {
+                all.add(new Step(Kind.TICK, TO_END_OF_MONTH, 0, 1, 1, 0, 1));
+                all.addAll(some);
+                all.add(new Step(Kind.REVIEW_ACCOUNTS, 0, 0, 1, 1, 0, 1));
+            }
+            return all;
+        });
+    }
+
+    private static Arbitrary<List<Step>> episodes(RuleSteps.Topic topic) {
+        Arbitrary<Integer> pauses = Arbitraries.of(0, 0, 6, 12, 24, 24, 48, 290);
+        Arbitrary<List<Step>> following =
+                steps(following(topic)).list().ofMinSize(4).ofMaxSize(10);
+        return Combinators.combine(pauses, steps(first(topic)), following).as((pause, first, more) -> {
+            var all = new ArrayList<Step>();
+            all.add(new Step(Kind.TICK, pause, 0, 1, 1, 0, 0));
+            int variant = first.length() + 300 * more.getFirst().length();
+            all.add(new Step(Kind.SET_NEWER_RULES, 0, 0, first.user(), first.seat(), topic.ordinal(), variant));
+            all.add(first);
+            all.add(new Step(Kind.TICK, pauseAfter(topic, first), 0, 1, 1, 0, 0));
+            more.forEach(step -> all.add(after(first, step)));
+            return all;
+        });
+    }
+
+    /** Some topics need the start to be near, or the seat to be released. */
+    private static int pauseAfter(RuleSteps.Topic topic, Step first) {
+        return switch (topic) {
+            case DEADLINES -> 1;
+            case NO_SHOWS -> 3 + first.from() % 2;
+            case TIMES, EXTRA_TIME, LIMITS, BREAKS, ROOMS, PRESENCE -> 0;
+        };
+    }
+
+    private static Arbitrary<Kind> first(RuleSteps.Topic topic) {
+        return switch (topic) {
+            case TIMES -> Arbitraries.of(Kind.RESERVE, Kind.RESERVE_HOURS, Kind.SIT_DOWN);
+            case LIMITS, BREAKS, PRESENCE -> Arbitraries.of(Kind.RESERVE, Kind.SIT_DOWN_WITH_PROOF);
+            case DEADLINES, NO_SHOWS -> Arbitraries.just(Kind.RESERVE);
+            case EXTRA_TIME -> Arbitraries.just(Kind.SIT_DOWN);
+            case ROOMS -> Arbitraries.of(Kind.RESERVE_ROOM, Kind.RESERVE_ROOMS);
+        };
+    }
+
+    private static Arbitrary<Kind> following(RuleSteps.Topic topic) {
+        return switch (topic) {
+            case TIMES ->
+                mostly(
+                        Kind.CHANGE_END,
+                        Kind.CHECK_IN,
+                        Kind.CANCEL,
+                        Kind.MOVE,
+                        Kind.MOVE_IN_TIME,
+                        Kind.JOIN,
+                        Kind.RESERVE_HOURS);
+            case DEADLINES -> mostly(Kind.CANCEL, Kind.CHANGE_END, Kind.MOVE, Kind.MOVE_IN_TIME);
+            case EXTRA_TIME -> mostly(Kind.CHANGE_END, Kind.JOIN, Kind.NOTIFY);
+            case LIMITS -> mostly(Kind.RESERVE, Kind.SIT_DOWN, Kind.CHECK_IN, Kind.END, Kind.MOVE, Kind.CHANGE_END);
+            case BREAKS -> mostly(Kind.STEP_AWAY, Kind.CHECK_IN, Kind.PASS_GATE, Kind.TICK, Kind.CHANGE_SEAT);
+            case NO_SHOWS -> mostly(Kind.ARRIVE, Kind.PASS_GATE, Kind.JOIN);
+            case ROOMS ->
+                mostly(
+                        Kind.ANSWER_INVITATION,
+                        Kind.DECIDE_APPROVAL,
+                        Kind.DECIDE_APPROVAL,
+                        Kind.CHANGE_PARTY,
+                        Kind.CHECK_IN,
+                        Kind.MOVE,
+                        Kind.MOVE_IN_TIME,
+                        Kind.CHANGE_END,
+                        Kind.RESERVE_ROOM);
+            case PRESENCE ->
+                mostly(
+                        Kind.REPORT_EMPTY,
+                        Kind.CHECK_IN_WITH_PROOF,
+                        Kind.CHECK_IN,
+                        Kind.ARRIVE,
+                        Kind.PASS_GATE,
+                        Kind.STEP_AWAY,
+                        Kind.MOVE_WITH_PROOF,
+                        Kind.SEE_SCREEN,
+                        Kind.SUSPEND_PRESENCE);
+        };
+    }
+
+    private static Arbitrary<Kind> mostly(Kind usual, Kind... others) {
+        return Arbitraries.frequencyOf(Tuple.of(1, Arbitraries.just(usual)), Tuple.of(2, Arbitraries.of(others)));
+    }
+
+    /** An even length makes a step about the newest reservation. */
+    private static Step after(Step first, Step step) {
+        Kind kind = step.kind();
+        int other = (first.user() + step.user() / 3) % 3 + 1;
+        return new Step(
+                kind,
+                kind == Kind.TICK ? step.user() : step.pause(),
+                step.actor(),
+                OF_OTHERS.contains(kind) ? other : first.user(),
+                AT_THE_SEAT.contains(kind) ? first.seat() : step.seat(),
+                step.from(),
+                2 * step.length());
+    }
+
+    private static Arbitrary<Step> steps(Arbitrary<Kind> kinds) {
+        Arbitrary<Integer> few =
+                Arbitraries.frequencyOf(Tuple.of(15, Step.numbers(1, 3)), Tuple.of(1, Step.numbers(0, 5)));
+        return Combinators.combine(
+                        kinds,
+                        Arbitraries.frequency(Tuple.of(14, 0), Tuple.of(5, 1), Tuple.of(1, 3)),
+                        Step.numbers(0, 19),
+                        few,
+                        few,
+                        Arbitraries.frequencyOf(
+                                Tuple.of(20, Step.numbers(0, 1)),
+                                Tuple.of(3, Step.numbers(-2, 3)),
+                                Tuple.of(3, Step.numbers(-6, 30)),
+                                Tuple.of(1, Step.numbers(-150, 300))),
+                        Arbitraries.frequencyOf(Tuple.of(40, Step.numbers(1, 24)), Tuple.of(1, Step.numbers(0, 289))))
+                .as(Step::new);
+    }
+
+    /** Turns the drawn number into the user, staff or, once in twenty times, another student. */
+    private static Step withActor(Step drawn) {
+        int usual = OF_STUDENTS.contains(drawn.kind()) && drawn.actor() > 4 ? drawn.user() : 0;
+        int actor = drawn.actor() == 18 ? drawn.user() % 3 + 1 : usual;
+        return new Step(drawn.kind(), drawn.pause(), actor, drawn.user(), drawn.seat(), drawn.from(), drawn.length());
+    }
+}

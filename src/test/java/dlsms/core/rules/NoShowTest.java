@@ -1,0 +1,143 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Who doesn't come, and what staff change of an account. */
+class NoShowTest {
+
+    private static final UserId ANN = new UserId(1);
+
+    private final Library library = Library.open();
+
+    @BeforeEach
+    void threeAreTooMany() {
+        rules("", Map.of(BookingRule.NO_SHOWS_MAX, 3, BookingRule.NO_SHOW_DAYS, 10, BookingRule.PAUSE_DAYS, 2));
+    }
+
+    private void rules(String group, Map<BookingRule, Integer> rules) {
+        library.does(new SeatCommand.SetBookingRules(new Scope("", "", group), new TreeMap<>(rules)));
+    }
+
+    private Outcome reserve(Slot slot) {
+        return library.does(student(1), new SeatCommand.Reserve(ANN, new SeatId(1), slot));
+    }
+
+    private Slot soon() {
+        return new Slot(library.now(), library.now().plus(Duration.ofHours(1)));
+    }
+
+    private void misses(int times) {
+        for (int time = 0; time < times; time++) {
+            library.does(new SeatCommand.Reserve(ANN, new SeatId(1), soon()));
+            library.later(Duration.ofHours(1));
+            library.tick();
+        }
+    }
+
+    private Outcome change(Actor actor, Optional<Role> role, Optional<String> group, Optional<Boolean> blocked) {
+        return library.does(
+                actor,
+                new SeatCommand.ChangeUser(
+                        ANN, UserChange.described(Optional.empty(), role, group).blocked(blocked)));
+    }
+
+    private AccountStanding standing() {
+        return library.state.user(ANN).orElseThrow().standing();
+    }
+
+    @Test
+    void whoDoesNotComeTooOftenPauses() {
+        misses(2);
+        assertThat(reserve(soon())).isInstanceOf(Outcome.Reserved.class);
+        library.later(Duration.ofHours(1));
+        library.tick();
+        var until = library.now().plus(Duration.ofDays(2));
+        assertThat(reserve(soon())).isEqualTo(Refusal.PAUSED.rejected().from(until));
+        assertThat(library.does(student(1), new SeatCommand.SitDown(ANN, new SeatId(1), soon().end())))
+                .isEqualTo(Refusal.PAUSED.rejected().from(until));
+        assertThat(library.reserve(1, 1, soon())).as("staff may").isInstanceOf(Outcome.Reserved.class);
+        library.waitUntil(until);
+        assertThat(standing().noShows()).isEmpty();
+        assertThat(reserve(soon())).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void twoThatAreMissedInOneTickAreTwo() {
+        library.reserved(1, 1, hours(0, 1));
+        library.reserved(1, 1, hours(1, 2));
+        library.later(Duration.ofHours(2));
+        library.tick();
+        assertThat(standing().noShows()).hasSize(2);
+    }
+
+    @Test
+    void theyAreForgottenInTimeOrForgiven() {
+        misses(2);
+        library.later(Duration.ofDays(10));
+        misses(1);
+        assertThat(standing().noShows()).hasSize(1);
+        misses(2);
+        assertThat(standing().pausedUntil()).isPresent();
+        library.does(new SeatCommand.ChangeUser(
+                ANN,
+                new UserChange(
+                        Optional.empty(),
+                        Optional.empty(),
+                        new TreeMap<>(),
+                        new TreeMap<>(),
+                        true,
+                        Optional.empty(),
+                        Optional.empty(),
+                        false)));
+        assertThat(standing()).isEqualTo(AccountStanding.NEW);
+        assertThat(reserve(soon())).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void aGroupHasItsOwnRules() {
+        rules("", Map.of(BookingRule.MINUTES_MAX, 60, BookingRule.MINUTES_MIN, 30));
+        rules("Doctoral ", Map.of(BookingRule.MINUTES_MAX, 240));
+        assertThat(reserve(hours(1, 4))).isEqualTo(Refusal.LONGER_THAN_ALLOWED.rejected(60));
+        change(Library.STAFF, Optional.empty(), Optional.of("doctoral"), Optional.empty());
+        assertThat(reserve(Library.minutes(0, 20))).isEqualTo(Refusal.TOO_SHORT.rejected(30));
+        assertThat(reserve(hours(1, 4))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void staffBlockAndDemoteOthersButNotThemselves() {
+        change(Library.STAFF, Optional.empty(), Optional.empty(), Optional.of(true));
+        assertThat(reserve(soon())).isEqualTo(Refusal.BLOCKED.rejected());
+        assertThat(change(student(1), Optional.of(Role.STAFF), Optional.empty(), Optional.empty()))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        var self = new Actor(ANN, Role.STAFF, "Ann");
+        for (Optional<Role> role : List.of(Optional.of(Role.STUDENT), Optional.<Role>empty())) {
+            assertThat(change(self, role, Optional.empty(), Optional.of(role.isEmpty())))
+                    .isEqualTo(Refusal.OWN_ACCOUNT.rejected());
+        }
+        assertThat(change(Library.STAFF, Optional.of(Role.STAFF), Optional.empty(), Optional.empty()))
+                .isInstanceOf(Outcome.Changed.class);
+        assertThat(library.state.user(ANN).orElseThrow().staff()).isTrue();
+    }
+}

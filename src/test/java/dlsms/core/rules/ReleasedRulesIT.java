@@ -1,0 +1,187 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Role;
+import dlsms.process.ReleasedVersion;
+import dlsms.tier.Tier;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Assume;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/**
+ * A released version's rules decide the same commands as today's do at its level. Otherwise nodes of the two would
+ * disagree during an upgrade. A difference here means that a changed rule lacks its {@link Level}.
+ */
+@Tier.All
+class ReleasedRulesIT {
+
+    private static final int STEPS_MAX = 300;
+    private static final Map<ReleasedVersion, Optional<ClassLoader>> RELEASED = new EnumMap<>(ReleasedVersion.class);
+
+    @Provide
+    Arbitrary<List<Step>> steps() {
+        return Step.lists(STEPS_MAX);
+    }
+
+    @Provide
+    Arbitrary<List<Step>> newerSteps() {
+        return Arbitraries.oneOf(steps(), NewerSteps.lists(STEPS_MAX));
+    }
+
+    @Property(tries = 200)
+    void theFirstReleaseDecidesTheSame(@ForAll("steps") List<Step> steps) {
+        decideTheSame(ReleasedVersion.FIRST, steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 200)
+    void theSecondReleaseDecidesTheSame(@ForAll("steps") List<Step> steps) {
+        decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 200)
+    void theThirdReleaseDecidesTheSame(@ForAll("newerSteps") List<Step> steps) {
+        decideTheSame(ReleasedVersion.THIRD, steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 60)
+    void theThirdReleaseLendsTheSame(@ForAll long seed) {
+        Optional<ClassLoader> released = RELEASED.computeIfAbsent(ReleasedVersion.THIRD, ReleasedRulesIT::load);
+        Assume.that(released.isPresent());
+        var walk = new LendingWalk(seed);
+        for (int step = 0; step < STEPS_MAX; step++) {
+            walk.step();
+        }
+        var library = new Library(LendingWalk.POLICY);
+        var today = new RulesOfRelease(library);
+        RulesOfRelease then = RulesOfRelease.forLendingIn(released.get());
+        for (Library.Asked asked : walk.term.library.asked) {
+            Duration pause = Duration.between(library.now(), asked.time());
+            knownAt(Level.TWO, asked.command())
+                    .ifPresent(command -> decideTheSame(today, then, pause, new Request("", asked.actor(), command)));
+        }
+        assertThat(library.state.level()).isEqualTo(Level.TWO);
+        assertThat(library.state.loans().places()).isNotEmpty();
+        assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
+    }
+
+    /** Only from level 2 on do erased accounts make room. */
+    @Example
+    void erasedAccountsStayAndCountAsInTheSecondRelease() {
+        var steps = new ArrayList<>(List.of(new Step(Step.Kind.ERASE_USER, 0, 0, 1, 1, 0, 1)));
+        for (int user = 4; user <= 8; user++) {
+            steps.add(new Step(Step.Kind.REGISTER, 300, 0, user, 1, 0, 1));
+            steps.add(new Step(Step.Kind.REVIEW_ACCOUNTS, 0, 0, 1, 1, 0, 1));
+            steps.add(new Step(Step.Kind.TICK, 0, 0, 1, 1, 0, 1));
+        }
+        RELEASED.computeIfAbsent(ReleasedVersion.SECOND, ReleasedRulesIT::load)
+                .ifPresent(any -> decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide));
+    }
+
+    /** Nobody who waits is told. */
+    @Example
+    void aRuleWithoutItsLevelIsFound() {
+        assertThat(ReleasedVersion.values())
+                .allSatisfy(version -> assertThat(steps().sampleStream()
+                                .limit(200)
+                                .anyMatch(steps -> {
+                                    try {
+                                        decideTheSame(version, steps, ReleasedRulesIT::withoutNotices);
+                                        return false;
+                                    } catch (AssertionError found) {
+                                        return true;
+                                    }
+                                }))
+                        .isTrue());
+    }
+
+    private static Library.Rules withoutNotices(SeatRules rules) {
+        return (state, actor, now, command) -> {
+            Decision right = rules.decide(state, actor, now, command);
+            return new Decision(
+                    right.outcome(),
+                    right.events().stream()
+                            .filter(event -> !(event instanceof SeatEvent.WaiterNotified))
+                            .toList());
+        };
+    }
+
+    private static void decideTheSame(
+            ReleasedVersion version, List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+        Optional<ClassLoader> released = RELEASED.computeIfAbsent(version, ReleasedRulesIT::load);
+        Assume.that(released.isPresent());
+        Level level = Level.of(version.level).orElseThrow();
+        var library = new Library(Limits.forProperties(), defect);
+        var today = new RulesOfRelease(library);
+        RulesOfRelease then = RulesOfRelease.in(released.get());
+        for (SeatCommand command : opening(level)) {
+            decideTheSame(today, then, Duration.ZERO, new Request("", Library.STAFF, command));
+        }
+        for (Step step : steps) {
+            SeatCommand command = step.command(library.now().plus(step.pauses()), library.state.lastIds());
+            knownAt(level, command)
+                    .ifPresent(known -> decideTheSame(today, then, step.pauses(), new Request("", step.asks(), known)));
+        }
+        if (level.compareTo(Level.TWO) >= 0) {
+            assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
+        }
+    }
+
+    /** Returns the command if a cluster that stays at this level can have it in its log. */
+    private static Optional<SeatCommand> knownAt(Level level, SeatCommand command) {
+        if (command instanceof SeatCommand.RaiseLevel) {
+            return level == Level.ZERO ? Optional.empty() : Optional.of(new SeatCommand.RaiseLevel(level, 0));
+        }
+        return Optional.of(command).filter(any -> command.since().compareTo(level) <= 0);
+    }
+
+    private static void decideTheSame(RulesOfRelease today, RulesOfRelease then, Duration pause, Request request) {
+        byte[] command = CommandCodec.encode(request);
+        RulesOfRelease.Answer here = today.does(pause, command);
+        RulesOfRelease.Answer there = then.does(pause, command);
+        assertThat(then.read(here.outcome())).as("%s", request).isEqualTo(then.read(there.outcome()));
+        assertThat(here.state()).as("state after %s", request).isEqualTo(there.state());
+    }
+
+    private static Optional<ClassLoader> load(ReleasedVersion version) {
+        Optional<Path> home = version.home();
+        if (home.isEmpty()) {
+            System.err.println("NOT CHECKED: the rules of " + version + ": this clone does not have its commit");
+        }
+        return home.map(RulesOfRelease::load);
+    }
+
+    private static List<SeatCommand> opening(Level level) {
+        var commands = new ArrayList<SeatCommand>();
+        if (level != Level.ZERO) {
+            commands.add(new SeatCommand.RaiseLevel(level, 0));
+            commands.add(new SeatCommand.SetBookingRules(
+                    Scope.ALL, new TreeMap<>(Map.of(BookingRule.AWAY_MINUTES, 20, BookingRule.OFFER_MINUTES, 15))));
+        }
+        for (int number = 1; number <= 3; number++) {
+            commands.add(new SeatCommand.Register("S" + number, "Student " + number, "hash", Role.STUDENT));
+            commands.add(new SeatCommand.AddSeat("Main", "Silent", number < 3, number == 1, number == 3));
+        }
+        return commands;
+    }
+}

@@ -1,0 +1,69 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class ReserveSeveralTest {
+
+    private final Library library = Library.open();
+
+    private static SeatCommand.SeatTime at(int seat, Slot slot) {
+        return new SeatCommand.SeatTime(new SeatId(seat), slot);
+    }
+
+    private Outcome reserve(SeatCommand.SeatTime... wanted) {
+        return library.does(student(1), new SeatCommand.ReserveSeveral(new UserId(1), List.of(wanted)));
+    }
+
+    @Test
+    void seatsSideBySideAndTimesOneAfterTheOther() {
+        var made = (Outcome.ReservedSeveral) reserve(at(1, hours(1, 2)), at(2, hours(1, 2)), at(1, hours(25, 26)));
+        assertThat(made.reservations()).extracting(each -> each.id().value()).containsExactly(1, 2, 3);
+        assertThat(library.state.reservationsOf(new UserId(1))).isEqualTo(made.reservations());
+    }
+
+    @Test
+    void whereOneIsTakenNoneIsReserved() {
+        library.reserved(2, 2, hours(1, 2));
+        assertThat(reserve(at(1, hours(1, 2)), at(2, hours(1, 2))))
+                .isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(1, 2)).ofItem(2));
+        assertThat(library.state.reservationsOf(new UserId(1))).isEmpty();
+    }
+
+    @Test
+    void theSameSeatTwiceAtOneTimeIsRefused() {
+        assertThat(reserve(at(1, hours(1, 3)), at(1, hours(2, 4))))
+                .isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(1, 3)).ofItem(2));
+    }
+
+    @Test
+    void theRulesCountAllOfThem() {
+        library.does(new SeatCommand.SetBookingRules(
+                Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 2))));
+        assertThat(reserve(at(1, hours(1, 2)), at(1, hours(2, 3)), at(1, hours(3, 4))))
+                .isEqualTo(
+                        Refusal.TOO_MANY_OPEN.rejected(2).from(Library.hour(2)).ofItem(3));
+    }
+
+    @Test
+    void aHundredAtOnceAreEnough() {
+        var tooMany = Collections.nCopies(101, at(1, hours(1, 2)));
+        assertThat(library.does(new SeatCommand.ReserveSeveral(new UserId(1), tooMany)))
+                .isEqualTo(Refusal.limitReached("reservationsAtOnceMax", 100));
+    }
+}

@@ -1,0 +1,209 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Campus.ANNEX_ROOM;
+import static dlsms.core.rules.Campus.DESK;
+import static dlsms.core.rules.Campus.OTHER_ROOM;
+import static dlsms.core.rules.Campus.ROOM;
+import static dlsms.core.rules.Campus.accepted;
+import static dlsms.core.rules.Campus.refused;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Slot;
+import org.junit.jupiter.api.Test;
+
+/** Guests who confirm and staff who approve: their deadlines, and what a move makes of them. */
+class RoomRulesTest {
+
+    private static final String CONFIRMING = "confirmations_min: 2, confirm_minutes: 60";
+
+    private final Campus campus = new Campus();
+    private final Library library = campus.library;
+    private final Student ann = campus.ann;
+    private final Student ben = campus.ben;
+    private final Student cem = campus.cem;
+    private final Slot afternoon = campus.from("14:00", "16:00");
+
+    /** Sets the rules of both rooms of the main library. One no-show there would be a pause. */
+    private void roomsHave(String rules) {
+        campus.sets("{branch: 'Main', area: 'Rooms', no_shows_max: 1, " + rules + "}");
+    }
+
+    private Reservation confirmed() {
+        Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
+        accepted(ben.confirms(made));
+        return accepted(cem.confirms(made));
+    }
+
+    /** The reservation stands until the deadline. Then it is cancelled without blame, and the next person is told. */
+    private void assertLapses(Reservation reservation, String deadline, Cause cause) {
+        WaitlistEntry waiter = campus.eli.waitsFor(reservation.seat());
+        campus.waitsUntil(campus.at(deadline).minusSeconds(1));
+        assertThat(campus.status(reservation)).isEqualTo(Reservation.Status.CONFIRMED);
+        assertThat(library.state.nextDue()).contains(campus.at(deadline));
+        library.events.clear();
+        campus.waitsUntil(deadline);
+        assertThat(campus.status(reservation)).isEqualTo(Reservation.Status.CANCELLED);
+        assertThat(library.events.getFirst().changed().orElseThrow().cause()).isEqualTo(cause);
+        assertThat(library.told()).containsExactly(waiter.id());
+        assertThat(ann.standing().noShows()).isEmpty();
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void aRoomThatTooFewConfirmInTimeIsCancelled() {
+        roomsHave(CONFIRMING);
+        Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
+        accepted(ben.confirms(made));
+        assertLapses(made, "09:00", Cause.NOT_CONFIRMED);
+    }
+
+    @Test
+    void withoutATimeGuestsHaveUntilTheStartAndAtLeastAQuarterOfAnHour() {
+        roomsHave("confirmations_min: 1");
+        Reservation soon = accepted(ann.reserves(OTHER_ROOM, campus.from("08:05", "09:00"), ben));
+        assertThat(soon.party().confirmBy()).contains(campus.at("08:15"));
+        accepted(ann.cancels(soon));
+        assertLapses(accepted(ann.reserves(ROOM, afternoon, ben)), "14:00", Cause.NOT_CONFIRMED);
+    }
+
+    @Test
+    void anAnswerAtTheDeadlineIsTooLateEvenBeforeTheTick() {
+        roomsHave("confirmations_min: 1, confirm_minutes: 60");
+        Reservation made = accepted(ann.reserves(ROOM, afternoon, ben));
+        library.waitUntil(campus.at("09:00"));
+        refused(Refusal.NOT_INVITED, ben.confirms(made));
+        assertThat(campus.status(made)).isEqualTo(Reservation.Status.CANCELLED);
+    }
+
+    @Test
+    void aGuestWhoDeclinesLaterStartsANewDeadline() {
+        roomsHave(CONFIRMING);
+        Reservation made = confirmed();
+        campus.waitsUntil("11:00");
+        assertThat(accepted(cem.declines(made)).isPending()).isTrue();
+        assertLapses(made, "12:00", Cause.NOT_CONFIRMED);
+    }
+
+    @Test
+    void theHostCanInviteSomebodyElseAndTheOthersKeepTheirAnswers() {
+        roomsHave(CONFIRMING);
+        Reservation made = confirmed();
+        accepted(cem.declines(made));
+        refused(Refusal.TOO_FEW_GUESTS, ann.comesWith(made, 0, ben, cem));
+        campus.waitsUntil("08:30");
+        assertThat(accepted(ann.comesWith(made, 0, ben, campus.dana)).party().confirmBy())
+                .as("other guests give no more time")
+                .contains(campus.at("09:00"));
+        refused(Refusal.NOT_INVITED, cem.confirms(made));
+        accepted(campus.dana.confirms(made));
+        campus.waitsUntil("14:00");
+        accepted(ann.checksIn(made));
+    }
+
+    @Test
+    void aGuestWhoDeclinesChangesNothingIfEnoughRemainOrTheHostIsThere() {
+        roomsHave("confirmations_min: 1, confirm_minutes: 10");
+        Reservation made = confirmed();
+        assertThat(accepted(cem.declines(made)).isPending()).isFalse();
+        campus.waitsUntil("14:00");
+        accepted(ann.checksIn(made));
+        accepted(ben.declines(made));
+        campus.waitsUntil("15:59");
+        assertThat(campus.status(made)).isEqualTo(Reservation.Status.CHECKED_IN);
+    }
+
+    @Test
+    void aConfirmedRoomToWhichNobodyComesIsANoShowOfTheHostAlone() {
+        roomsHave(CONFIRMING);
+        Reservation made = confirmed();
+        campus.waitsUntil("14:15");
+        assertThat(campus.status(made)).isEqualTo(Reservation.Status.NO_SHOW);
+        assertThat(ann.standing().pausedUntil()).isPresent();
+        assertThat(ben.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void aRoomThatStaffDoNotApproveInTimeIsCancelled() {
+        roomsHave(CONFIRMING + ", approval_hours: 2");
+        Reservation made = confirmed();
+        assertLapses(made, "10:00", Cause.NOT_APPROVED);
+        refused(Refusal.NOT_AWAITING_APPROVAL, campus.decides(made, true));
+    }
+
+    @Test
+    void theTimeToApproveEndsWithTheTimeToCheckIn() {
+        roomsHave("approval_hours: 48");
+        assertLapses(accepted(ann.reserves(ROOM, afternoon)), "14:15", Cause.NOT_APPROVED);
+    }
+
+    @Test
+    void anApprovalDoesNotReplaceTheGuests() {
+        roomsHave(CONFIRMING + ", approval_hours: 2");
+        Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
+        accepted(campus.decides(made, true));
+        assertLapses(made, "09:00", Cause.NOT_CONFIRMED);
+    }
+
+    @Test
+    void whenStaffRefuseTheNextPersonIsTold() {
+        roomsHave("approval_hours: 2");
+        Reservation made = accepted(ann.reserves(ROOM, afternoon));
+        WaitlistEntry waiter = ben.waitsFor(ROOM);
+        accepted(campus.decides(made, false));
+        assertThat(library.told()).containsExactly(waiter.id());
+        assertThat(ann.standing().pausedUntil()).isEmpty();
+    }
+
+    @Test
+    void aRoomThatStillWaitsCanBeCancelledAfterTheLastMoment() {
+        roomsHave("approval_hours: 48, cancel_before_minutes: 60");
+        Reservation made = accepted(ann.reserves(ROOM, afternoon));
+        campus.waitsUntil("13:30");
+        accepted(ann.cancels(made));
+    }
+
+    @Test
+    void staffNeedNeitherGuestsNorApproval() {
+        roomsHave(CONFIRMING + ", approval_hours: 2, people_min: 3");
+        assertThat(library.reserved(1, ROOM.value(), afternoon).isPending()).isFalse();
+    }
+
+    @Test
+    void guestsMoveWithTheirAnswersAndTheirDeadline() {
+        roomsHave(CONFIRMING);
+        Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
+        accepted(ben.confirms(made));
+        campus.waitsUntil("08:50");
+        Reservation moved = accepted(ann.moves(made, OTHER_ROOM));
+        assertThat(moved.party().confirmBy()).contains(campus.at("09:00"));
+        assertThat(library.state.parties().invitationsOf(cem.id())).containsExactly(moved);
+        assertThat(accepted(cem.confirms(moved)).isPending()).isFalse();
+    }
+
+    @Test
+    void theNewSeatMustHoldThePeopleAndItsRulesDecide() {
+        roomsHave(CONFIRMING + ", approval_hours: 2");
+        Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
+        refused(Refusal.TOO_MANY_PEOPLE, ann.moves(made, DESK));
+        Reservation moved = accepted(ann.moves(made, ANNEX_ROOM));
+        assertThat(moved.isPending()).isFalse();
+        assertThat(moved.party().guests()).hasSize(2);
+        assertThat(accepted(ann.moves(moved, ROOM)).isPending()).isTrue();
+    }
+
+    @Test
+    void anApprovalIsForOneRoomUnlessStaffMoveIt() {
+        roomsHave("approval_hours: 2");
+        Reservation made = accepted(ann.reserves(ROOM, afternoon));
+        accepted(campus.decides(made, true));
+        Reservation byStaff = accepted(library.does(new SeatCommand.Move(made.id(), OTHER_ROOM)));
+        assertThat(byStaff.isPending()).isFalse();
+        campus.waitsUntil("09:00");
+        assertLapses(accepted(ann.moves(byStaff, ROOM)), "11:00", Cause.NOT_APPROVED);
+    }
+}

@@ -1,0 +1,89 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.value.TextRule;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The manual, and the API's own description, name the limits and rules that the code has. */
+class RulesDocumentTest {
+
+    /** Rows whose first cell is a name in code. */
+    private static TreeMap<String, List<String>> rows(String page) throws IOException {
+        var rows = new TreeMap<String, List<String>>();
+        for (String line : Files.readAllLines(Path.of(page))) {
+            List<String> cells = Stream.of(line.split("\\|")).map(String::strip).toList();
+            if (cells.size() > 2 && cells.get(1).startsWith("`")) {
+                rows.put(cells.get(1).replace("`", ""), cells.subList(2, cells.size()));
+            }
+        }
+        return rows;
+    }
+
+    @Test
+    void everyNumberOfThePolicyStandsThere() throws IOException, ReflectiveOperationException {
+        var rows = rows("docs/reference.md");
+        for (RecordComponent number : Policy.class.getRecordComponents()) {
+            Object value = number.getAccessor().invoke(Policy.DEFAULT);
+            assertThat(rows).containsKey(number.getName());
+            assertThat(rows.get(number.getName()).getFirst()).isEqualTo(inWords(value));
+        }
+    }
+
+    @Test
+    void everyLimitOfATextStandsThere() throws IOException {
+        String text = Files.readString(Path.of("docs/api.md")).replaceAll("\\s+", " ");
+        for (TextRule rule : TextRule.values()) {
+            String max = inWords(rule.max());
+            assertThat(text).contains(rule == TextRule.PASSWORD ? max + " bytes" : "`" + rule.field() + "` " + max);
+        }
+    }
+
+    @Test
+    void theApiSaysWhichValuesEachRuleForBookingTakes() throws IOException {
+        String api = Files.readString(Path.of("proto/dlsms/v1/booking_rules.proto"));
+        for (BookingRule rule : BookingRule.values()) {
+            var field = Pattern.compile("((?: *//.*\n)+) *optional \\w+ " + rule.field() + " =")
+                    .matcher(api);
+            assertThat(field.find()).as(rule.field()).isTrue();
+            assertThat(field.group(1).replaceAll("\\s+//", ""))
+                    .contains(
+                            switch (rule.kind()) {
+                                case NUMBER -> inWords(rule.min()) + " to " + inWords(rule.max());
+                                case TIME_OF_DAY -> "time of day";
+                                case FLAG -> "Whether";
+                                case TEXT -> rule == BookingRule.PRESENCE ? "`desk`" : "A list of";
+                            });
+        }
+    }
+
+    @Test
+    void everyStatusIsExplained() throws IOException {
+        String text = Files.readString(Path.of("docs/rules.md"));
+        assertThat(Stream.of(Status.values()).map(Enum::name)).allMatch(text::contains);
+    }
+
+    private static String inWords(Object value) {
+        return value instanceof Duration duration ? inWords(duration) : String.format(Locale.ROOT, "%,d", value);
+    }
+
+    private static String inWords(Duration duration) {
+        if (duration.toHours() > 24) {
+            return duration.toDays() + " days";
+        }
+        return duration.toHours() > 0 ? duration.toHours() + " hours" : duration.toMinutes() + " minutes";
+    }
+}

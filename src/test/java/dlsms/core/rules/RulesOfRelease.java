@@ -1,0 +1,202 @@
+package dlsms.core.rules;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.EventCodec;
+import dlsms.core.codec.OutcomeCodec;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.engine.raft.LogPosition;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/**
+ * A {@link Library} of today's or of a released version. Both take commands as they stand in the log, so their classes
+ * may differ.
+ */
+final class RulesOfRelease {
+
+    private final Object library;
+    private final Method later;
+    private final Method does;
+    private final Method decode;
+    private final Method encode;
+    private final Method parse;
+    private final Method read;
+
+    /** @param outcome as nodes remember it @param state the hash of the state that it leaves */
+    record Answer(byte[] outcome, long state) {}
+
+    /** @param library an instance of the version's class {@code Library} */
+    RulesOfRelease(Object library) {
+        this.library = library;
+        try {
+            ClassLoader loader = library.getClass().getClassLoader();
+            later = method(library.getClass(), "later", Duration.class);
+            does = method(
+                    library.getClass(),
+                    "does",
+                    type(loader, Actor.class, "seat.Actor"),
+                    type(loader, SeatCommand.class, "seat.SeatCommand"));
+            decode = method(
+                    type(loader, CommandCodec.class, "codec.CommandCodec", "statemachine.Commands"),
+                    "decode",
+                    byte[].class);
+            Class<?> outcomes = type(loader, OutcomeCodec.class, "codec.OutcomeCodec", "statemachine.OutcomeProtos");
+            encode = method(outcomes, "encode", type(loader, Outcome.class, "seat.Outcome"));
+            Class<?> message = encode.getReturnType().getDeclaringClass();
+            parse = method(message, "parseFrom", byte[].class);
+            read = method(outcomes, "decode", message);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Finds a version's counterpart of a class, under its current name or one that it had in a release. */
+    private static Class<?> type(ClassLoader loader, Class<?> current, String... formerNames)
+            throws ClassNotFoundException {
+        for (String name : formerNames) {
+            if (loader.getResource("dlsms/" + name.replace('.', '/') + ".class") != null) {
+                return loader.loadClass("dlsms." + name);
+            }
+        }
+        return loader.loadClass(current.getName());
+    }
+
+    /** Loads a released version's rules. @param home of its checkout, which has been built */
+    static ClassLoader load(Path home) {
+        try (Stream<Path> libraries = Files.list(home.resolve("target/lib"))) {
+            var entries = new ArrayList<>(List.of(home.resolve("target/classes")));
+            libraries.forEach(entries::add);
+            // Its Library is a class of its tests, which a build leaves out.
+            Path compiled = Files.createDirectories(home.resolve("target/library"));
+            Path rules = home.resolve("src/test/java/dlsms/rules");
+            Path tests = Files.exists(rules.resolve("Library.java")) ? rules : rules.resolveSibling("seat");
+            int failed = ToolProvider.getSystemJavaCompiler()
+                    .run(
+                            null,
+                            null,
+                            null,
+                            "-proc:none",
+                            "-d",
+                            compiled.toString(),
+                            "-cp",
+                            String.join(
+                                    ":", entries.stream().map(Path::toString).toList()),
+                            tests.resolve("Library.java").toString(),
+                            tests.resolve("Limits.java").toString());
+            if (failed != 0) {
+                throw new IllegalStateException("can't compile the Library of " + home);
+            }
+            entries.add(compiled);
+            var urls = new ArrayList<URL>();
+            for (Path entry : entries) {
+                urls.add(entry.toUri().toURL());
+            }
+            return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** An empty library with the limits of the random tests. */
+    static RulesOfRelease in(ClassLoader version) {
+        return in(version, "forProperties", new Class<?>[0]);
+    }
+
+    /** An empty library with the limits of {@link LendingWalk}. */
+    static RulesOfRelease forLendingIn(ClassLoader version) {
+        return in(version, "duePerTick", new Class<?>[] {int.class}, LendingWalk.POLICY.duePerTickMax());
+    }
+
+    private static RulesOfRelease in(ClassLoader version, String limits, Class<?>[] types, Object... arguments) {
+        try {
+            Object policy = method(type(version, Limits.class, "rules.Limits", "seat.Limits"), limits, types)
+                    .invoke(null, arguments);
+            var constructor = type(version, Library.class, "rules.Library", "seat.Library")
+                    .getDeclaredConstructor(policy.getClass());
+            constructor.setAccessible(true);
+            return new RulesOfRelease(constructor.newInstance(policy));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    Answer does(Duration pause, byte[] command) {
+        try {
+            later.invoke(library, pause);
+            Object request = decode.invoke(null, command);
+            Object outcome = does.invoke(library, part(request, "actor"), part(request, "command"));
+            Object answer = encode.invoke(null, outcome);
+            Object message = method(answer.getClass(), "build").invoke(answer);
+            byte[] bytes = (byte[]) message.getClass().getMethod("toByteArray").invoke(message);
+            var state = library.getClass().getDeclaredField("state");
+            state.setAccessible(true);
+            return new Answer(bytes, (long) part(state.get(library), "hash"));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Returns each event so far as it enters the hash that nodes compare. Needs a version of level 2 or later. */
+    List<String> encodedEvents() {
+        try {
+            ClassLoader loader = library.getClass().getClassLoader();
+            Class<?> position = type(loader, LogPosition.class, "raft.LogPosition");
+            Class<?> actor = type(loader, Actor.class, "seat.Actor");
+            Method isInOutbox = method(type(loader, SeatEvent.class, "seat.SeatEvent"), "isInOutbox");
+            Method encoder = method(
+                    type(loader, EventCodec.class, "codec.EventCodec"),
+                    "encode",
+                    position,
+                    long.class,
+                    actor,
+                    List.class);
+            Method toBytes = encoder.getReturnType().getMethod("toByteArray");
+            Object none = position.getField("NONE").get(null);
+            Object system = actor.getField("SYSTEM").get(null);
+            var encoded = new ArrayList<String>();
+            for (Object event : (List<?>) library.getClass().getField("events").get(library)) {
+                if ((boolean) isInOutbox.invoke(event)) {
+                    Object message = encoder.invoke(null, none, 0L, system, List.of(event));
+                    encoded.add(HexFormat.of().formatHex((byte[]) toBytes.invoke(message)));
+                }
+            }
+            return encoded;
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** What this version understands of an outcome that another one has encoded. */
+    String read(byte[] outcome) {
+        try {
+            return read.invoke(null, parse.invoke(null, outcome)).toString();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Object part(Object whole, String name) throws ReflectiveOperationException {
+        return method(whole.getClass(), name).invoke(whole);
+    }
+
+    private static Method method(Class<?> type, String name, Class<?>... parameters)
+            throws ReflectiveOperationException {
+        Method method = type.getDeclaredMethod(name, parameters);
+        method.setAccessible(true);
+        return method;
+    }
+}

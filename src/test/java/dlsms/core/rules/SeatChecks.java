@@ -1,0 +1,272 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.EventCodec;
+import dlsms.core.codec.OutcomeCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.EventsRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** The properties of the rules as checks: {@link SeatProperties} runs them on the right rules and on wrong ones. */
+final class SeatChecks {
+
+    private SeatChecks() {}
+
+    /** Answers, reservations, waitlist and accounts are those of the library that searches plain lists. */
+    static void answersAreThoseOfTheNaiveLibrary(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+        var library = opened(Limits.forProperties(), defect);
+        var naive = new NaiveLibrary(Limits.forProperties());
+        open(command -> naive.does(Library.STAFF, library.now(), command));
+        for (Step step : steps) {
+            library.later(step.pauses());
+            SeatCommand command = step.command(library.now(), library.state.lastIds());
+            assertThat(library.does(step.asks(), command))
+                    .as("%s at %s by %s", command, library.now(), step.asks())
+                    .isEqualTo(naive.does(step.asks(), library.now(), command));
+        }
+        assertThat(library.reservations()).isEqualTo(naive.kept());
+        assertThat(library.waitlist()).isEqualTo(naive.waitlist.entries);
+        assertThat(List.copyOf(library.state.users())).isEqualTo(naive.users);
+    }
+
+    /** As the events tell it: at no time is a seat given to two. */
+    static void noSeatIsHeldTwice(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+        var library = opened(Limits.forProperties(), defect);
+        var holders = new TreeMap<ReservationId, Reservation>();
+        library.watch(event -> {
+            if (event instanceof SeatEvent.Changed(var cause, var before, var after)
+                    && before.isEmpty()
+                    && after.orElseThrow() instanceof Reservation given
+                    && given.status().blocks()) {
+                assertThat(holders.values())
+                        .noneMatch(other -> other.seat().equals(given.seat())
+                                && other.slot().overlaps(given.slot()));
+            }
+            Library.reservationOf(event).ifPresent(changed -> {
+                if (changed.status().blocks()) {
+                    holders.put(changed.id(), changed);
+                } else {
+                    holders.remove(changed.id());
+                }
+            });
+        });
+        steps.forEach(step -> run(library, step));
+    }
+
+    /** Two nodes that apply the same commands say the same, record the same and are the same. */
+    static void theSameCommandsMakeTheSameState(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+        var one = opened(Limits.forProperties(), defect);
+        var other = opened(Limits.forProperties(), defect);
+        for (Step step : steps) {
+            assertThat(run(one, step)).isEqualTo(run(other, step));
+            assertThat(one.state.hash()).isEqualTo(other.state.hash());
+        }
+        assertThat(one.events).isEqualTo(other.events);
+    }
+
+    /** A node that is started again in the middle goes on as if it had not been. */
+    static void aRestartChangesNothing(List<Step> steps, UnaryOperator<Library> restart) {
+        var running = opened(Limits.forProperties(), rules -> rules::decide);
+        int middle = steps.size() / 2;
+        steps.subList(0, middle).forEach(step -> run(running, step));
+        Library restarted = restart.apply(running);
+        assertThat(restarted.state.hash()).isEqualTo(running.state.hash());
+        for (Step step : steps.subList(middle, steps.size())) {
+            assertThat(run(restarted, step)).isEqualTo(run(running, step));
+            assertThat(restarted.state.hash()).isEqualTo(running.state.hash());
+            assertThat(restarted.state.nextDue()).isEqualTo(running.state.nextDue());
+        }
+    }
+
+    /** What has left memory is not missed: a library that forgets answers as one that keeps everything. */
+    static void forgettingChangesNoAnswer(List<Step> steps, SeatState forgetful) {
+        var forgets = new Library(forgetful, Limits.forgetting(0));
+        var remembers = opened(Limits.forgetting(0), rules -> rules::decide);
+        open(forgets::does);
+        steps.forEach(step -> assertThat(run(forgets, step)).isEqualTo(run(remembers, step)));
+        assertThat(forgets.reservations()).isEqualTo(remembers.reservations());
+    }
+
+    /** Commands, outcomes and changed records are the same after they were encoded and decoded. */
+    static void commandsAndTheirResultsSurviveTheirEncoding(List<Step> steps) {
+        Library library = library();
+        for (Step step : steps) {
+            library.later(step.pauses());
+            var request = new Request("", step.asks(), step.command(library.now(), library.state.lastIds()));
+            if (step.seat() != 0) { // In the log, seat 0 stands for an absent seat.
+                assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
+            }
+            Outcome outcome = library.does(request.actor(), request.command());
+            if (!(outcome instanceof Outcome.Registered)) { // Its password hash is never encoded.
+                assertThat(OutcomeCodec.decode(OutcomeCodec.encode(outcome).build()))
+                        .isEqualTo(outcome);
+            }
+        }
+        List<SeatEvent> changes = library.events.stream()
+                .filter(SeatEvent.Changed.class::isInstance)
+                .toList();
+        EventsRecord encoded = EventCodec.encode(new LogPosition(1, 1), 0, Actor.SYSTEM, changes);
+        assertThat(records(EventCodec.decode(encoded).events())).isEqualTo(records(changes));
+    }
+
+    /** The outbox holds no secrets of users, so only the causes of their changes are compared. */
+    private static List<Object> records(List<SeatEvent> events) {
+        return events.stream()
+                .flatMap(event -> event.changed().stream())
+                .<Object>map(
+                        each -> each.record() instanceof User ? each.cause() : List.of(each.cause(), each.record()))
+                .toList();
+    }
+
+    /** A tick does all that is due or as much as it may, so whoever ticks while something is due comes to an end. */
+    static void ticksComeToAnEnd(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+        int max = Limits.forProperties().duePerTickMax();
+        var library = opened(Limits.forProperties(), defect);
+        for (Step step : steps) {
+            run(library, step);
+            int before = library.events.size();
+            library.tick();
+            long done = library.events.stream()
+                    .skip(before)
+                    .filter(event -> Library.reservationOf(event).isPresent()
+                            || event instanceof SeatEvent.Changed changed && changed.cause() == Cause.OFFER_OVER)
+                    .count();
+            boolean moreIsDue = library.state
+                    .nextDue()
+                    .filter(due -> !due.isAfter(library.now()))
+                    .isPresent();
+            assertThat(done).isBetween(moreIsDue ? max : 0L, (long) max);
+        }
+    }
+
+    /** Where a seat falls free, whoever has waited for it is told, unless it is held for somebody already. */
+    static void nobodyWaitsBesideASeatThatFellFree(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+        var library = opened(Limits.forProperties(), defect);
+        for (Step step : steps) {
+            int before = library.events.size();
+            run(library, step);
+            List<SeatEvent> events = library.events.subList(before, library.events.size()).stream()
+                    .toList();
+            // A closed place offers nothing.
+            if (step.kind() != Step.Kind.SET_OPENING_HOURS && step.kind() != Step.Kind.CHANGE_SEAT) {
+                events.forEach(event -> event.changed()
+                        .flatMap(changed -> given(changed, library))
+                        .filter(given -> isToBeHad(library, given) && !isTold(events, given.seat()))
+                        .ifPresent(given -> assertThat(library.waitlist())
+                                .as("%s fell free at %s", given, library.now())
+                                .noneMatch(entry -> waitsFor(library, entry, given))));
+            }
+        }
+    }
+
+    /** What is left of a reservation that is over before its time. */
+    private static Optional<Reservation> given(SeatEvent.Changed changed, Library library) {
+        boolean frees = Set.of(
+                        Cause.CANCELLED,
+                        Cause.NO_SHOW,
+                        Cause.STAYED_AWAY,
+                        Cause.ENDED,
+                        Cause.NOT_CONFIRMED,
+                        Cause.NOT_APPROVED,
+                        Cause.APPROVAL_REFUSED)
+                .contains(changed.cause());
+        return changed.before()
+                .filter(before -> frees && before instanceof Reservation)
+                .map(Reservation.class::cast)
+                .map(given -> given.in(new Slot(
+                        given.slot().start().isBefore(library.now())
+                                ? library.now()
+                                : given.slot().start(),
+                        given.slot().end())))
+                .filter(given -> given.slot().start().isBefore(given.slot().end()));
+    }
+
+    private static boolean isToBeHad(Library library, Reservation given) {
+        return library.state
+                .schedule(given.seat())
+                .filter(seat -> !seat.isTaken(given.slot()) && !seat.seat().isClosed(given.slot()))
+                .isPresent();
+    }
+
+    private static boolean isTold(List<SeatEvent> events, SeatId seat) {
+        return events.stream()
+                .anyMatch(event -> event instanceof SeatEvent.WaiterNotified told
+                        && told.seat().equals(seat));
+    }
+
+    private static boolean waitsFor(Library library, WaitlistEntry entry, Reservation given) {
+        Seat seat = library.state.seat(given.seat()).orElseThrow();
+        return entry.notified().isEmpty()
+                && !entry.user().equals(given.user())
+                && entry.seat().map(given.seat()::equals).orElse(entry.branch().equals(seat.branch()))
+                && (entry.area().isEmpty() || entry.area().equals(seat.area()))
+                && entry.end().isEmpty()
+                && entry.desired().stream().allMatch(given.slot()::contains)
+                && UserRules.mayReserve(library.state.user(entry.user()).orElseThrow(), library.now())
+                && OfferRules.mayAskFor(
+                        new RuleContext(library.state, Actor.SYSTEM, library.now()).by(entry.user()),
+                        seat,
+                        entry.desired().orElse(given.slot().start()));
+    }
+
+    /** With the right rules, and open. */
+    static Library library() {
+        return opened(Limits.forProperties(), rules -> rules::decide);
+    }
+
+    static Outcome run(Library library, Step step) {
+        library.later(step.pauses());
+        return library.does(step.asks(), step.command(library.now(), library.state.lastIds()));
+    }
+
+    private static Library opened(Policy policy, Function<SeatRules, Library.Rules> defect) {
+        var library = new Library(policy, defect);
+        open(library::does);
+        return library;
+    }
+
+    private static void open(Function<SeatCommand, Outcome> does) {
+        setup().forEach(does::apply);
+    }
+
+    /** Returns commands that add some users and seats, so that few steps are refused for the lack of them. */
+    static List<SeatCommand> setup() {
+        var commands = new ArrayList<SeatCommand>();
+        for (int user = 1; user <= 3; user++) {
+            commands.add(new SeatCommand.Register("S" + user, "Student " + user, "hash", Role.STUDENT));
+        }
+        commands.add(new SeatCommand.AddSeat("Main", "Silent", true, true, false));
+        commands.add(new SeatCommand.AddSeat("Science", "Silent", true, false, false));
+        commands.add(new SeatCommand.AddSeat("Main", "Silent", false, false, true));
+        var rules = new TreeMap<>(Map.of(BookingRule.AWAY_MINUTES, 20, BookingRule.OFFER_MINUTES, 15));
+        commands.add(new SeatCommand.SetBookingRules(Scope.ALL, rules));
+        return commands;
+    }
+}

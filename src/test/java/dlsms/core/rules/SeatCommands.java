@@ -1,0 +1,24 @@
+package dlsms.core.rules;
+
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.LastIds;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Commands for tests of other packages. */
+public final class SeatCommands {
+
+    private static final LastIds LAST = new LastIds(5, 5, 5, 5);
+
+    private SeatCommands() {}
+
+    /** One of each kind that callers, operators and the cluster itself give once it is there. */
+    public static List<SeatCommand> ofEachKind(Instant now) {
+        return Stream.of(Step.Kind.values()).map(kind -> of(kind, now)).toList();
+    }
+
+    static SeatCommand of(Step.Kind kind, Instant now) {
+        return new Step(kind, 0, 0, 1, 1, 1, 2).command(now, LAST);
+    }
+}

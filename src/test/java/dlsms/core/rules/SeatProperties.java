@@ -1,0 +1,280 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Slot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** What holds after any commands; and for each property a planted defect that it must find. */
+class SeatProperties {
+
+    private static final int STEPS_MAX = 300;
+    private static final int SAMPLES = 1_000;
+    private static final int RARE_SAMPLES_MAX = 50 * SAMPLES;
+
+    @Provide
+    Arbitrary<List<Step>> steps() {
+        return Arbitraries.oneOf(Step.lists(STEPS_MAX), NewerSteps.lists(STEPS_MAX));
+    }
+
+    @Property(tries = 300)
+    void theAnswersAreThoseOfTheNaiveLibrary(@ForAll("steps") List<Step> steps) {
+        SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 100)
+    void noSeatIsHeldTwice(@ForAll("steps") List<Step> steps) {
+        SeatChecks.noSeatIsHeldTwice(steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 100)
+    void theSameCommandsMakeTheSameState(@ForAll("steps") List<Step> steps) {
+        SeatChecks.theSameCommandsMakeTheSameState(steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 100)
+    void aRestartChangesNothing(@ForAll("steps") List<Step> steps) {
+        SeatChecks.aRestartChangesNothing(steps, running -> running.restarted(Limits.forProperties()));
+    }
+
+    @Property(tries = 100)
+    void forgettingChangesNoAnswer(@ForAll("steps") List<Step> steps) {
+        SeatChecks.forgettingChangesNoAnswer(steps, new SeatState(Limits.forgetting(1)));
+    }
+
+    @Property(tries = 100)
+    void commandsAndTheirResultsSurviveTheirEncoding(@ForAll("steps") List<Step> steps) {
+        SeatChecks.commandsAndTheirResultsSurviveTheirEncoding(steps);
+    }
+
+    @Property(tries = 100)
+    void ticksComeToAnEnd(@ForAll("steps") List<Step> steps) {
+        SeatChecks.ticksComeToAnEnd(steps, rules -> rules::decide);
+    }
+
+    @Property(tries = 100)
+    void nobodyWaitsBesideASeatThatFellFree(@ForAll("steps") List<Step> steps) {
+        SeatChecks.nobodyWaitsBesideASeatThatFellFree(steps, rules -> rules::decide);
+    }
+
+    /** A seat for later than the waiter may reserve by now: they would be told in vain. */
+    @Example
+    void nobodyIsToldOfASeatThatTheyCannotReserveYet() {
+        var steps = List.of(
+                new Step(Step.Kind.JOIN, 0, 0, 1, 1, 0, 6),
+                new Step(Step.Kind.SET_BOOKING_RULES, 0, 0, 3, 1, 0, 1), // two hours ahead at most
+                new Step(Step.Kind.RESERVE, 0, 0, 2, 1, 36, 2),
+                new Step(Step.Kind.CANCEL, 0, 0, 2, 1, 0, 0));
+        Library library = SeatChecks.library();
+        steps.forEach(step -> SeatChecks.run(library, step));
+
+        assertThat(library.waitlist()).hasSize(1);
+        assertThat(library.events)
+                .last()
+                .matches(event -> event.changed().orElseThrow().cause() == Cause.CANCELLED);
+        SeatChecks.nobodyWaitsBesideASeatThatFellFree(steps, rules -> rules::decide);
+    }
+
+    /** Who waits is forgotten where somebody doesn't come. */
+    @Example
+    void aWaiterWhoIsNotToldIsFound() {
+        assertFound(steps ->
+                SeatChecks.nobodyWaitsBesideASeatThatFellFree(steps, rules -> (state, actor, now, command) -> {
+                    Decision right = rules.decide(state, actor, now, command);
+                    boolean missed = right.events().stream()
+                            .anyMatch(event -> event.changed()
+                                    .filter(changed -> changed.cause() == Cause.NO_SHOW)
+                                    .isPresent());
+                    return missed
+                            ? new Decision(
+                                    right.outcome(),
+                                    right.events().stream()
+                                            .filter(event -> !(event instanceof SeatEvent.WaiterNotified))
+                                            .toList())
+                            : right;
+                }));
+    }
+
+    /** Once in some 100,000 samples the model was wrong about these. */
+    @Example
+    void rareSequencesAreRight() {
+        var setAgain = List.of(
+                new Step(Step.Kind.RESERVE, 0, 0, 1, 1, 0, 1),
+                new Step(Step.Kind.SET_BOOKING_RULES, 0, 0, 1, 1, 0, 1),
+                new Step(Step.Kind.JOIN, 0, 0, 1, 1, -6, 22),
+                new Step(Step.Kind.SET_BOOKING_RULES, 1, 0, 1, 1, 0, 1));
+        SeatChecks.answersAreThoseOfTheNaiveLibrary(setAgain, rules -> rules::decide);
+        var otherArea = List.of(
+                new Step(Step.Kind.CHANGE_SEAT, 0, 0, 1, 1, 1, 2),
+                new Step(Step.Kind.JOIN, 0, 0, 3, 1, 14, 159),
+                new Step(Step.Kind.SIT_DOWN, 0, 0, 1, 2, 1, 11),
+                new Step(Step.Kind.MOVE, 1, 0, 1, 1, 0, 22),
+                new Step(Step.Kind.CANCEL, 3, 0, 3, 2, -1, 272));
+        SeatChecks.nobodyWaitsBesideASeatThatFellFree(otherArea, rules -> rules::decide);
+    }
+
+    /** Random commands that are nearly always refused for the same reason would show nothing. */
+    @Example
+    void theCommandsReachEveryOutcomeAndEveryEvent() {
+        List<String> wanted = Stream.of(Outcome.class, SeatEvent.class)
+                .flatMap(SeatProperties::permitted)
+                .toList();
+        var seen = new TreeSet<>(List.of("ClusterInitialized")); // No command of this test founds a cluster.
+        var causes = EnumSet.copyOf(LendingProperties.CAUSES);
+        // Some are rare, so a fixed number of samples would miss one of them in some runs.
+        steps().sampleStream()
+                .limit(RARE_SAMPLES_MAX)
+                .takeWhile(next -> !seen.containsAll(wanted) || causes.size() < Cause.values().length)
+                .forEach(steps -> {
+                    Library library = SeatChecks.library();
+                    steps.forEach(step -> seen.add(name(SeatChecks.run(library, step))));
+                    library.events.forEach(event -> seen.add(name(event)));
+                    library.events.forEach(event -> event.changed().ifPresent(changed -> causes.add(changed.cause())));
+                });
+
+        assertThat(seen).containsAll(wanted);
+        assertThat(causes).containsExactlyInAnyOrder(Cause.values());
+    }
+
+    /** A closed interval instead of a half-open one. */
+    @Example
+    void aNeighbourThatIsRefusedIsFound() {
+        assertFound(steps ->
+                SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> (state, actor, now, command) -> {
+                    Decision right = rules.decide(state, actor, now, command);
+                    return right.outcome() instanceof Outcome.Reserved(Reservation given)
+                            ? touching(state, given)
+                                    .map(taken -> Decision.of(Refusal.SEAT_TAKEN.rejected(taken.slot())))
+                                    .orElse(right)
+                            : right;
+                }));
+    }
+
+    private static Optional<Reservation> touching(SeatState state, Reservation given) {
+        var wider = new Slot(
+                given.slot().start().minusSeconds(1), given.slot().end().plusSeconds(1));
+        return state.overlapping(given.seat(), wider);
+    }
+
+    /** Who has checked in no longer blocks. */
+    @Example
+    void aSeatThatIsHeldTwiceIsFound() {
+        assertFound(steps -> SeatChecks.noSeatIsHeldTwice(steps, rules -> (state, actor, now, command) -> {
+            Decision right = rules.decide(state, actor, now, command);
+            boolean wrong = right.outcome() instanceof Outcome.Rejected rejected
+                    && rejected.refusal() == Refusal.SEAT_TAKEN
+                    && command instanceof SeatCommand.Reserve reserve
+                    && state.overlapping(reserve.seat(), reserve.slot())
+                            .filter(taken -> taken.status() == Reservation.Status.CHECKED_IN)
+                            .isPresent();
+            return wrong ? reserved((SeatCommand.Reserve) command, state, now) : right;
+        }));
+    }
+
+    private static Decision reserved(SeatCommand.Reserve command, SeatState state, Instant now) {
+        var reservation = new Reservation(
+                new ReservationId(state.lastIds().reservation() + 1),
+                command.user(),
+                command.seat(),
+                command.slot(),
+                Reservation.Status.CONFIRMED,
+                now,
+                Optional.empty(),
+                Optional.empty(),
+                ReservationDetails.USUAL);
+        return Decision.of(new Outcome.Reserved(reservation), SeatEvent.Changed.added(Cause.RESERVED, reservation));
+    }
+
+    /** Something that is not in the log has a say in who is notified. */
+    @Example
+    void anAnswerThatComesFromElsewhereIsFound() {
+        var tosses = new AtomicInteger();
+        assertFound(steps ->
+                SeatChecks.theSameCommandsMakeTheSameState(steps, rules -> (state, actor, now, command) -> {
+                    Decision right = rules.decide(state, actor, now, command);
+                    boolean drop = right.events().size() > 1 && tosses.incrementAndGet() % 2 == 0;
+                    return drop ? new Decision(right.outcome(), right.events().subList(0, 1)) : right;
+                }));
+    }
+
+    /** The numbers given last are read off the records that are left. */
+    @Example
+    void aRestartThatLosesTheNumbersIsFound() {
+        assertFound(steps -> SeatChecks.aRestartChangesNothing(steps, running -> {
+            var restarted = new Library(Limits.forProperties());
+            running.copyRecordsTo(restarted);
+            return restarted;
+        }));
+    }
+
+    /** A completed reservation is forgotten at once. */
+    @Example
+    void forgettingTooEarlyIsFound() {
+        assertFound(steps ->
+                SeatChecks.forgettingChangesNoAnswer(steps, new SeatState(Limits.forgettingAfter(Duration.ZERO))));
+    }
+
+    /** What is completed stays due. */
+    @Example
+    void aTickThatDoesNotDoWhatIsDueIsFound() {
+        assertFound(steps -> SeatChecks.ticksComeToAnEnd(steps, rules -> (state, actor, now, command) -> {
+            Decision right = rules.decide(state, actor, now, command);
+            return new Decision(
+                    right.outcome(),
+                    right.events().stream()
+                            .filter(event -> event.changed()
+                                    .filter(changed -> changed.cause() == Cause.COMPLETED)
+                                    .isEmpty())
+                            .toList());
+        }));
+    }
+
+    private void assertFound(Consumer<List<Step>> check) {
+        assertThat(samples().anyMatch(steps -> fails(check, steps))).isTrue();
+    }
+
+    private static boolean fails(Consumer<List<Step>> check, List<Step> steps) {
+        try {
+            check.accept(steps);
+            return false;
+        } catch (AssertionError found) {
+            return true;
+        }
+    }
+
+    private Stream<List<Step>> samples() {
+        return Step.lists(STEPS_MAX).sampleStream().limit(SAMPLES);
+    }
+
+    private static String name(Object fact) {
+        return fact.getClass().getSimpleName();
+    }
+
+    private static Stream<String> permitted(Class<?> type) {
+        return Stream.of(type.getPermittedSubclasses())
+                .flatMap(each -> each.isSealed() ? permitted(each) : Stream.of(each.getSimpleName()));
+    }
+}

@@ -1,0 +1,125 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.minutes;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Nobody gets a reservation for which they can't check in any more: their clock may be slow. */
+class StartedTooLongAgoTest {
+
+    private static final UserId ANN = new UserId(1);
+    private static final SeatId SEAT = new SeatId(1);
+
+    private final Library library = Library.open();
+    private final Outcome refused = Refusal.STARTED_TOO_LONG_AGO.rejected(15).from(library.now());
+
+    private void rules(Map<BookingRule, Integer> values) {
+        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(values)));
+    }
+
+    private Outcome reserve(Slot slot) {
+        return library.does(student(1), new SeatCommand.Reserve(ANN, SEAT, slot));
+    }
+
+    private Optional<AccountStanding> standing() {
+        return library.state.user(ANN).map(User::standing);
+    }
+
+    @Test
+    void aStartLongAgoIsRefusedWithTheEarliestOne() {
+        library.raiseLevel();
+        assertThat(reserve(minutes(-15, 60))).isEqualTo(refused);
+        assertThat(library.reserve(1, 1, minutes(-20, 60)))
+                .as("staff reserve for somebody")
+                .isEqualTo(refused);
+        assertThat(reserve(new Slot(library.now(), minutes(0, 60).end()))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void aStartForWhichThereIsTimeToCheckInIsFine() {
+        library.raiseLevel();
+        assertThat(reserve(minutes(-14, 60))).isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void whereTheTimeToCheckInCountsFromTheReservationAnyStartIsFine() {
+        library.raiseLevel();
+        rules(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 10));
+        assertThat(reserve(minutes(-60, 60))).isInstanceOf(Outcome.Reserved.class);
+        rules(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 0));
+        assertThat(library.reserve(2, 2, minutes(-60, 60))).isEqualTo(refused);
+    }
+
+    @Test
+    void ofSeveralTheOneThatIsTooLateIsNamed() {
+        library.raiseLevel();
+        var wanted = List.of(
+                new SeatCommand.SeatTime(SEAT, minutes(0, 60)),
+                new SeatCommand.SeatTime(new SeatId(2), minutes(-20, 60)));
+        assertThat(library.does(student(1), new SeatCommand.ReserveSeveral(ANN, wanted)))
+                .isEqualTo(((Outcome.Rejected) refused).ofItem(2));
+        assertThat(library.state.reservationsOf(ANN)).isEmpty();
+    }
+
+    @Test
+    void whoseReservationHasBegunCanStillMoveAndStayLonger() {
+        library.raiseLevel();
+        Reservation there = library.reserved(1, 1, minutes(0, 120));
+        library.checkIn(there);
+        library.later(Duration.ofMinutes(40));
+        assertThat(library.does(student(1), new SeatCommand.Move(there.id(), new SeatId(2))))
+                .isInstanceOfSatisfying(
+                        Outcome.Changed.class,
+                        changed -> assertThat(library.does(
+                                        student(1),
+                                        new SeatCommand.ChangeEnd(
+                                                ((Reservation) changed.record()).id(),
+                                                minutes(0, 150).end())))
+                                .isInstanceOf(Outcome.Changed.class));
+        assertThat(library.does(
+                        student(2),
+                        new SeatCommand.SitDown(
+                                new UserId(2), SEAT, minutes(0, 90).end())))
+                .isInstanceOf(Outcome.Reserved.class);
+    }
+
+    /** Clients of the original system know it so; but nobody is barred for what they couldn't help. */
+    @Test
+    void theOriginalSystemsClientsGetItAndItIsNoAbsence() {
+        library.raiseLevel();
+        rules(Map.of(BookingRule.NO_SHOWS_MAX, 1));
+        var late = new SeatCommand.Reserve(ANN, SEAT, minutes(-20, 60), true);
+        assertThat(library.does(student(1), late)).isInstanceOf(Outcome.Reserved.class);
+        library.tick();
+        assertThat(library.state.reservationsOf(ANN)).isEmpty();
+        assertThat(standing().flatMap(AccountStanding::pausedUntil)).isEmpty();
+    }
+
+    @Test
+    void belowLevelTwoItIsReservedAndMissed() {
+        library.raiseLevel(Level.ONE);
+        rules(Map.of(BookingRule.NO_SHOWS_MAX, 1));
+        assertThat(reserve(minutes(-20, 60))).isInstanceOf(Outcome.Reserved.class);
+        library.tick();
+        assertThat(standing().flatMap(AccountStanding::pausedUntil)).isPresent();
+    }
+}

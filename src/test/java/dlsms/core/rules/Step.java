@@ -1,0 +1,400 @@
+package dlsms.core.rules;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.AccountFlag;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.LocalName;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlanShape;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.state.LastIds;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.Tuple;
+
+/**
+ * A random command in small numbers, which shrink well. What they mean is found out when it is their turn: times count
+ * from then, reservations from the newest.
+ *
+ * @param pause units of five minutes that pass before
+ * @param actor 0: staff; else the student of that number
+ * @param from units of five minutes from now to the start of a slot or a desired time
+ * @param length units of five minutes
+ */
+record Step(Kind kind, int pause, int actor, int user, int seat, int from, int length) {
+
+    /** How often each is drawn, next to the others. */
+    enum Kind {
+        RESERVE(20),
+        CHECK_IN(18),
+        JOIN(7),
+        LEAVE(2),
+        NOTIFY(2),
+        OPERATION(1),
+        TICK(9),
+        REGISTER(2),
+        ADD_SEAT(2),
+        CHANGE_END(6),
+        MOVE(4),
+        RESERVE_SEVERAL(4),
+        CANCEL(6),
+        SET_RETENTION(1),
+        DROP_HISTORY(3),
+        RAISE_LEVEL(1),
+        SET_BOOKING_RULES(3),
+        SIT_DOWN(5),
+        STEP_AWAY(8),
+        END(3),
+        CHANGE_SEAT(2),
+        SET_PASSWORD(1),
+        SET_TIME_BACK(1),
+        SET_OPENING_HOURS(2),
+        RENEW_TIME_ZONE(1),
+        CHANGE_USER(2),
+        SET_CODE(1),
+        SIGN_OUT(1),
+        ERASE_USER(1),
+        IMPORT_USERS(1),
+        IMPORT_SEATS(1),
+        CHANGE_PLACE(1),
+        LINK_PERSON(2),
+        CHOOSE_MESSAGES(1),
+        SUBSCRIBE(1),
+        MARK_ADDRESS(1),
+        QUEUE_MESSAGES(1),
+        SETTLE_MESSAGES(1),
+        SET_WEBHOOK(1),
+        REMOVE_WEBHOOK(1),
+
+        // Only NewerSteps draw the following kinds, after they have raised the level.
+        SET_NEWER_RULES(0),
+        MAKE_ROOM(0),
+        RESERVE_HOURS(0),
+        RESERVE_ROOM(0),
+        RESERVE_ROOMS(0),
+        CHECK_IN_WITH_PROOF(0),
+        SIT_DOWN_WITH_PROOF(0),
+        MOVE_WITH_PROOF(0),
+        MOVE_IN_TIME(0),
+        KEEP_NAMES(0),
+        DROP_NAMES(0),
+        ARRIVE(0),
+        PASS_GATE(0),
+        REPORT_EMPTY(0),
+        SEE_SCREEN(0),
+        SUSPEND_PRESENCE(0),
+        CHANGE_PARTY(0),
+        ANSWER_INVITATION(0),
+        DECIDE_APPROVAL(0),
+        IMPORT_RESERVATIONS(0),
+        SET_UNUSED_MONTHS(0),
+        NOTE_USE(0),
+        END_ACCOUNTS(0),
+        REVIEW_ACCOUNTS(0);
+
+        final int weight;
+
+        Kind(int weight) {
+            this.weight = weight;
+        }
+    }
+
+    private static final int USERS = 6;
+    private static final int SEATS = 4;
+
+    /** Lists of commands that meet one another: few users, few seats, few hours. */
+    static Arbitrary<List<Step>> lists(int max) {
+        return steps().list().ofMinSize(max / 4).ofMaxSize(max);
+    }
+
+    private static Arbitrary<Step> steps() {
+        return Combinators.combine(
+                        kinds(),
+                        Arbitraries.frequency(
+                                Tuple.of(100, 0), Tuple.of(50, 1), Tuple.of(16, 3), Tuple.of(2, 72), Tuple.of(1, 300)),
+                        Arbitraries.frequency(Tuple.of(9, 0), Tuple.of(1, 1), Tuple.of(1, 2), Tuple.of(1, 3)),
+                        Arbitraries.frequencyOf(Tuple.of(6, numbers(1, 3)), Tuple.of(1, numbers(0, USERS))),
+                        Arbitraries.frequencyOf(Tuple.of(6, numbers(1, 2)), Tuple.of(1, numbers(0, SEATS))),
+                        Arbitraries.frequencyOf(
+                                Tuple.of(9, numbers(0, 1)),
+                                Tuple.of(3, numbers(-2, 2)),
+                                Tuple.of(2, numbers(-6, 24)),
+                                Tuple.of(2, numbers(-90, 0)),
+                                Tuple.of(1, numbers(-300, 600))),
+                        Arbitraries.frequencyOf(
+                                Tuple.of(3, numbers(1, 2)),
+                                Tuple.of(6, numbers(1, 24)),
+                                Tuple.of(3, numbers(24, 288)),
+                                Tuple.of(1, Arbitraries.of(-1, 0, 288, 289))))
+                .as(Step::new);
+    }
+
+    /** All alike, where jqwik by itself would mostly take the smallest. */
+    static Arbitrary<Integer> numbers(int min, int max) {
+        return Arbitraries.integers().between(min, max).withDistribution(RandomDistribution.uniform());
+    }
+
+    private static Arbitrary<Kind> kinds() {
+        List<Tuple.Tuple2<Integer, Kind>> weighted = Stream.of(Kind.values())
+                .map(kind -> Tuple.of(kind.weight, kind))
+                .toList();
+        return Arbitraries.frequency(weighted);
+    }
+
+    Actor asks() {
+        return actor == 0 ? Library.STAFF : Library.student(actor);
+    }
+
+    Duration pauses() {
+        return minutes(pause);
+    }
+
+    /** @param last the numbers given so far */
+    SeatCommand command(Instant now, LastIds last) {
+        var newest = new ReservationId(last.reservation() - Math.floorMod(length, 2));
+        return switch (kind) {
+            case REGISTER ->
+                new SeatCommand.Register(typed("S" + user), "Student " + from, "hash", Role.of(length > 12));
+            case ADD_SEAT ->
+                new SeatCommand.AddSeat(branch(), typed("Area " + user % 2), from > 0, length > 6, seat == SEATS);
+            case RESERVE -> new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot(now), user == 3);
+            case CHECK_IN -> new SeatCommand.CheckIn(newest);
+            case CHANGE_END -> new SeatCommand.ChangeEnd(newest, now.plus(minutes(from + length)));
+            case MOVE -> new SeatCommand.Move(newest, new SeatId(seat));
+            case RESERVE_SEVERAL -> new SeatCommand.ReserveSeveral(new UserId(user), several(now));
+            case CANCEL -> new SeatCommand.Cancel(newest);
+            case JOIN -> join(now);
+            case LEAVE -> new SeatCommand.LeaveWaitlist(new WaitlistId(last.waitlist() - Math.floorMod(length, 4)));
+            case NOTIFY -> new SeatCommand.Notify(new SeatId(seat), from > 0 ? "Come" : "");
+            case OPERATION -> new SeatCommand.Operation(length > 4 ? "operation " + from : "", "desk");
+            case TICK -> new SeatCommand.Tick();
+            case SIT_DOWN -> new SeatCommand.SitDown(new UserId(user), new SeatId(seat), now.plus(minutes(length)));
+            case STEP_AWAY -> new SeatCommand.StepAway(newest);
+            case END -> new SeatCommand.End(newest);
+            default -> kind.weight == 0 ? NewerCommands.of(this, now, newest) : ofStaff(now);
+        };
+    }
+
+    /** What users don't do themselves. */
+    private SeatCommand ofStaff(Instant now) {
+        return switch (kind) {
+            case SET_RETENTION -> new SeatCommand.SetRetention(length % 12 - 1);
+            case DROP_HISTORY -> new SeatCommand.DropHistory();
+            case RAISE_LEVEL -> new SeatCommand.RaiseLevel(level(), 0);
+            case CHANGE_SEAT ->
+                new SeatCommand.ChangeSeat(
+                        new SeatId(seat), change(now), SeatCommand.WhenReserved.values()[Math.floorMod(length, 3)]);
+            case SET_PASSWORD -> new SeatCommand.SetPassword(new UserId(user), "hash " + from);
+            case SET_BOOKING_RULES ->
+                new SeatCommand.SetBookingRules(
+                        new Scope(branch(), "", length % 4 == 3 ? "Doctoral" : ""), RuleSteps.of(user + from, length));
+            case CHANGE_USER -> new SeatCommand.ChangeUser(new UserId(user), userChange());
+            case LINK_PERSON -> person();
+            case ERASE_USER -> new SeatCommand.EraseUser(new UserId(user));
+            case SIGN_OUT -> new SeatCommand.SignOut(new UserId(user));
+            case SET_CODE -> new SeatCommand.SetCode(new UserId(user), "code " + from, 3);
+            case IMPORT_USERS ->
+                new SeatCommand.ImportUsers(
+                        List.of(
+                                new SeatCommand.UserRow(typed("S" + user), userChange(), "code"),
+                                new SeatCommand.UserRow("I" + from % 3, UserChange.NONE, "")),
+                        length % 100 + 1);
+            case IMPORT_SEATS ->
+                new SeatCommand.ImportSeats(List.of(
+                        new SeatCommand.SeatRow(Optional.empty(), branch(), typed("Area 1"), change(now)),
+                        new SeatCommand.SeatRow(
+                                Optional.of(new SeatId(seat)).filter(any -> length % 2 == 0),
+                                branch(),
+                                "Area 1",
+                                change(now))));
+            case SET_OPENING_HOURS -> openingHours(now);
+            case RENEW_TIME_ZONE -> new SeatCommand.RenewTimeZone(zone("b" + length));
+            case SET_TIME_BACK -> new SeatCommand.SetTimeBack(now.minus(minutes(length)));
+            case CHANGE_PLACE -> new SeatCommand.ChangePlace(new Scope(branch(), ""), place());
+            default -> MessageSteps.of(kind, now, from, user);
+        };
+    }
+
+    private Level level() {
+        return length % 2 == 0 ? Level.ONE : length % 4 == 1 ? Level.NEWEST : Level.TWO;
+    }
+
+    private PlaceDetails.Change place() {
+        return new PlaceDetails.Change(
+                        Optional.of(length % 2 == 0 ? "" : "New " + user),
+                        Optional.empty(),
+                        from > 0 ? Optional.of("desk") : Optional.empty(),
+                        from > 1
+                                ? Optional.of(
+                                        List.of(new PlanShape(PlanShape.Kind.TABLE, from, length, 100, 50, "Table")))
+                                : Optional.empty())
+                .with(new TreeMap<>(length % 3 == 0 ? Map.of(LocalName.DE, from > 0 ? "Neu" : "") : Map.of()));
+    }
+
+    /** The same seat once more later, or another one. */
+    List<SeatCommand.SeatTime> several(Instant now) {
+        Slot slot = slot(now);
+        Instant later = slot.end().plus(minutes(pause));
+        return List.of(
+                new SeatCommand.SeatTime(new SeatId(seat), slot),
+                length % 2 == 0
+                        ? new SeatCommand.SeatTime(new SeatId(seat), new Slot(later, later.plus(minutes(length))))
+                        : new SeatCommand.SeatTime(new SeatId(3 - seat), slot));
+    }
+
+    /** Half of the times none. */
+    private Slot closed(Instant now) {
+        return length % 2 == 0 ? new Slot(now, now) : slot(now);
+    }
+
+    private SeatChange change(Instant now) {
+        return new SeatChange(
+                from % 2 == 0 ? Optional.empty() : Optional.of("L" + from),
+                Optional.of(user % 2 == 0),
+                Optional.empty(),
+                user == 1 ? Optional.empty() : Optional.of(length % 2 == 0),
+                new TreeMap<>(Map.of(SeatFeature.QUIET, length % 3 == 0)),
+                new TreeMap<>(length % 5 == 0 ? Map.of(SeatQuantity.PEOPLE, length % 2 + 1) : Map.of()),
+                user == 2 ? Optional.of(new SeatDetails.Closing(closed(now), "Paint")) : Optional.empty(),
+                length % 7 == 0 ? Optional.of(new SeatDetails.Position(user - 1, user)) : Optional.empty(),
+                length % 11 == 0 ? Optional.of(user == 1) : Optional.empty(),
+                from % 4 == 1 ? Optional.of(user == 1 ? "Group" : "silent ") : Optional.empty(),
+                new TreeMap<>());
+    }
+
+    private UserChange userChange() {
+        return new UserChange(
+                from > 6 ? Optional.of("Name " + from) : Optional.empty(),
+                Optional.empty(),
+                texts(),
+                new TreeMap<>(from % 4 == 0 ? Map.of(AccountFlag.BLOCKED, length % 4 == 0) : Map.of()),
+                length % 3 == 0,
+                length % 2 == 0 ? Optional.of(from % 4 == 3 ? List.of() : List.of(branch())) : Optional.empty(),
+                kind == Kind.CHANGE_USER && length % 5 == 0
+                        ? Optional.of("S" + (user + from)) // a table finds people by it
+                        : Optional.empty(),
+                kind == Kind.CHANGE_USER && length % 7 == 0);
+    }
+
+    private SeatCommand person() {
+        return new SeatCommand.LinkPerson(
+                new ExternalIdentity("service " + seat % 2, "person " + user),
+                typed("S" + (user + from % 2)),
+                "Person " + user,
+                UserChange.described(
+                        Optional.empty(),
+                        Optional.of(Role.of(length % 4 == 1)).filter(any -> length % 2 == 1),
+                        Optional.of("doctoral").filter(any -> length % 5 == 0)),
+                length % 3 == 0 ? "hash" : "code " + from);
+    }
+
+    private SortedMap<ProfileField, String> texts() {
+        return UserChange.NONE
+                .with(
+                        ProfileField.GROUP,
+                        Optional.of(length % 2 == 0 ? " doctoral" : "").filter(any -> from % 3 > 0))
+                .with(ProfileField.CARD, Optional.of("c" + from).filter(any -> from % 5 > 0))
+                .texts();
+    }
+
+    /** Clocks go back by an hour on the first evening. */
+    private ZoneOffsets zone(String data) {
+        var winter = new ZoneOffsets.Change(Library.hour(10), 3_600 * (user % 3));
+        return new ZoneOffsets(
+                "Here",
+                data,
+                List.of(new ZoneOffsets.Change(Instant.EPOCH, winter.seconds() + 3_600), winter),
+                Library.hour(100_000));
+    }
+
+    private SeatCommand openingHours(Instant now) {
+        LocalDate today = now.atOffset(ZoneOffset.UTC).toLocalDate();
+        var week = new TreeMap<DayOfWeek, List<OpenSpan>>();
+        if (length % 3 == 0) {
+            Stream.of(DayOfWeek.values())
+                    .forEach(day -> week.put(day, List.of(new OpenSpan(60 * seat, 60 * seat + 720 + 30 * user))));
+        }
+        var special = new TreeMap<LocalDate, SpecialDay>();
+        if (length % 3 == 1) {
+            var noon = List.of(new OpenSpan(600, 840));
+            special.put(today.plusDays(user % 2), new SpecialDay(from > 0 ? List.of() : noon, "Holiday"));
+        }
+        return new SeatCommand.SetOpeningHours(
+                new Scope(branch(), ""),
+                from % 2 == 0
+                        ? Optional.of(new SeatCommand.UsualHours(
+                                user % 2 == 0 ? Optional.of(zone("a")) : Optional.empty(), week))
+                        : Optional.empty(),
+                special,
+                new TreeSet<>(length % 3 == 2 ? List.of(today) : List.of()),
+                seat % 2 == 0);
+    }
+
+    Slot slot(Instant now) {
+        Instant start = now.plus(minutes(from));
+        return new Slot(start, start.plus(minutes(length)));
+    }
+
+    /** At any time, at a moment, or for a span. */
+    private SeatCommand join(Instant now) {
+        Slot slot = slot(now);
+        Optional<SeatId> wanted = length % 2 == 0 ? Optional.of(new SeatId(seat)) : Optional.empty();
+        Optional<Instant> desired = length % 3 == 0 ? Optional.empty() : Optional.of(slot.start());
+        Optional<Instant> end = length % 3 == 1 ? Optional.of(slot.end()) : Optional.empty();
+        return new SeatCommand.JoinWaitlist(
+                new UserId(user), wanted, branch(), desired, end, from % 3 == 2 ? typed("Silent") : "");
+    }
+
+    private String branch() {
+        return switch (seat % 3) {
+            case 0 -> "";
+            case 1 -> typed("Main");
+            default -> "Science";
+        };
+    }
+
+    /** As some people would type it. */
+    private String typed(String name) {
+        return switch (Math.floorMod(from, 5)) {
+            case 2 -> name.toLowerCase(Locale.ROOT);
+            case 3 -> name + " ";
+            default -> name;
+        };
+    }
+
+    static Duration minutes(int units) {
+        return Duration.ofMinutes(5L * units);
+    }
+}

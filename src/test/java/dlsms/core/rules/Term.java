@@ -1,0 +1,227 @@
+package dlsms.core.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.lot.DrawOrder;
+import dlsms.core.lot.PublicNumber;
+import dlsms.core.lot.Sha256;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.AllocationTerms;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.command.AllocationCommand;
+import dlsms.core.seat.command.LoanCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.state.LoanBook;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A library with four lockers (places 1 to 4), its two seats as places 5 and 6, students 1 to 8, and two members of
+ * staff. Clocks show UTC.
+ */
+public final class Term {
+
+    static final int STUDENTS = 8;
+    static final Actor DANA = new Actor(new UserId(STUDENTS + 1), Role.STAFF, "Dana");
+    static final Actor ELI = new Actor(new UserId(STUDENTS + 2), Role.STAFF, "Eli");
+    static final Duration DAY = Duration.ofDays(1);
+    static final int SEAT_PLACE = 5;
+
+    public final Library library;
+
+    Term() {
+        this(Policy.DEFAULT);
+    }
+
+    Term(Policy policy) {
+        this(policy, setup());
+    }
+
+    /** Applies {@code setup}, which must begin with the commands of {@link #setup()}. */
+    Term(Policy policy, List<SeatCommand> setup) {
+        library = new Library(policy);
+        setup.forEach(library::does);
+    }
+
+    static List<SeatCommand> setup() {
+        var commands = new ArrayList<>(Library.SETUP);
+        commands.add(new SeatCommand.RaiseLevel(Level.NEWEST, 0));
+        for (int user = 3; user <= STUDENTS + 2; user++) {
+            commands.add(new SeatCommand.Register(
+                    "S" + user, "User " + user, "hash", user > STUDENTS ? Role.STAFF : Role.STUDENT));
+        }
+        commands.add(new LoanCommand.AddLoanPlaces(
+                "Main", "Basement", LoanPlace.Kind.LOCKER, List.of("L1", "L2", "L3", "L4"), List.of()));
+        commands.add(new LoanCommand.AddLoanPlaces(
+                "Main", "", LoanPlace.Kind.SEAT, List.of(), List.of(new SeatId(1), new SeatId(2))));
+        return commands;
+    }
+
+    /** Returns places, an allocation, an application and a loan. They refer to no seat. */
+    public static Stream<LoanRecord> lockerRecords() {
+        var term = new Term();
+        term.announce(1);
+        term.apply(1);
+        term.draw();
+        term.accept(1, false);
+        return term.book()
+                .all()
+                .filter(each ->
+                        !(each instanceof LoanPlace place && place.seat().isPresent()));
+    }
+
+    LoanBook book() {
+        return library.state.loans();
+    }
+
+    /** Counts the days from today. */
+    RuleTerms.Days days(int first, int last) {
+        return days(library.now(), first, last);
+    }
+
+    static RuleTerms.Days days(Instant now, int first, int last) {
+        LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
+        return new RuleTerms.Days(today.plusDays(first), today.plusDays(last));
+    }
+
+    /** People apply for a day. The number comes on day 2, its substitute on day 4. Loans last from day 30 to 150. */
+    AllocationTerms terms(List<Integer> places, AllocationTerms.Applicants applicants) {
+        return terms(library.now(), places, applicants);
+    }
+
+    static AllocationTerms terms(Instant now, List<Integer> places, AllocationTerms.Applicants applicants) {
+        return new AllocationTerms(
+                "Summer",
+                "Keys are\nat the desk.",
+                "Main",
+                places,
+                days(now, 30, 150),
+                now.plus(DAY),
+                applicants,
+                new PublicNumber("Round 7", "https://beacon.example.org/7", now.plus(DAY.multipliedBy(2)), 0),
+                new PublicNumber("Lotto", "https://lotto.example.org/", now.plus(DAY.multipliedBy(4)), 5),
+                72,
+                30);
+    }
+
+    /** Everybody may apply, and the group "PhD" has the weight 3. */
+    Outcome announce(Integer... places) {
+        var applicants = new AllocationTerms.Applicants(List.of(), true, new TreeMap<>(Map.of("PhD", 3)));
+        return library.does(new AllocationCommand.Announce(terms(List.of(places), applicants), false));
+    }
+
+    /** Applies in allocation 1. Without wishes any place is welcome. */
+    Outcome apply(int student, Integer... wishes) {
+        return by(student, new AllocationCommand.Apply(1, "T" + student, List.of(wishes), wishes.length == 0));
+    }
+
+    Outcome by(int student, SeatCommand command) {
+        return library.does(Library.student(student), command);
+    }
+
+    Outcome because(String reason, SeatCommand command) {
+        return library.does(DANA.because(reason), command);
+    }
+
+    void setGroup(int student, String group) {
+        library.does(joinsGroup(student, group));
+    }
+
+    static SeatCommand joinsGroup(int student, String group) {
+        return new SeatCommand.ChangeUser(
+                new UserId(student), UserChange.described(Optional.empty(), Optional.empty(), Optional.of(group)));
+    }
+
+    /** Lets time pass, and ticks whenever something is due. */
+    void later(Duration time) {
+        Instant end = library.now().plus(time);
+        for (int ticks = 0;
+                library.state.nextDue().filter(due -> !due.isAfter(end)).isPresent();
+                ticks++) {
+            assertThat(ticks).as("ticks come to an end").isLessThan(1_000);
+            library.waitUntil(Collections.max(
+                    List.of(library.now(), library.state.nextDue().orElseThrow())));
+            library.tick();
+        }
+        library.waitUntil(end);
+    }
+
+    /** Goes on to day 2, and draws allocation 1 with a number that orders the tickets by their students' numbers. */
+    void draw() {
+        later(DAY.multipliedBy(2));
+        List<Application> wanted = book().applications(1)
+                .all()
+                .sorted(Comparator.comparing(Application::user))
+                .toList();
+        String number = IntStream.iterate(0, attempt -> attempt + 1)
+                .mapToObj(attempt -> new Sha256().hex("attempt " + attempt))
+                .filter(each -> DrawOrder.of(each, wanted, Application::ticket).equals(wanted))
+                .findFirst()
+                .orElseThrow();
+        Stream.of(DANA, ELI).forEach(staff -> library.does(staff, new AllocationCommand.EnterNumber(1, number, false)));
+        later(Duration.ZERO);
+    }
+
+    Outcome accept(int student, boolean keep) {
+        return by(student, new AllocationCommand.Accept(1, new UserId(student), 0, keep));
+    }
+
+    Allocation allocation() {
+        return book().allocation(1).orElseThrow();
+    }
+
+    Application application(int student) {
+        return book().applications(1).of(new UserId(student)).orElseThrow();
+    }
+
+    Loan loan(int student) {
+        return book().loansOf(new UserId(student)).toList().getLast();
+    }
+
+    /** Says, by student, where each ticket of allocation 1 stands. */
+    List<String> line() {
+        return book().applications(1)
+                .named()
+                .map(each -> each.leaving()
+                        .map(left -> left.why().name())
+                        .orElse(each.status()
+                                + (each.hasPlace() ? " " + each.award().place() : "")))
+                .toList();
+    }
+
+    /** Returns the name of the refusal, or "done". */
+    static String said(Outcome outcome) {
+        return outcome instanceof Outcome.Rejected why ? why.refusal().name() : "done";
+    }
+
+    long count(Cause cause) {
+        return library.events.stream()
+                .flatMap(event -> event.changed().stream())
+                .filter(changed -> changed.cause() == cause)
+                .count();
+    }
+}

@@ -1,0 +1,291 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hour;
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.minutes;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.LastIds;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class WaitlistTest {
+
+    private final Library library = Library.open();
+
+    @Test
+    void whoWaitsForASeatShowsItsBranch() {
+        var expected = new WaitlistEntry(
+                new WaitlistId(1),
+                new UserId(1),
+                Optional.of(new SeatId(2)),
+                "Main",
+                Optional.of(hour(5)),
+                Optional.empty(),
+                library.now(),
+                Optional.empty(),
+                Optional.empty(),
+                "");
+
+        Outcome outcome = library.does(new SeatCommand.JoinWaitlist(
+                new UserId(1), Optional.of(new SeatId(2)), "Elsewhere", Optional.of(hour(5))));
+
+        assertThat(outcome).isEqualTo(new Outcome.WaitlistJoined(expected));
+        assertThat(library.state.waitlistOf(new UserId(1))).containsExactly(expected);
+    }
+
+    @Test
+    void whoAsksThreeTimesHasOneTurn() {
+        library.raiseLevel();
+        WaitlistEntry entry = library.waits(1, 1);
+        assertThat(library.waits(1, 1)).isEqualTo(entry);
+        assertThat(library.waits(1, 2)).isNotEqualTo(entry);
+        assertThat(library.state.waitlistOf(new UserId(1))).hasSize(2);
+    }
+
+    @Test
+    void whoHasJustGivenTheSeatBackIsNotTold() {
+        library.raiseLevel();
+        Reservation given = library.reserved(1, 1, hours(1, 2));
+        library.waits(1, 1);
+        WaitlistEntry other = library.waits(2, 1);
+        library.cancel(given);
+        assertThat(library.told()).containsExactly(other.id());
+    }
+
+    @Test
+    void afterAWhileTheNextOneIsToldIfTheSeatIsStillFree() {
+        library.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
+        library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.OFFER_MINUTES, 10))));
+        Reservation given = library.reserved(1, 1, hours(5, 6));
+        WaitlistEntry first = library.waits(2, 1);
+        WaitlistEntry second = library.waits(3, 1);
+        WaitlistEntry third = library.waits(1, 1);
+        library.cancel(given);
+        assertThat(library.told()).containsExactly(first.id());
+
+        library.later(Duration.ofMinutes(9));
+        library.tick();
+        assertThat(library.told()).containsExactly(first.id());
+        library.later(Duration.ofMinutes(1));
+        assertThat(library.state.nextDue()).contains(library.now());
+        library.tick();
+        assertThat(library.told()).containsExactly(first.id(), second.id());
+
+        library.reserved(3, 1, hours(5, 6));
+        library.later(Duration.ofMinutes(10));
+        library.tick();
+        assertThat(library.told()).as("it is taken").doesNotContain(third.id());
+    }
+
+    @Test
+    void aSeatOrABranchIsNeeded() {
+        var neither = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), " ", Optional.empty());
+
+        assertThat(library.does(neither)).isEqualTo(Refusal.SEAT_OR_BRANCH_NEEDED.rejected());
+        assertThat(library.waits(1, "Main").branch()).isEqualTo("Main");
+    }
+
+    @Test
+    void userAndSeatMustBeKnown() {
+        assertThat(library.does(
+                        new SeatCommand.JoinWaitlist(new UserId(9), Optional.of(new SeatId(9)), "", Optional.empty())))
+                .isEqualTo(Refusal.USER_UNKNOWN.rejected());
+        assertThat(library.does(new SeatCommand.JoinWaitlist(
+                        new UserId(1), Optional.of(new SeatId(-9)), "Main", Optional.empty())))
+                .isEqualTo(Refusal.SEAT_UNKNOWN.rejected());
+    }
+
+    @Test
+    void whoLeavesIsGone() {
+        WaitlistEntry entry = library.waits(1, 1);
+
+        assertThat(library.does(student(2), new SeatCommand.LeaveWaitlist(entry.id())))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(library.does(student(1), new SeatCommand.LeaveWaitlist(entry.id())))
+                .isEqualTo(new Outcome.WaitlistLeft(entry));
+        assertThat(library.does(student(1), new SeatCommand.LeaveWaitlist(entry.id())))
+                .isEqualTo(Refusal.WAITLIST_ENTRY_UNKNOWN.rejected());
+        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
+    }
+
+    @Test
+    void aStudentJoinsForNobodyElse() {
+        var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
+
+        assertThat(library.does(student(2), command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
+    }
+
+    @Test
+    void staffNotifyTheOldestOfTheSeatThenOfItsBranch() {
+        WaitlistEntry ofBranch = library.waits(1, "Main");
+        WaitlistEntry younger = library.waits(2, 1);
+        WaitlistEntry ofOtherSeat = library.waits(2, 2);
+
+        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "Come")))
+                .isEqualTo(new Outcome.Notified(younger.notifiedAt(library.now()), "S2", "Come"));
+        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "")))
+                .isEqualTo(
+                        new Outcome.Notified(ofBranch.notifiedAt(library.now()), "S1", "A seat has become available"));
+        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), ""))).isEqualTo(new Outcome.NobodyWaits());
+        assertThat(library.state.waitlistEntry(ofOtherSeat.id())).contains(ofOtherSeat);
+    }
+
+    @Test
+    void whatStaffSayIsNotMeasuredAgainstDesiredTimes() {
+        WaitlistEntry entry = library.waits(1, 1, hour(-5));
+
+        assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "Come")))
+                .isEqualTo(new Outcome.Notified(entry.notifiedAt(library.now()), "S1", "Come"));
+    }
+
+    @Test
+    void onlyStaffNotifyAndOnlyOfSeatsThatThereAre() {
+        assertThat(library.does(student(1), new SeatCommand.Notify(new SeatId(1), "")))
+                .isEqualTo(Refusal.NOT_ALLOWED.rejected());
+        assertThat(library.does(new SeatCommand.Notify(new SeatId(9), ""))).isEqualTo(Refusal.SEAT_UNKNOWN.rejected());
+    }
+
+    @Test
+    void aCancelledReservationTellsTheOldestInTheSameEntry() {
+        Reservation reservation = library.reserved(1, 1, hours(1, 3));
+        WaitlistEntry older = library.waits(2, 1);
+        library.waits(1, 1);
+
+        library.cancel(reservation);
+
+        WaitlistEntry notified = older.notifiedAt(library.now());
+        assertThat(library.events)
+                .endsWith(
+                        SeatEvent.Changed.updated(
+                                Cause.CANCELLED, reservation, reservation.with(Reservation.Status.CANCELLED)),
+                        SeatEvent.WaiterNotified.of(older, notified, new SeatId(1), "A seat has become available"));
+        assertThat(library.state.waitlistEntry(older.id())).contains(notified);
+    }
+
+    @Test
+    void aDesiredTimeMustLieInWhatFallsFree() {
+        Reservation reservation = library.reserved(1, 1, hours(1, 3));
+        library.waits(2, 1, hour(3));
+        library.waits(2, 1, minutes(59, 0).start());
+        WaitlistEntry fitting = library.waits(2, 1, hour(1));
+        library.waits(2, 1);
+
+        library.cancel(reservation);
+
+        assertThat(library.told()).containsExactly(fitting.id());
+    }
+
+    @Test
+    void ofAReservationThatHasBegunOnlyTheRestFallsFree() {
+        Reservation reservation = library.reserved(1, 1, hours(0, 3));
+        library.checkIn(reservation);
+        library.waits(2, 1, hour(1));
+        WaitlistEntry later = library.waits(2, 1, hour(2));
+        library.waitUntil(hour(2));
+
+        library.cancel(reservation);
+
+        assertThat(library.told()).containsExactly(later.id());
+    }
+
+    @Test
+    void theSeatsOwnWaitersComeBeforeThoseOfItsBranch() {
+        Reservation reservation = library.reserved(1, 1, hours(1, 3));
+        WaitlistEntry ofBranch = library.waits(2, "Main");
+        library.waits(2, "Elsewhere");
+        WaitlistEntry ofSeat = library.waits(2, 1);
+
+        library.cancel(reservation);
+        assertThat(library.told()).containsExactly(ofSeat.id());
+        library.cancel(library.reserved(1, 1, hours(1, 3)));
+        assertThat(library.told()).containsExactly(ofSeat.id(), ofBranch.id());
+        library.cancel(library.reserved(1, 1, hours(1, 3)));
+        assertThat(library.told()).containsExactly(ofSeat.id(), ofBranch.id());
+    }
+
+    @Test
+    void noShowsTellOneWaiterEachAndNobodyTwice() {
+        library.reserved(1, 1, hours(0, 3));
+        library.reserved(1, 2, hours(0, 3));
+        WaitlistEntry first = library.waits(2, "Main");
+        WaitlistEntry second = library.waits(2, "Main");
+        library.waits(2, "Main");
+        library.waitUntil(minutes(15, 0).start());
+
+        library.tick();
+
+        assertThat(library.told()).containsExactly(first.id(), second.id());
+    }
+
+    @Test
+    void aReservationThatIsOverFreesNothing() {
+        library.reserved(1, 1, minutes(0, 10));
+        library.waits(2, 1);
+        library.waitUntil(minutes(15, 0).start());
+        library.tick();
+
+        assertThat(library.told()).isEmpty();
+    }
+
+    @Test
+    void aCompletedReservationTellsNobodyForItHadItsTime() {
+        library.checkIn(library.reserved(1, 1, hours(0, 3)));
+        library.waits(2, 1);
+        library.waitUntil(hour(3));
+        library.tick();
+
+        assertThat(library.told()).isEmpty();
+    }
+
+    @Test
+    void entriesAreLimitedPerUserAndNotifiedOnesMakeRoom() {
+        var small = Library.open(Limits.waitlist(2));
+        WaitlistEntry first = small.waits(1, 1);
+        small.waits(1, 1);
+        var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
+        assertThat(small.does(command)).isEqualTo(Refusal.limitReached("waitlistEntriesPerUserMax", 2));
+
+        small.does(new SeatCommand.Notify(new SeatId(1), ""));
+        assertThat(small.does(command)).isInstanceOf(Outcome.WaitlistJoined.class);
+        assertThat(small.state.waitlistEntry(first.id())).isEmpty();
+        assertThat(small.state.waitlistOf(new UserId(1))).hasSize(2);
+    }
+
+    @Test
+    void entriesAreLimitedForAllTogether() {
+        var small = Library.open(Limits.waitlist(1));
+        small.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
+        small.waits(1, 1);
+        small.waits(2, 1);
+
+        assertThat(small.does(new SeatCommand.JoinWaitlist(new UserId(3), Optional.empty(), "Main", Optional.empty())))
+                .isEqualTo(Refusal.limitReached("waitlistEntriesMax", 2));
+    }
+
+    @Test
+    void whenTheNumbersRunOutNoneIsGivenTwice() {
+        library.state.restore(new LastIds(2, 2, 0, Integer.MAX_VALUE));
+        var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
+
+        assertThat(library.does(command)).isEqualTo(Refusal.limitReached("waitlistNumbersMax", Integer.MAX_VALUE));
+    }
+}

@@ -1,0 +1,80 @@
+package dlsms.core.rules;
+
+import static dlsms.core.rules.Library.hours;
+import static dlsms.core.rules.Library.student;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A week has Monday to Sunday; {@link Library#MORNING} is a Monday's. */
+class WeekRulesTest {
+
+    private static final int DAY = 24;
+
+    private final Library library = Library.open();
+
+    @BeforeEach
+    void raiseLevel() {
+        library.raiseLevel();
+    }
+
+    private void rule(BookingRule rule, int value) {
+        library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(rule, value))));
+    }
+
+    private Outcome reserve(Slot slot) {
+        return library.does(student(1), new SeatCommand.Reserve(new UserId(1), new SeatId(1), slot));
+    }
+
+    private void use(Slot slot) {
+        var made = (Outcome.Reserved) reserve(slot);
+        library.waitUntil(slot.start());
+        library.checkIn(made.reservation());
+        library.waitUntil(slot.end());
+        library.tick();
+    }
+
+    @Test
+    void whatWasUsedDaysAgoCounts() {
+        rule(BookingRule.WEEK_MINUTES_MAX, 300);
+        use(hours(0, 2));
+        use(hours(DAY, DAY + 2));
+        library.later(Duration.ofDays(2)); // by now the state has forgotten the first one
+        library.tick();
+        Slot thursday = hours(3 * DAY + 4, 3 * DAY + 6);
+        assertThat(reserve(thursday))
+                .isEqualTo(Refusal.WEEK_TOO_LONG
+                        .rejected(300)
+                        .from(hours(7 * DAY - 8, 0).start()));
+        assertThat(reserve(hours(3 * DAY + 4, 3 * DAY + 5))).isInstanceOf(Outcome.Reserved.class);
+        assertThat(reserve(hours(7 * DAY, 7 * DAY + 5)))
+                .as("the next week has its own")
+                .isInstanceOf(Outcome.Reserved.class);
+    }
+
+    @Test
+    void reservationsAreCountedTogetherWithThoseToCome() {
+        rule(BookingRule.WEEK_RESERVATIONS_MAX, 2);
+        use(hours(0, 1));
+        assertThat(reserve(hours(DAY, DAY + 1))).isInstanceOf(Outcome.Reserved.class);
+        assertThat(reserve(hours(2 * DAY, 2 * DAY + 1)))
+                .isEqualTo(Refusal.WEEK_HAS_ENOUGH
+                        .rejected(2)
+                        .from(hours(7 * DAY - 8, 0).start()));
+        assertThat(library.reserve(1, 1, hours(2 * DAY, 2 * DAY + 1)))
+                .as("by staff")
+                .isInstanceOf(Outcome.Reserved.class);
+    }
+}

@@ -1,0 +1,94 @@
+package dlsms.core.seat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.rules.Library;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.NamedField;
+import dlsms.core.seat.value.UserId;
+import dlsms.wire.command.ChangeUser;
+import dlsms.wire.command.Standing;
+import dlsms.wire.v1.UpdateUserRequest;
+import dlsms.wire.v1.User;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ProfileTest {
+
+    private static final UserId ANN = new UserId(1);
+
+    private final Library library = Library.open();
+
+    private Outcome change(ProfileField field, String text) {
+        return library.does(new SeatCommand.ChangeUser(ANN, UserChange.NONE.with(field, Optional.of(text))));
+    }
+
+    private Profile profile() {
+        return library.state.user(ANN).orElseThrow().standing().profile();
+    }
+
+    /** Records, commands and the API take a field from its name. */
+    @ParameterizedTest
+    @EnumSource(ProfileField.class)
+    @EnumSource(AccountFlag.class)
+    void eachFieldIsInTheMessages(NamedField field) {
+        Stream.of(
+                        Standing.getDescriptor(),
+                        ChangeUser.getDescriptor(),
+                        User.getDescriptor(),
+                        UpdateUserRequest.getDescriptor())
+                .forEach(message -> assertThat(message.findFieldByName(field.field()))
+                        .as("%s.%s", message.getName(), field.field())
+                        .isNotNull());
+    }
+
+    @Test
+    void aTextIsKeptUntilItIsEmptied() {
+        library.raiseLevel();
+        change(ProfileField.EMAIL, " ann@uni.example ");
+        change(ProfileField.LANGUAGE, "DE");
+        assertThat(profile().get(ProfileField.EMAIL)).isEqualTo("ann@uni.example");
+        assertThat(profile().get(ProfileField.LANGUAGE)).isEqualTo("de");
+        change(ProfileField.EMAIL, "");
+        change(ProfileField.LANGUAGE, "");
+        assertThat(profile()).isEqualTo(Profile.EMPTY);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aFlagIsKeptUntilItIsCleared(AccountFlag flag) {
+        library.raiseLevel();
+        long without = library.state.hash();
+        library.does(new SeatCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(true))));
+        assertThat(library.state.hash()).isNotEqualTo(without);
+        change(ProfileField.CARD, "4711");
+        assertThat(library.state.user(ANN).orElseThrow().standing().flags()).containsExactly(flag);
+        library.does(new SeatCommand.ChangeUser(ANN, UserChange.NONE.with(flag, Optional.of(false))));
+        assertThat(library.state.user(ANN).orElseThrow().standing().flags()).isEmpty();
+    }
+
+    @Test
+    void whatOlderNodesDontKnowNeedsTheLevel() {
+        var mail = UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
+        var both = mail.with(ProfileField.CARD, Optional.of("4711"));
+        assertThat(new SeatCommand.ChangeUser(ANN, mail).since()).isEqualTo(Level.TWO);
+        var list = new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow("S1", both, "")), 1);
+        assertThat(list.since()).isEqualTo(Level.ONE);
+        assertThat(list.storedAt(Level.ONE).users().getFirst().change().texts()).containsOnlyKeys(ProfileField.CARD);
+        assertThat(list.storedAt(Level.TWO)).isEqualTo(list);
+    }
+
+    @Test
+    void oneAddressIsTaken() {
+        assertThat(ProfileField.EMAIL.problem("ann@uni.example")).isEmpty();
+        assertThat(ProfileField.EMAIL.problem("jörg.groß@bücher.example")).isEmpty();
+        assertThat(Stream.of("ann", "a@b, c@d", "Ann <ann@uni.example>", "a@b\nBcc: c@d"))
+                .allSatisfy(text -> assertThat(ProfileField.EMAIL.problem(text)).isPresent());
+    }
+}

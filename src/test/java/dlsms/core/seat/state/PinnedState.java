@@ -1,0 +1,316 @@
+package dlsms.core.seat.state;
+
+import dlsms.core.hours.Hours;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.lot.PublicNumber;
+import dlsms.core.lot.Ticket;
+import dlsms.core.seat.AccountFlag;
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountLife;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Allocation;
+import dlsms.core.seat.AllocationTerms;
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.BookingRules;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.DrawProgress;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.KeptNames;
+import dlsms.core.seat.LibraryDetail;
+import dlsms.core.seat.LimitPeriod;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanKey;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.LocalName;
+import dlsms.core.seat.MessageProgress;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.PeriodUse;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlanShape;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Profile;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.RuleTerms;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.SeatText;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.OneTimeCode;
+import dlsms.core.seat.value.Passage;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.UserSet;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A state with every kind of record, whose hashes and encodings tests pin. Each kind has one record in which all
+ * optional fields are set. The values must not change: the pinned results come from release b6fc068.
+ */
+public final class PinnedState {
+
+    private static final LocalDate DAY = LocalDate.parse("2026-03-02");
+    private static final RuleTerms.Days DAYS = new RuleTerms.Days(DAY, DAY.plusDays(90));
+    private static final UserId ANN = new UserId(1);
+    private static final UserId BEN = new UserId(2);
+    private static final SeatId SEAT = new SeatId(1);
+    private static final Scope AREA = new Scope("Main", "Silent", "");
+
+    private PinnedState() {}
+
+    static SeatState at(Level level) {
+        var state = new SeatState(Policy.DEFAULT);
+        state.restore(level);
+        state.restore(new Cluster("pinned", new byte[] {1, 2, 3}));
+        state.restore(new Retention(30, 2, new KeptNames(20, time(-1))));
+        records().forEach(state::restore);
+        MessageQueue messages = state.messages();
+        messages.restore(new MessageProgress(new NoticeId(7, 2), time(1), 3, 4));
+        messages.restore(message());
+        messages.restore(List.of(new Webhook("sms", "https://sms.example.org/", "secret", time(2), "gone")));
+        messages.restore(
+                new Announcement(1, 5, 6, time(3), "Paint", UserSet.of(new byte[] {6}), UserSet.of(new byte[] {2})));
+        return state;
+    }
+
+    /** Each record refers only to records before it. */
+    public static List<StateRecord> records() {
+        var ben = new User(BEN, "S2", "Ben", "hash", Role.STAFF, time(0), AccountStanding.NEW);
+        Stream<StateRecord> others = Stream.of(ann(), ben, seat(), reservation(), waiting(), rules(), hours(), place());
+        return Stream.of(others, fullLoanRecords().stream(), bareLoanRecords())
+                .<StateRecord>flatMap(records -> records)
+                .toList();
+    }
+
+    private static User ann() {
+        var amount = new PeriodUse.Amount(90, 2);
+        var history = new AccountHistory(
+                Stream.of(LimitPeriod.WEEK, LimitPeriod.MONTH, LimitPeriod.TERM)
+                        .map(period -> new PeriodUse(period, DAY, amount, new TreeMap<>(Map.of(AREA, amount))))
+                        .toList(),
+                List.of(slot(1)),
+                List.of(time(2)),
+                Optional.of(new Passage("Main", time(3), 4, true)),
+                new AccountLife(some(5), some(6), true));
+        var standing = new AccountStanding(
+                new Profile(List.of("PhD", "c1", "ann@uni.example", "de", "offers:mail"), some(7)),
+                List.of(AccountFlag.BLOCKED),
+                List.of(time(8)),
+                some(9),
+                Optional.of(new OneTimeCode("code", time(10))),
+                some(11),
+                List.of("Main"),
+                history,
+                List.of(new ExternalIdentity("issuer", "subject")),
+                List.of(new PushSubscription(
+                        "https://push.example.org/1", new PushSubscription.Keys("public", "auth"), time(12))));
+        return new User(ANN, "S1", "Änn 安", "hash", Role.OPERATOR, time(0), standing);
+    }
+
+    private static Seat seat() {
+        var details = new SeatDetails(
+                List.of(SeatFeature.WINDOW, SeatFeature.GROUP_ROOM),
+                new TreeMap<>(Map.of(SeatQuantity.PEOPLE, 6)),
+                Optional.of(new SeatDetails.Closing(slot(50), "Paint")),
+                Optional.of(new SeatDetails.Position(10, 20)),
+                true,
+                new TreeMap<>(Map.of(SeatText.NOTE, "Draughty")),
+                List.of(slot(60)));
+        return new Seat(SEAT, "Main", "Silent", true, false, true, "A1", details);
+    }
+
+    private static Reservation reservation() {
+        List<Guest> guests = List.of(
+                new Guest(BEN, true, Optional.of(true)),
+                new Guest(new UserId(3), false, Optional.of(false)),
+                new Guest(new UserId(4), false, Optional.empty()));
+        var details = new ReservationDetails(
+                Optional.of(new ReservationDetails.Origin(new ReservationId(2), time(1))),
+                Optional.of(Proof.GATE),
+                true,
+                Optional.of(new ReservationDetails.EmptyReport(time(2), true)),
+                new Party(4, guests, 2, some(3), some(4), true));
+        return new Reservation(
+                new ReservationId(3),
+                ANN,
+                SEAT,
+                slot(5),
+                Reservation.Status.CHECKED_IN,
+                time(0),
+                some(5),
+                some(6),
+                details);
+    }
+
+    private static WaitlistEntry waiting() {
+        var offer = new Offer(SEAT, slot(20), time(5), true);
+        return new WaitlistEntry(
+                new WaitlistId(1),
+                BEN,
+                Optional.of(SEAT),
+                "Main",
+                some(1),
+                some(2),
+                time(3),
+                some(4),
+                Optional.of(offer),
+                "Silent");
+    }
+
+    private static BookingRules rules() {
+        return new BookingRules(
+                1,
+                new Scope("Main", "Silent", "PhD"),
+                Map.of(BookingRule.AWAY_MINUTES, 20, BookingRule.MINUTES_MIN, 15),
+                new RuleTerms(Map.of(BookingRule.PRESENCE, "code"), Optional.of(DAYS), "Exams"),
+                new TreeMap<>(Map.of(BookingRule.AWAY_MINUTES, time(1), BookingRule.PRESENCE, time(2))));
+    }
+
+    private static OpeningHours hours() {
+        var zone = new ZoneOffsets("Here", "a", List.of(new ZoneOffsets.Change(Instant.EPOCH, 3_600)), time(9_000));
+        List<OpenSpan> open = List.of(new OpenSpan(480, 1_200));
+        var hours = new Hours(
+                new TreeMap<>(Map.of(DayOfWeek.MONDAY, open)),
+                new TreeMap<>(Map.of(DAY, new SpecialDay(open, "Fair"))));
+        return new OpeningHours(1, new Scope("Main", "", ""), Optional.of(zone), hours);
+    }
+
+    private static PlaceDetails place() {
+        return new PlaceDetails(
+                1,
+                AREA,
+                "Reading room",
+                "2",
+                "desk",
+                List.of(
+                        new PlanShape(PlanShape.Kind.WALL, 1, 2, 3, 4, ""),
+                        new PlanShape(PlanShape.Kind.LABEL, 5, 6, 7, 8, "Exit")),
+                new TreeMap<>(Map.of(LibraryDetail.COLOUR, "#003366", LibraryDetail.UNUSED_MONTHS, "12")),
+                Optional.of(new PlaceDetails.ScreensOff(time(1), some(2))),
+                new TreeMap<>(Map.of(LocalName.DE, "Lesesaal", LocalName.ZH, "阅览室")));
+    }
+
+    private static QueuedMessage message() {
+        var notice = new PersonalNotice(
+                new NoticeId(7, 1),
+                ANN,
+                PersonalNotice.Kind.RESERVED,
+                time(1),
+                Optional.of(reservation()),
+                Optional.of(SEAT),
+                some(2),
+                some(3),
+                "Paint",
+                Optional.of(slot(4)),
+                Optional.empty());
+        return new QueuedMessage("7-1-mail", MessageChannel.MAIL, "", notice, 1, time(5), time(6), "busy");
+    }
+
+    /** In these no list and no optional field is empty. */
+    static List<LoanRecord> fullLoanRecords() {
+        var draw = new DrawProgress(
+                Optional.of(new DrawProgress.Freeze(time(1), "ab12", 2)),
+                List.of(new DrawProgress.Entry(ANN, "1-2-3-4-5", time(2)), new DrawProgress.Entry(BEN, "6", time(3))),
+                1,
+                Optional.of(new DrawProgress.Drawn("1-2-3-4-6", time(4))),
+                3);
+        var change = new Allocation.PlaceChange(Allocation.PlaceChange.Kind.TAKEN_OUT, 2, 1, time(5), "Rust, [a lot]");
+        var applicants = new AllocationTerms.Applicants(
+                List.of("PhD", "Staff"), true, new TreeMap<>(Map.of("Staff", 2, "PhD", 3)));
+        var cancelled = Optional.of(new Allocation.Cancellation(time(6), "Flood"));
+        var key = new LoanKey(LoanKey.State.OUT, "K1", true, time(7), List.of(time(8), time(9)));
+        return List.of(
+                new LoanPlace(1, "Main", "Silent", "A1", LoanPlace.Kind.SEAT, Optional.of(SEAT), true),
+                new Allocation(1, terms(applicants), slot(70), time(0), draw, List.of(change), cancelled, false),
+                new Loan(1, 1, ANN, 1, new Loan.Term(DAYS, slot(70), 30, true, some(71)), key, true),
+                new Application(
+                        1,
+                        1,
+                        ANN,
+                        new Ticket("3F9A-12BC-77D0", 3, List.of(2, 1), true),
+                        Application.Status.LEFT,
+                        new Application.Award(1, some(10), 1, true),
+                        List.of(1, 2),
+                        Optional.of(new Application.Leaving(Application.Why.REMOVED, 2, time(11), "Twice"))));
+    }
+
+    private static Stream<LoanRecord> bareLoanRecords() {
+        AllocationTerms terms = terms(new AllocationTerms.Applicants(List.of(), false, new TreeMap<>()));
+        var term = new Loan.Term(DAYS, slot(80), 0, false, Optional.empty());
+        return Stream.of(
+                new LoanPlace(2, "Main", "Basement", "L1", LoanPlace.Kind.LOCKER, Optional.empty(), false),
+                new Allocation(2, terms, slot(80), time(0), DrawProgress.NONE, List.of(), Optional.empty(), false),
+                new Loan(2, 2, LoanRecord.NOBODY, 0, term, LoanKey.NONE, false),
+                new Application(
+                        2,
+                        2,
+                        BEN,
+                        new Ticket("0000-0000-0001", 1, List.of(), false),
+                        Application.Status.APPLIED,
+                        Application.Award.NONE,
+                        List.of(),
+                        Optional.empty()));
+    }
+
+    private static AllocationTerms terms(AllocationTerms.Applicants applicants) {
+        return new AllocationTerms(
+                "Summer",
+                "Keys are\nat the desk.",
+                "Main",
+                List.of(1, 2),
+                DAYS,
+                time(12),
+                applicants,
+                new PublicNumber("Lotto", "https://lotto.example.org/", time(13), 5),
+                new PublicNumber("Round 7", "https://beacon.example.org/7", time(14), 0),
+                72,
+                30);
+    }
+
+    /** Every other time has microseconds, which make its text longer. */
+    private static Instant time(int hour) {
+        return Instant.parse("2026-03-02T08:00:00Z")
+                .plusSeconds(3_600L * hour)
+                .plusNanos(hour % 2 == 0 ? 0 : 123_456_000);
+    }
+
+    private static Optional<Instant> some(int hour) {
+        return Optional.of(time(hour));
+    }
+
+    private static Slot slot(int hour) {
+        return new Slot(time(hour), time(hour + 3));
+    }
+}

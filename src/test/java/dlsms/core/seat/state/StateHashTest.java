@@ -1,0 +1,186 @@
+package dlsms.core.seat.state;
+
+import static dlsms.core.rules.Library.hour;
+import static dlsms.core.rules.Library.hours;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.rules.Library;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class StateHashTest {
+
+    private static final Optional<SeatId> ANY = Optional.empty();
+
+    /** The number was written down once; another process, machine or Java version must come to it too. */
+    @Test
+    void itIsTheSameInEveryProcess() {
+        var library = Library.open();
+        library.does(new SeatCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
+        library.checkIn(library.reserved(1, 1, hours(0, 3)));
+        library.waits(2, 1, hour(2));
+
+        assertThat(Long.toHexString(library.state.hash())).isEqualTo("eb574aefc761907e");
+    }
+
+    @Test
+    void eachFieldOfASeatCounts() {
+        assertAllDiffer(List.of(
+                state -> {},
+                seat(1, "Main", "Silent", false, false, false),
+                seat(2, "Main", "Silent", false, false, false),
+                seat(1, "MainS", "ilent", false, false, false),
+                seat(1, "Main", "Silent", true, false, false),
+                seat(1, "Main", "Silent", false, true, false),
+                seat(1, "Main", "Silent", false, false, true)));
+    }
+
+    @Test
+    void eachFieldOfAUserCounts() {
+        assertAllDiffer(List.of(
+                user(new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, hour(1), AccountStanding.NEW)),
+                user(new User(new UserId(2), "S1", "Ann", "hash", Role.STUDENT, hour(1), AccountStanding.NEW)),
+                user(new User(new UserId(1), "S2", "Ann", "hash", Role.STUDENT, hour(1), AccountStanding.NEW)),
+                user(new User(new UserId(1), "S1", "Ben", "hash", Role.STUDENT, hour(1), AccountStanding.NEW)),
+                user(new User(new UserId(1), "S1", "Ann", "other", Role.STUDENT, hour(1), AccountStanding.NEW)),
+                user(new User(new UserId(1), "S1", "Ann", "hash", Role.STAFF, hour(1), AccountStanding.NEW)),
+                user(new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, hour(2), AccountStanding.NEW))));
+    }
+
+    @Test
+    void eachFieldOfAReservationCounts() {
+        var user = new UserId(1);
+        var seat = new SeatId(1);
+        var id = new ReservationId(1);
+        var slot = hours(1, 3);
+        var never = Optional.<Instant>empty();
+        var one = new Reservation(
+                id, user, seat, slot, Status.CONFIRMED, hour(0), never, never, ReservationDetails.USUAL);
+        assertAllDiffer(List.of(
+                reservation(one),
+                reservation(one.numbered(new ReservationId(2))),
+                reservation(new Reservation(
+                        id, new UserId(2), seat, slot, one.status(), hour(0), never, never, ReservationDetails.USUAL)),
+                reservation(new Reservation(
+                        id, user, new SeatId(2), slot, one.status(), hour(0), never, never, ReservationDetails.USUAL)),
+                reservation(new Reservation(
+                        id, user, seat, hours(2, 3), one.status(), hour(0), never, never, ReservationDetails.USUAL)),
+                reservation(one.until(hour(4))),
+                reservation(one.with(ReservationDetails.movedFrom(one))),
+                reservation(one.with(Status.COMPLETED)),
+                reservation(new Reservation(
+                        id, user, seat, slot, one.status(), hour(1), never, never, ReservationDetails.USUAL)),
+                reservation(new Reservation(
+                        id,
+                        user,
+                        seat,
+                        slot,
+                        one.status(),
+                        hour(0),
+                        Optional.of(hour(1)),
+                        never,
+                        ReservationDetails.USUAL)),
+                reservation(one.withCheckInDeadline(Optional.of(hour(2))))));
+    }
+
+    @Test
+    void eachFieldOfAWaitlistEntryCounts() {
+        var first = new WaitlistId(1);
+        var user = new UserId(1);
+        var never = Optional.<Instant>empty();
+        var then = Optional.of(hour(1));
+        assertAllDiffer(List.of(
+                waiting(new WaitlistEntry(
+                        first, user, ANY, "Main", never, never, hour(0), never, Optional.empty(), "")),
+                waiting(new WaitlistEntry(
+                        new WaitlistId(2), user, ANY, "Main", never, never, hour(0), never, Optional.empty(), "")),
+                waiting(new WaitlistEntry(
+                        first, new UserId(2), ANY, "Main", never, never, hour(0), never, Optional.empty(), "")),
+                waiting(new WaitlistEntry(
+                        first,
+                        user,
+                        Optional.of(new SeatId(1)),
+                        "Main",
+                        never,
+                        never,
+                        hour(0),
+                        never,
+                        Optional.empty(),
+                        "")),
+                waiting(new WaitlistEntry(
+                        first, user, ANY, "Other", never, never, hour(0), never, Optional.empty(), "")),
+                waiting(new WaitlistEntry(first, user, ANY, "Main", then, never, hour(0), never, Optional.empty(), "")),
+                waiting(new WaitlistEntry(
+                        first, user, ANY, "Main", never, never, hour(1), never, Optional.empty(), "")),
+                waiting(new WaitlistEntry(
+                        first, user, ANY, "Main", never, never, hour(0), then, Optional.empty(), ""))));
+    }
+
+    @Test
+    void clusterAndNumbersCount() {
+        assertAllDiffer(List.of(
+                state -> {},
+                state -> state.restore(new Cluster("one", new byte[] {1})),
+                state -> state.restore(new Cluster("two", new byte[] {1})),
+                state -> state.restore(new Cluster("one", new byte[] {2})),
+                state -> state.restore(new LastIds(1, 0, 0, 0)),
+                state -> state.restore(new LastIds(0, 1, 0, 0)),
+                state -> state.restore(new LastIds(0, 0, 1, 0)),
+                state -> state.restore(new LastIds(0, 0, 0, 1))));
+    }
+
+    private static void assertAllDiffer(List<Consumer<SeatState>> restored) {
+        assertThat(restored.stream().map(StateHashTest::hashAfter)).doesNotHaveDuplicates();
+        restored.forEach(each -> assertThat(hashAfter(each)).isEqualTo(hashAfter(each)));
+    }
+
+    private static long hashAfter(Consumer<SeatState> restored) {
+        var state = new SeatState(Policy.DEFAULT);
+        restored.accept(state);
+        return state.hash();
+    }
+
+    private static Consumer<SeatState> seat(int id, String branch, String area, boolean... offers) {
+        return withLastIds(state -> state.restore(
+                new Seat(new SeatId(id), branch, area, offers[0], offers[1], offers[2], "", SeatDetails.USUAL)));
+    }
+
+    private static Consumer<SeatState> user(User user) {
+        return withLastIds(state -> state.restore(user));
+    }
+
+    private static Consumer<SeatState> reservation(Reservation reservation) {
+        return withLastIds(state -> state.restore(reservation));
+    }
+
+    private static Consumer<SeatState> waiting(WaitlistEntry entry) {
+        return withLastIds(state -> state.restore(entry));
+    }
+
+    /** So that an id counts for itself, not for the number given last. */
+    private static Consumer<SeatState> withLastIds(Consumer<SeatState> restored) {
+        return state -> {
+            state.restore(new LastIds(9, 9, 9, 9));
+            restored.accept(state);
+        };
+    }
+}

@@ -1,0 +1,201 @@
+package dlsms.core.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnknownFieldSet;
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.Request;
+import dlsms.core.rules.SeatCommands;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.command.PartyCommand;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.raft.LogEntry;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class CommandCodecTest {
+
+    private static final Instant NOON = Instant.parse("2026-11-02T12:00:00.123456Z");
+    private static final UserId USER = new UserId(7);
+    private static final SeatId SEAT = new SeatId(3);
+    private static final Actor ACTOR = new Actor(USER, Role.STAFF, "S7");
+
+    /** One of each kind at least: held by {@link #eachKindIsTried}. */
+    private static final List<SeatCommand> COMMANDS = Stream.concat(
+                    SeatCommands.ofEachKind(NOON).stream(),
+                    Stream.of(
+                            new SeatCommand.InitializeCluster(new Cluster("c1", "a secret".getBytes())),
+                            new SeatCommand.Register("S1", "Zoë \u0000 名", "$2b$12$hash", Role.STAFF),
+                            new SeatCommand.AddSeat("", "", false, true, false),
+                            new SeatCommand.Reserve(
+                                    new UserId(-1), new SeatId(Integer.MIN_VALUE), new Slot(NOON, Instant.EPOCH)),
+                            new SeatCommand.Cancel(new ReservationId(0)),
+                            new SeatCommand.JoinWaitlist(USER, Optional.of(SEAT), "", Optional.of(Instant.EPOCH)),
+                            new SeatCommand.JoinWaitlist(USER, Optional.empty(), "Main", Optional.empty()),
+                            new SeatCommand.Notify(SEAT, "free\nnow"),
+                            new SeatCommand.Operation("x".repeat(65_536), "client-1"),
+                            new SeatCommand.SetRetention(-1)))
+            .toList();
+
+    @Test
+    void eachKindIsTried() {
+        var kinds = Stream.of(SeatCommand.class, SeatCommand.SinceOne.class, PresenceCommand.class, PartyCommand.class)
+                .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
+                .filter(type -> !type.isInterface());
+        assertThat(COMMANDS).extracting(Object::getClass).contains(kinds.toArray(Class[]::new));
+    }
+
+    @Test
+    void whatWasEncodedIsDecoded() {
+        for (SeatCommand command : COMMANDS) {
+            var request = new Request("request-1", ACTOR, command);
+            assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
+            var explained = new Request("", ACTOR.because("it is broken"), command);
+            assertThat(CommandCodec.decode(CommandCodec.encode(explained))).isEqualTo(explained);
+        }
+    }
+
+    /** Two nodes may be of different versions, and repetitions of a command may span an upgrade. */
+    @Test
+    void theIdentityIsTheCommandAloneWhoeverSendsItAndUnderWhichId() {
+        for (SeatCommand command : COMMANDS) {
+            byte[] alone = identity("", new Actor(new UserId(0), Role.STUDENT, ""), command);
+            assertThat(identity("request-1", ACTOR, command)).isEqualTo(alone);
+            assertThat(identity("r".repeat(300), Actor.SYSTEM, command)).isEqualTo(alone);
+            boolean drawn = command instanceof SeatCommand.Register
+                    || command instanceof SeatCommand.InitializeCluster
+                    || command instanceof SeatCommand.SetTimeBack
+                    || command instanceof SeatCommand.SetPassword
+                    || hasProof(command);
+            assertThat(CommandCodec.decode(alone).command().equals(command)).isEqualTo(!drawn);
+        }
+    }
+
+    /** A proof and the list of recent reservations may differ between two tries. */
+    private static boolean hasProof(SeatCommand command) {
+        return switch (command) {
+            case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
+            case SeatCommand.SitDown sitDown -> sitDown.proof().isPresent();
+            case SeatCommand.Move move -> move.proof().isPresent();
+            case PresenceCommand.ReportEmpty report -> report.proof().isPresent();
+            default -> command instanceof PresenceCommand.Arrive || command instanceof PresenceCommand.PassGate;
+        };
+    }
+
+    @Test
+    void whatIsDrawnByChanceIsNoPartOfTheIdentity() {
+        var register = new SeatCommand.Register("S1", "Ann", "$2b$12$one", Role.STUDENT);
+        var again = new SeatCommand.Register("S1", "Ann", "$2b$12$other", Role.STUDENT);
+        assertThat(identity("r", ACTOR, register)).isEqualTo(identity("r", ACTOR, again));
+        var other = new SeatCommand.Register("S2", "Ann", "$2b$12$one", Role.STUDENT);
+        assertThat(identity("r", ACTOR, register)).isNotEqualTo(identity("r", ACTOR, other));
+        var found = new SeatCommand.InitializeCluster(new Cluster("c1", new byte[] {1}));
+        var foundAgain = new SeatCommand.InitializeCluster(new Cluster("c2", new byte[] {2}));
+        assertThat(identity("r", ACTOR, found)).isEqualTo(identity("r", ACTOR, foundAgain));
+
+        var back = new SeatCommand.SetTimeBack(Instant.parse("2026-02-03T10:00:00Z"));
+        var backAgain = new SeatCommand.SetTimeBack(Instant.parse("2026-02-03T10:00:09Z"));
+        assertThat(identity("r", ACTOR, back)).isEqualTo(identity("r", ACTOR, backAgain));
+    }
+
+    private static byte[] identity(String requestId, Actor actor, SeatCommand command) {
+        return CommandCodec.identity(CommandCodec.encode(new Request(requestId, actor, command)), command);
+    }
+
+    @Test
+    void momentsBeyondTheRangeBecomeTheNearestInIt() {
+        var command = new SeatCommand.Reserve(USER, SEAT, new Slot(Instant.MIN, Instant.MAX));
+        var decoded = CommandCodec.decode(CommandCodec.encode(new Request("", ACTOR, command)));
+        Slot slot = ((SeatCommand.Reserve) decoded.command()).slot();
+        assertThat(slot.start()).isBefore(Instant.parse("-9999-01-01T00:00:00Z"));
+        assertThat(slot.end()).isAfter(Instant.parse("9999-12-31T00:00:00Z"));
+        assertThat(CommandCodec.decode(CommandCodec.encode(decoded))).isEqualTo(decoded);
+    }
+
+    @Test
+    void aDescriptionIsOneLineWithoutSecrets() {
+        var log = new CommittedLog();
+        for (SeatCommand command : COMMANDS) {
+            String text = CommandCodec.describe(log.add(new Request("", ACTOR, command)));
+            assertThat(text)
+                    .isNotBlank()
+                    .hasSizeLessThan(500)
+                    .doesNotContain("secret")
+                    .doesNotContain("$2b$")
+                    .doesNotContainPattern("\\p{Cntrl}")
+                    .endsWith(" by user 7");
+        }
+        assertThat(CommandCodec.describe(log.add(LogEntry.Kind.NOOP, new byte[0])))
+                .isEqualTo("noop");
+        assertThat(CommandCodec.describe(log.add(new SeatCommand.Tick()))).isEqualTo("tick by system");
+        assertThat(CommandCodec.describe(log.add(new SeatCommand.SetRetention(30))))
+                .isEqualTo("keep history for 30 days by system");
+    }
+
+    @Test
+    void whatALaterReleaseHasAddedIsNotKnown() {
+        for (SeatCommand command : COMMANDS) {
+            byte[] encoded = CommandCodec.encode(new Request("r", ACTOR, command));
+            assertThat(CommandCodec.knows(encoded)).as(command.toString()).isTrue();
+            byte[] withOneFieldMore = Arrays.copyOf(encoded, encoded.length + 3);
+            withOneFieldMore[encoded.length] = (byte) 0xF8; // field 31, a number
+            withOneFieldMore[encoded.length + 1] = 0x01;
+            withOneFieldMore[encoded.length + 2] = 0x05;
+            assertThat(CommandCodec.knows(withOneFieldMore)).isFalse();
+        }
+        byte[] unknownKind = dlsms.wire.command.Command.newBuilder()
+                .setActor(dlsms.wire.command.Actor.getDefaultInstance())
+                .setUnknownFields(UnknownFieldSet.newBuilder()
+                        .addField(
+                                900,
+                                UnknownFieldSet.Field.newBuilder()
+                                        .addLengthDelimited(ByteString.EMPTY)
+                                        .build())
+                        .build())
+                .build()
+                .toByteArray();
+        assertThat(CommandCodec.knows(unknownKind)).isFalse();
+        assertThat(CommandCodec.knows(new byte[] {1, 2, 3})).isFalse();
+        assertThatThrownBy(() -> CommandCodec.decode(unknownKind))
+                .isInstanceOf(NodeTooOldException.class)
+                .hasMessageContaining("upgrade it");
+    }
+
+    @Test
+    void bytesThatAreNoCommandAreCorruption() {
+        assertThatThrownBy(() -> CommandCodec.decode(new byte[0])).isInstanceOf(CorruptDataException.class);
+        byte[] whole = CommandCodec.encode(new Request("r", ACTOR, COMMANDS.get(4)));
+        var random = new Random(5);
+        for (int i = 0; i < 2_000; i++) {
+            byte[] bytes = Arrays.copyOf(whole, random.nextInt(whole.length));
+            if (bytes.length > 0) {
+                bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
+            }
+            decodesOrIsCorrupt(bytes);
+        }
+    }
+
+    private static void decodesOrIsCorrupt(byte[] bytes) {
+        try {
+            assertThat(CommandCodec.decode(bytes).command()).isNotNull();
+        } catch (CorruptDataException | NodeTooOldException e) {
+            assertThat(e.getMessage()).isNotBlank();
+        }
+    }
+}

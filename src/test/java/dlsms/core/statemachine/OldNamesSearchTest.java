@@ -1,0 +1,141 @@
+package dlsms.core.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Figure;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.MemorySeatRecords;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The search and the rules together, on a state machine that gets its entries from the test. */
+class OldNamesSearchTest {
+
+    private static final Duration DAY = Duration.ofDays(1);
+
+    private final MemorySeatRecords records = new MemorySeatRecords();
+    private final CommittedLog log = new CommittedLog();
+    private final SeatMachine machine = new SeatMachine(records, Policy.DEFAULT);
+    private final OldNamesSearch search = new OldNamesSearch(machine);
+    private final List<NamesCommand.DropNames> commands = new ArrayList<>();
+
+    @BeforeEach
+    void open() {
+        apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
+        apply(new SeatCommand.Register("S1", "Alice", "hash", Role.STUDENT));
+        apply(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
+    }
+
+    private void apply(SeatCommand command) {
+        machine.apply(List.of(log.add(command)));
+    }
+
+    /** Reserves an hour and cancels it. */
+    private ReservationId cancelled(Duration ahead) {
+        Instant start = machine.now().plus(ahead).plusSeconds(60);
+        apply(new SeatCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600))));
+        var id = new ReservationId(machine.state().lastIds().reservation());
+        apply(new SeatCommand.Cancel(id));
+        return id;
+    }
+
+    private void sweepAfter(int days, List<NamesCommand.Wait> waits) {
+        log.after(DAY.multipliedBy(days));
+        apply(new SeatCommand.Tick());
+        OldNamesSearch.Moment.of(machine.state(), machine.now())
+                .ifPresent(moment -> search.run(moment, waits, command -> {
+                    commands.add(command);
+                    apply(command);
+                }));
+    }
+
+    private long total(Figure wanted) {
+        var sum = new AtomicLong();
+        records.totals("Main", LocalDate.MIN, LocalDate.MAX)
+                .forEach(totals ->
+                        totals.addTo((day, figure, key, amount) -> sum.addAndGet(figure == wanted ? amount : 0)));
+        return sum.get();
+    }
+
+    @Test
+    void nothingGoesUntilStaffSaySo() {
+        ReservationId id = cancelled(Duration.ZERO);
+        sweepAfter(999, List.of());
+        apply(new NamesCommand.DropNames(machine.now(), List.of(id), List.of(), List.of(), List.of()));
+        assertThat(machine.past(id)).isPresent();
+        assertThat(machine.oldBeforeMicros()).isZero();
+    }
+
+    @Test
+    void reservationsGoByTheirEndAndFiveHundredAtATime() {
+        apply(new NamesCommand.KeepNames(7));
+        ReservationId early = cancelled(DAY.multipliedBy(100));
+        IntStream.range(0, 1_100).forEach(any -> cancelled(Duration.ZERO));
+        sweepAfter(6, List.of());
+        assertThat(total(Figure.CANCELLED)).isZero();
+        sweepAfter(3, List.of());
+        assertThat(commands.stream().map(each -> each.reservations().size()).filter(size -> size > 0))
+                .containsExactly(500, 500, 100);
+        assertThat(total(Figure.CANCELLED)).isEqualTo(1_100);
+        assertThat(machine.pastOf(new UserId(1), 9)).extracting(Reservation::id).containsExactly(early);
+        sweepAfter(100, List.of());
+        assertThat(total(Figure.CANCELLED)).isEqualTo(1_101);
+    }
+
+    @Test
+    void whatWasLiveAtOneSearchIsFoundByALaterOne() {
+        apply(new NamesCommand.KeepNames(1));
+        Instant start = machine.now().plus(DAY.multipliedBy(5));
+        apply(new SeatCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600))));
+        sweepAfter(3, List.of());
+        sweepAfter(6, List.of());
+        assertThat(total(Figure.NO_SHOWS)).isOne();
+    }
+
+    @Test
+    void aCommandThatIsRepeatedInOneBatchCountsOnce() {
+        apply(new NamesCommand.KeepNames(1));
+        ReservationId id = cancelled(Duration.ZERO);
+        var drop = new NamesCommand.DropNames(Instant.EPOCH, List.of(id, id), List.of(), List.of(), List.of());
+        machine.apply(List.of(log.after(DAY.multipliedBy(3)).add(drop), log.add(drop)));
+        assertThat(total(Figure.RESERVATIONS)).isOne();
+    }
+
+    @Test
+    void eachWaitCountsOnce() {
+        apply(new NamesCommand.KeepNames(1));
+        List<NamesCommand.Wait> waits = IntStream.range(0, 1_234)
+                .mapToObj(
+                        at -> new NamesCommand.Wait(new SeatId(1), machine.now().plusSeconds(at / 3), at))
+                .toList();
+        sweepAfter(3, waits);
+        sweepAfter(1, waits);
+        assertThat(total(Figure.WAITS)).isEqualTo(1_234);
+    }
+
+    @Test
+    void theRetentionKeepsTheTotalsToo() {
+        cancelled(Duration.ZERO);
+        apply(new SeatCommand.SetRetention(1));
+        log.after(DAY.multipliedBy(2));
+        apply(new SeatCommand.DropHistory());
+        assertThat(machine.pastOf(new UserId(1), 9)).isEmpty();
+        assertThat(total(Figure.CANCELLED)).isOne();
+    }
+}

@@ -1,0 +1,106 @@
+package dlsms.core.statemachine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.rules.Refusals;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Offer;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.engine.node.Answer;
+import dlsms.engine.raft.LogPosition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SeatAnswerTest {
+
+    private static final Instant NOON = Instant.parse("2026-11-02T12:00:00.123456Z");
+    private static final Slot SLOT = new Slot(NOON, NOON.plusSeconds(60));
+    private static final Reservation RESERVATION = new Reservation(
+            new ReservationId(5),
+            new UserId(1),
+            new SeatId(2),
+            SLOT,
+            Reservation.Status.CHECKED_IN,
+            NOON,
+            Optional.of(NOON.plusSeconds(1)),
+            Optional.empty(),
+            ReservationDetails.USUAL);
+    private static final WaitlistEntry ENTRY = new WaitlistEntry(
+            new WaitlistId(3),
+            new UserId(1),
+            Optional.empty(),
+            "Main",
+            Optional.empty(),
+            Optional.empty(),
+            NOON,
+            Optional.of(NOON),
+            Optional.of(new Offer(new SeatId(2), SLOT, NOON, true)),
+            "");
+
+    /** One of each kind at least: held by {@link #eachKindIsTried}. */
+    private static List<Outcome> outcomes() {
+        var outcomes = new ArrayList<Outcome>(List.of(
+                new Outcome.Done(),
+                new Outcome.Registered(
+                        new User(new UserId(1), "S1", "Alice", "$2b$", Role.STAFF, NOON, AccountStanding.NEW)),
+                new Outcome.SeatAdded(
+                        new Seat(new SeatId(2), "Main", "Silent", true, true, true, "", SeatDetails.USUAL)),
+                new Outcome.Reserved(RESERVATION),
+                new Outcome.CheckedIn(RESERVATION),
+                new Outcome.Cancelled(RESERVATION),
+                new Outcome.WaitlistJoined(ENTRY),
+                new Outcome.WaitlistLeft(ENTRY),
+                new Outcome.Notified(ENTRY, "S1", "free"),
+                new Outcome.NobodyWaits(),
+                new Outcome.Executed("probe")));
+        outcomes.add(new Outcome.RetentionSet(30));
+        outcomes.add(new Outcome.Changed(RESERVATION));
+        outcomes.add(new Outcome.Imported(3, 4));
+        outcomes.add(new Outcome.ReservedSeveral(List.of(RESERVATION, RESERVATION)));
+        outcomes.addAll(Refusals.ALL);
+        return outcomes;
+    }
+
+    @Test
+    void eachKindIsTried() {
+        assertThat(Outcome.class.getPermittedSubclasses())
+                .allSatisfy(kind ->
+                        assertThat(outcomes()).extracting(Object::getClass).contains(kind));
+    }
+
+    @Test
+    void anAnswerIsTheSameAfterItsJourney() {
+        for (Outcome outcome : outcomes()) {
+            var answer = new SeatAnswer(outcome, new LogPosition(3, 17));
+            var travelled = new Answer.Encoded(answer.encoded());
+            assertThat(SeatAnswer.of(travelled)).isEqualTo(answer);
+            assertThat(SeatAnswer.of(travelled).outcome()).isEqualTo(outcome);
+            assertThat(SeatAnswer.of(answer)).isSameAs(answer);
+        }
+    }
+
+    @Test
+    void bytesThatAreNoAnswerAreCorruption() {
+        for (byte[] bytes : List.of(new byte[0], new byte[] {1, 2, 3})) {
+            assertThatThrownBy(() -> SeatAnswer.of(new Answer.Encoded(bytes)).outcome())
+                    .isInstanceOf(CorruptDataException.class);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package dlsms.core.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dlsms.core.seat.UpgradeHold;
+import dlsms.core.seat.state.LastIds;
+import dlsms.core.seat.state.Retention;
+import dlsms.core.seat.value.Level;
+import dlsms.engine.node.NodeTooOldException;
+import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.AppliedRecord;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AppliedRecordsTest {
+
+    private static final int FIRST_RELEASES_LAST_FIELD = 10;
+
+    private static AppliedState at(Level level, UpgradeHold hold) {
+        return new AppliedState(
+                new LogPosition(3, 9),
+                4,
+                5,
+                new LastIds(1, 2, 3, 4),
+                new Retention(7, 2),
+                level,
+                hold,
+                LatestTimeReset.NEVER);
+    }
+
+    private static Optional<byte[]> stored(AppliedRecord record) {
+        return Optional.of(Frame.wrap(MetaKey.APPLIED, record.toByteArray()));
+    }
+
+    @Test
+    void aClusterOfTheFirstLevelHasTheFirstReleasesRecord() {
+        AppliedRecord record = AppliedRecords.encode(at(Level.ZERO, UpgradeHold.NONE));
+        assertThat(record.getAllFields().keySet())
+                .hasSize(FIRST_RELEASES_LAST_FIELD)
+                .allSatisfy(field -> assertThat(field.getNumber()).isLessThanOrEqualTo(FIRST_RELEASES_LAST_FIELD));
+    }
+
+    @Test
+    void theFirstReleaseRefusesTheRecordOfAHigherLevel() {
+        assertThat(formatOf(Level.ZERO)).isEqualTo((byte) 1);
+        assertThat(formatOf(Level.ONE)).isEqualTo((byte) 2);
+    }
+
+    private static byte formatOf(Level level) {
+        return AppliedRecords.framed(at(level, UpgradeHold.NONE))[0];
+    }
+
+    @Test
+    void levelAndHoldComeBack() {
+        AppliedState applied = at(Level.ONE, new UpgradeHold(8, false));
+        assertThat(AppliedRecords.decode(stored(AppliedRecords.encode(applied))))
+                .isEqualTo(applied);
+    }
+
+    @Test
+    void aLaterReleasesLevelMakesThisNodeTooOld() {
+        AppliedRecord later = AppliedRecords.encode(at(Level.ONE, UpgradeHold.NONE)).toBuilder()
+                .setLevel(Level.NEWEST.number() + 1)
+                .build();
+        assertThatThrownBy(() -> AppliedRecords.decode(stored(later)))
+                .isInstanceOf(NodeTooOldException.class)
+                .hasMessageContaining("upgrade it");
+    }
+}

@@ -1,0 +1,158 @@
+package dlsms.core.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dlsms.core.codec.ChangeCodec;
+import dlsms.core.codec.CorruptDataException;
+import dlsms.core.codec.EventCodec;
+import dlsms.core.codec.OutboxEntry;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.engine.raft.LogPosition;
+import dlsms.wire.command.Event;
+import dlsms.wire.command.EventsRecord;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What goes into the outbox comes out of it, but for what is to stay behind. */
+class EventCodecTest {
+
+    private static final LogPosition POSITION = new LogPosition(3, 7);
+    private static final Instant NOON = SeatRecordsContract.NOON;
+    private static final Actor ALICE = new Actor(new UserId(1), Role.STUDENT, "S1");
+    private static final WaitlistEntry FOR_A_SEAT = new WaitlistEntry(
+            new WaitlistId(4),
+            new UserId(1),
+            Optional.of(new SeatId(9)),
+            "Main",
+            Optional.of(NOON),
+            Optional.empty(),
+            NOON,
+            Optional.empty(),
+            Optional.empty(),
+            "");
+    private static final WaitlistEntry FOR_A_BRANCH = new WaitlistEntry(
+            new WaitlistId(5),
+            new UserId(1),
+            Optional.empty(),
+            "Main",
+            Optional.empty(),
+            Optional.empty(),
+            NOON,
+            Optional.of(NOON.plusSeconds(1)),
+            Optional.empty(),
+            "");
+
+    /** One of each kind, none of which holds anything that stays behind. */
+    private static List<SeatEvent> events() {
+        Reservation reserved = SeatRecordsContract.reservation(1);
+        var events = new ArrayList<SeatEvent>(List.of(
+                new SeatEvent.ClusterInitialized(new Cluster("c1", new byte[0])),
+                ChangeCodec.only(
+                        Cause.USER_REGISTERED,
+                        new User(new UserId(1), "S1", "Alice", "", Role.STAFF, NOON, AccountStanding.NEW)),
+                ChangeCodec.only(Cause.SEAT_ADDED, SeatRecordsContract.SEAT),
+                ChangeCodec.only(Cause.RESERVED, reserved),
+                ChangeCodec.only(Cause.CHECKED_IN, reserved.checkedInAt(NOON)),
+                ChangeCodec.only(Cause.CANCELLED, reserved.with(Reservation.Status.CANCELLED)),
+                ChangeCodec.only(Cause.NO_SHOW, reserved.with(Reservation.Status.NO_SHOW)),
+                ChangeCodec.only(Cause.COMPLETED, reserved.checkedInAt(NOON).with(Reservation.Status.COMPLETED)),
+                ChangeCodec.only(Cause.WAITLIST_JOINED, FOR_A_SEAT),
+                ChangeCodec.only(Cause.WAITLIST_LEFT, FOR_A_BRANCH),
+                SeatEvent.WaiterNotified.of(FOR_A_BRANCH.waiting(), FOR_A_BRANCH, new SeatId(2), "free"),
+                new SeatEvent.RetentionSet(7, 30),
+                new SeatEvent.HistoryDropped(List.of(), 12),
+                new NamesEvent.NamesKept(0, 30),
+                new NamesEvent.NamesDropped(NOON, List.of(reserved.id()), List.of(FOR_A_SEAT.id()), List.of()),
+                new SeatEvent.LevelRaised(Level.ZERO, Level.ONE),
+                new SeatEvent.TimeSetBack(
+                        Instant.parse("2026-02-03T11:00:00Z"), Instant.parse("2026-02-03T10:00:00.000001Z")),
+                new SeatEvent.OperationExecuted("probe", "n1")));
+        // Later causes share one form.
+        Stream.of(Cause.values())
+                .filter(cause -> causes(events).noneMatch(cause::equals))
+                .map(cause -> SeatEvent.Changed.updated(cause, reserved, reserved.checkedInAt(NOON)))
+                .toList()
+                .forEach(events::add);
+        return events;
+    }
+
+    private static Stream<Cause> causes(List<SeatEvent> events) {
+        return events.stream().flatMap(event -> event.changed().stream()).map(SeatEvent.Changed::cause);
+    }
+
+    private static OutboxEntry thereAndBack(SeatEvent event) throws Exception {
+        byte[] encoded =
+                EventCodec.encode(POSITION, 1_234_567, ALICE, List.of(event)).toByteArray();
+        return EventCodec.decode(EventsRecord.parseFrom(encoded));
+    }
+
+    @Test
+    void everyKindOfEventComesBackAsItWas() throws Exception {
+        for (SeatEvent event : events()) {
+            assertThat(thereAndBack(event))
+                    .isEqualTo(
+                            new OutboxEntry(POSITION, Instant.EPOCH.plusNanos(1_234_567_000), ALICE, List.of(event)));
+        }
+        assertThat(events().stream().map(Object::getClass).distinct().toList())
+                .containsExactlyInAnyOrderElementsOf(Stream.of(SeatEvent.class.getPermittedSubclasses())
+                        .flatMap(type -> type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.of(type))
+                        // The outbox has none of these.
+                        .filter(type -> type != SeatEvent.MessagesChanged.class && type != NamesEvent.TotalsAdded.class)
+                        .toList());
+        assertThat(causes(events())).containsExactlyInAnyOrder(Cause.values());
+    }
+
+    @Test
+    void theEventsOfAnEntryKeepTheirOrder() throws Exception {
+        byte[] encoded = EventCodec.encode(POSITION, 0, Actor.SYSTEM, events()).toByteArray();
+        assertThat(EventCodec.decode(EventsRecord.parseFrom(encoded)).events()).isEqualTo(events());
+    }
+
+    @Test
+    void secretsAndWhatWasDroppedStayBehind() throws Exception {
+        assertThat(thereAndBack(new SeatEvent.ClusterInitialized(SeatRecordsContract.CLUSTER))
+                        .events())
+                .containsExactly(new SeatEvent.ClusterInitialized(new Cluster("c1", new byte[0])));
+        var user = new User(new UserId(2), "S2", "Bob", "$2b$12$hash", Role.STUDENT, NOON, AccountStanding.NEW);
+        List<SeatEvent> events = List.of(ChangeCodec.only(Cause.USER_REGISTERED, user), dropped());
+        byte[] encoded = EventCodec.encode(POSITION, 0, ALICE, events).toByteArray();
+        assertThat(new String(encoded, StandardCharsets.ISO_8859_1)).doesNotContain("$2b");
+        assertThat(EventCodec.decode(EventsRecord.parseFrom(encoded)).events())
+                .containsExactly(
+                        ChangeCodec.only(
+                                Cause.USER_REGISTERED,
+                                new User(new UserId(2), "S2", "Bob", "", Role.STUDENT, NOON, AccountStanding.NEW)),
+                        new SeatEvent.HistoryDropped(List.of(), 3));
+    }
+
+    private static SeatEvent dropped() {
+        return new SeatEvent.HistoryDropped(List.of(SeatRecordsContract.reservation(2)), 3);
+    }
+
+    @Test
+    void anEventThatNobodyKnowsIsRefused() {
+        var record = EventsRecord.newBuilder().addEvents(Event.getDefaultInstance());
+        assertThatThrownBy(() -> EventCodec.decode(record.build()))
+                .isInstanceOf(CorruptDataException.class)
+                .hasMessageContaining("no known kind");
+    }
+}

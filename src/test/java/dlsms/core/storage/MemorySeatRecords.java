@@ -1,0 +1,188 @@
+package dlsms.core.storage;
+
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.LoanRecord;
+import dlsms.core.seat.NamesEvent;
+import dlsms.core.seat.PlaceRecord;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.state.MessageQueue;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.engine.raft.LogPosition;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** State that lives for as long as the object: each write is kept whole. One thread. */
+public final class MemorySeatRecords implements SeatRecords, StoredHistory {
+
+    private final List<Cluster> cluster = new ArrayList<>();
+    private final SortedMap<UserId, User> users = new TreeMap<>();
+    private final SortedMap<SeatId, Seat> seats = new TreeMap<>();
+    private final SortedMap<ReservationId, Reservation> live = new TreeMap<>();
+    private final TreeMap<ReservationId, Reservation> past = new TreeMap<>();
+    private final SortedMap<WaitlistId, WaitlistEntry> waitlist = new TreeMap<>();
+    private final List<PlaceRecord> places = new ArrayList<>();
+    private final SortedMap<Integer, SortedMap<Integer, LoanRecord>> lending = new TreeMap<>();
+    private final SortedMap<Long, RememberedRequest> requests = new TreeMap<>();
+    private final MessageQueue messages = new MessageQueue();
+    private final DayTotals.Sums totals = new DayTotals.Sums();
+    private AppliedState applied = AppliedState.NONE;
+
+    /** The last entry applied. */
+    public LogPosition applied() {
+        return applied.position();
+    }
+
+    @Override
+    public AppliedState load(SeatState state) {
+        cluster.forEach(state::restore);
+        users.values().forEach(state::restore);
+        seats.values().forEach(state::restore);
+        live.values().forEach(state::restore);
+        waitlist.values().forEach(state::restore);
+        places.forEach(state::restore);
+        lending.values().forEach(ofKind -> ofKind.values().forEach(state::restore));
+        messages.all().forEach(state.messages()::restore);
+        messages.announcements().forEach(state.messages()::restore);
+        messages.progress().ifPresent(state.messages()::restore);
+        state.messages().restore(messages.webhooks());
+        state.restore(applied.lastIds());
+        state.restore(applied.retention());
+        state.restore(applied.level());
+        state.restore(applied.upgradeHold());
+        return applied;
+    }
+
+    @Override
+    public void loadRequests(EachRequest each) {
+        requests.forEach((index, request) -> each.remembered(request.idHash(), index, request.stampMicros()));
+    }
+
+    @Override
+    public Optional<RememberedRequest> request(long index) {
+        return Optional.ofNullable(requests.get(index));
+    }
+
+    @Override
+    public void write(StateChange change) {
+        change.events().forEach(entry -> entry.events().forEach(this::put));
+        change.messages().forEach(messages::apply);
+        change.totals().forEach(totals::add);
+        change.forgotten().forEach(this::end);
+        change.requests().forEach(each -> requests.put(each.position().index(), each));
+        requests.headMap(change.requestsKeptFrom()).clear();
+        applied = change.applied();
+    }
+
+    private void put(SeatEvent event) {
+        event.changed().ifPresent(this::put);
+        if (event instanceof SeatEvent.ClusterInitialized(Cluster initialized)) {
+            cluster.add(initialized);
+        } else if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
+            dropped.forEach(this::drop);
+        } else if (event instanceof NamesEvent.NamesDropped dropped) {
+            dropped.records().forEach(this::drop);
+            dropped.waitlist().forEach(waitlist::remove);
+        }
+    }
+
+    private void put(SeatEvent.Changed changed) {
+        switch (changed.record()) {
+            case User gone when changed.after().isEmpty() -> users.remove(gone.id());
+            case User user -> users.put(user.id(), user);
+            case Seat seat -> seats.put(seat.id(), seat);
+            case Reservation reservation when reservation.status().blocks() -> live.put(reservation.id(), reservation);
+            case Reservation over -> end(over);
+            case WaitlistEntry entry when changed.after().isEmpty() -> waitlist.remove(entry.id());
+            case WaitlistEntry entry -> waitlist.put(entry.id(), entry);
+            case LoanRecord record ->
+                lending.computeIfAbsent(RecordKind.ALL.indexOf(RecordKind.of(record)), kind -> new TreeMap<>())
+                        .compute(
+                                record.number(),
+                                (number, before) -> changed.after().isPresent() ? record : null);
+            case PlaceRecord gone when changed.after().isEmpty() -> places.removeIf(each -> sameKey(each, gone));
+            case PlaceRecord set -> {
+                places.removeIf(each -> sameKey(each, set));
+                places.add(set);
+            }
+        }
+    }
+
+    private static boolean sameKey(PlaceRecord one, PlaceRecord other) {
+        return one.getClass() == other.getClass() && one.number() == other.number();
+    }
+
+    private void drop(Reservation reservation) {
+        live.remove(reservation.id());
+        past.remove(reservation.id());
+    }
+
+    private void end(Reservation reservation) {
+        live.remove(reservation.id());
+        past.put(reservation.id(), reservation);
+    }
+
+    @Override
+    public Optional<Reservation> past(ReservationId id) {
+        return Optional.ofNullable(past.get(id));
+    }
+
+    @Override
+    public List<Reservation> pastUpTo(ReservationId last, int max) {
+        return past.headMap(last, true).descendingMap().values().stream()
+                .limit(max)
+                .toList();
+    }
+
+    @Override
+    public List<Reservation> pastOf(UserId user, int max) {
+        return new ArrayList<>(past.values())
+                .reversed().stream()
+                        .filter(reservation -> reservation.user().equals(user))
+                        .limit(max)
+                        .toList();
+    }
+
+    @Override
+    public StoredHistory history() {
+        return this;
+    }
+
+    @Override
+    public List<Reservation> pastBetween(ReservationId first, ReservationId last) {
+        return List.copyOf(past.subMap(first, true, last, true).values());
+    }
+
+    @Override
+    public List<DayTotals> totals(String branch, LocalDate first, LocalDate last) {
+        return totals.all().stream()
+                .filter(each -> each.area().branch().equals(branch))
+                .filter(each -> !each.day().isBefore(first) && !each.day().isAfter(last))
+                .sorted(Comparator.comparing(DayTotals::day))
+                .toList();
+    }
+
+    /** There is no outbox here. */
+    @Override
+    public boolean hasEventsBefore(Instant moment) {
+        return false;
+    }
+
+    /** There are no files here. */
+    @Override
+    public void purge() {}
+}

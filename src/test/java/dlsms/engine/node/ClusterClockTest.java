@@ -1,0 +1,159 @@
+package dlsms.engine.node;
+
+import static dlsms.engine.node.Rig.N1;
+import static dlsms.engine.node.Rig.N2;
+import static dlsms.engine.node.Rig.N3;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.Message;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A leader stamps with what a majority's clocks say, or takes nothing that needs a stamp. */
+class ClusterClockTest {
+
+    private static final Duration LONG = Duration.ofMinutes(10);
+    private static final Duration HOUR = Duration.ofHours(1);
+
+    private final Rig rig = new Rig(N1, N2, N3);
+
+    @Test
+    void aLeaderWhoseClockIsWrongStampsAsTheOthersClocksSay() {
+        othersAreAhead(HOUR, HOUR);
+        rig.elected();
+        assertThat(stampAhead()).isEqualTo(HOUR);
+        assertThat(rig.node.view().clock().offMicros()).isEqualTo(-HOUR.toNanos() / 1_000);
+        assertThat(rig.node.clockTold()).isEqualTo(new Peers.ClockTold(rig.clock.wallMicros(), true));
+    }
+
+    @Test
+    void oneOtherWrongClockChangesNothing() {
+        othersAreAhead(HOUR, Duration.ZERO);
+        rig.elected();
+        assertThat(stampAhead()).isZero();
+    }
+
+    @Test
+    void membersOfTheFirstReleaseTellNothingAndTheLeadersClockCounts() {
+        rig.elected();
+        assertThat(stampAhead()).isZero();
+        assertThat(rig.node.view().clock().agreed()).isEqualTo("yes");
+    }
+
+    @Test
+    void aNodeAloneGoesByItsOwnClock() {
+        var alone = new Rig(N1);
+        alone.ticks(3);
+        var done = alone.propose("a", LONG);
+        alone.ticks(3);
+        assertThat(done.join()).isInstanceOf(AppliedProposal.class);
+    }
+
+    @Test
+    void whereNoMajorityAgreesNothingIsTakenUntilItDoes() {
+        othersAreAhead(HOUR, HOUR.negated());
+        rig.elected();
+        assertThat(rig.propose("a", LONG).join()).isEqualTo(new ProposalOutcome.Busy("clocksApartMax", 1_000));
+        assertThat(rig.node.pressure().refused()).containsEntry("clocksApartMax", 1L);
+        assertThat(rig.node.view().clock().agreed()).isEqualTo("apart");
+
+        othersAreAhead(Duration.ofSeconds(2), HOUR.negated());
+        leadFor(10);
+        assertThat(stampAhead()).isBetween(Duration.ofMillis(-1), Duration.ofSeconds(2));
+    }
+
+    /** It is the way to get rid of a node whose clock nobody can set. */
+    @Test
+    void membersCanBeChangedWithoutAgreement() {
+        othersAreAhead(HOUR, HOUR.negated());
+        rig.elected();
+        rig.appendedAtN2(1);
+        rig.node.removeMember("n3", Deadline.in(LONG, rig.clock));
+        rig.node.advance();
+        assertThat(rig.node.status().membership().membership().voters()).containsExactly(N1, N2);
+    }
+
+    @Test
+    void aNewLeaderThatHasHeardNoClocksLetsItsCallersWaitAndThoseOfOthersComeAgain() {
+        rig.clocksUnheard = true;
+        rig.elected();
+        var own = rig.propose("a", LONG);
+        rig.ticks(3);
+        assertThat(own).isNotDone();
+        assertThat(rig.proposeHere("b", LONG).join()).isInstanceOf(ProposalOutcome.Refused.class);
+
+        rig.clocksUnheard = false;
+        rig.ticks(5);
+        rig.appendedAtN2(rig.node.status().last().index());
+        rig.tick();
+        assertThat(own.join()).isInstanceOf(AppliedProposal.class);
+    }
+
+    @Test
+    void aLeaderWithoutAgreementHandsOverToWhoHasOne() {
+        othersAreAhead(HOUR, HOUR.negated());
+        rig.elected();
+        leadFor(60);
+        assertThat(transfers()).as("nobody could do better").isZero();
+
+        rig.othersAgree = true;
+        leadFor(80);
+        assertThat(transfers()).isPositive();
+    }
+
+    /** What moves a little is followed slowly, and stamps never go back. */
+    @Test
+    void aStampNeverJumpsWhereTheAgreementMovesALittle() {
+        othersAreAhead(Duration.ofSeconds(20), Duration.ofSeconds(20));
+        rig.elected();
+        long last = stamp();
+        othersAreAhead(Duration.ofSeconds(-5), Duration.ofSeconds(-5));
+        for (int i = 0; i < 50; i++) {
+            rig.ticks(4);
+            long next = stamp();
+            assertThat(next - last).isBetween(94_000L, 106_000L);
+            last = next;
+        }
+    }
+
+    /** So many ticks, while n2 answers. */
+    private void leadFor(int ticks) {
+        for (int i = 0; i < ticks; i++) {
+            rig.appendedAtN2(rig.node.status().last().index());
+            rig.tick();
+        }
+    }
+
+    private void othersAreAhead(Duration n2, Duration n3) {
+        rig.clocksAhead.put(N2, n2);
+        rig.clocksAhead.put(N3, n3);
+    }
+
+    private long transfers() {
+        return rig.sent.stream()
+                .filter(each -> each.message() instanceof Message.TimeoutNow)
+                .count();
+    }
+
+    private Duration stampAhead() {
+        return Duration.ofNanos((stamp() - rig.clock.wallMicros()) * 1_000);
+    }
+
+    /** Of a command that is proposed now. */
+    private long stamp() {
+        rig.sent.clear();
+        rig.appendedAtN2(rig.node.status().last().index());
+        rig.propose("x", LONG);
+        rig.node.advance();
+        rig.node.advance();
+        List<LogEntry> entries = rig.sent.stream()
+                .map(each -> each.message())
+                .filter(Message.Append.class::isInstance)
+                .flatMap(message -> ((Message.Append) message).entries().stream())
+                .filter(entry -> entry.kind() == LogEntry.Kind.COMMAND)
+                .toList();
+        return entries.getLast().stampMicros();
+    }
+}

@@ -1,0 +1,104 @@
+package dlsms.engine.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Nobody waits for a decision that can't come, and what is known about it stays apart from what isn't. */
+class MajorityTest {
+
+    private static final int ELECTION_TICKS = 10;
+    private static final int PATIENCE_TICKS = MajorityWatch.PATIENCE * ELECTION_TICKS;
+    private static final Duration LONG = Duration.ofHours(1);
+
+    private final Rig rig = new Rig(Rig.N1, Rig.N2, Rig.N3);
+
+    @Test
+    void itIsLostWhenTooFewAnswerForLongAndBackWithTheFirstConnection() {
+        rig.away.addAll(List.of(Rig.N2, Rig.N3));
+
+        rig.ticks(PATIENCE_TICKS - 1);
+        assertThat(rig.node.majority().lost()).isFalse();
+        rig.tick();
+
+        assertThat(rig.node.majority()).isEqualTo(new Majority(1, 2, 3, List.of("n2", "n3"), true));
+        assertThat(rig.node.majority().sentence()).isEqualTo("1 of 3 nodes answers, 2 are needed");
+        rig.away.remove(Rig.N3);
+        rig.tick();
+        assertThat(rig.node.majority()).isEqualTo(new Majority(2, 2, 3, List.of("n2"), false));
+    }
+
+    @Test
+    void anElectionIsNoLossHoweverLongItTakes() {
+        var waits = rig.propose("a", LONG);
+        rig.away.add(Rig.N3);
+
+        rig.ticks(10 * PATIENCE_TICKS);
+
+        assertThat(rig.node.leader()).isEmpty();
+        assertThat(rig.node.majority().lost()).isFalse();
+        assertThat(waits).isNotDone();
+    }
+
+    @Test
+    void connectionsThatBreakForAMomentFailNobody() {
+        var waits = rig.propose("a", LONG);
+        for (int i = 0; i < 5; i++) {
+            rig.away.addAll(List.of(Rig.N2, Rig.N3));
+            rig.ticks(PATIENCE_TICKS - 1);
+            rig.away.clear();
+            rig.tick();
+        }
+        assertThat(waits).isNotDone();
+    }
+
+    @Test
+    void whatWaitsForALeaderIsRefusedAndWhatComesLaterAtTheNextTick() {
+        rig.away.addAll(List.of(Rig.N2, Rig.N3));
+        var waits = rig.propose("a", LONG);
+        var read = rig.node.read(new ReadLevel.Linearizable(), () -> 1, Deadline.in(LONG, rig.clock));
+        rig.ticks(PATIENCE_TICKS);
+
+        assertThat(waits.join()).isEqualTo(new ProposalOutcome.Refused("1 of 3 nodes answers, 2 are needed"));
+        assertThat(read.join()).isEqualTo(new ReadResult.NotConfirmed<>("1 of 3 nodes answers, 2 are needed"));
+
+        var later = rig.propose("b", LONG);
+        var stale = rig.node.read(new ReadLevel.AtLeast(0), () -> 2, Deadline.in(LONG, rig.clock));
+        var laterRead = rig.node.read(new ReadLevel.Linearizable(), () -> 3, Deadline.in(LONG, rig.clock));
+        var ahead = rig.node.read(new ReadLevel.AtLeast(99), () -> 4, Deadline.in(LONG, rig.clock));
+        rig.tick();
+
+        assertThat(later.join()).isInstanceOf(ProposalOutcome.Refused.class);
+        assertThat(laterRead.join()).isInstanceOf(ReadResult.NotConfirmed.class);
+        assertThat(ahead.join()).isInstanceOf(ReadResult.NotConfirmed.class);
+        assertThat(stale.join()).as("what needs nobody else").isEqualTo(new ReadResult.Value<>(2, 0));
+    }
+
+    @Test
+    void whatALeaderHasAppendedHasNoCertainEnd() {
+        rig.elected();
+        var appended = rig.propose("a", LONG);
+        rig.tick();
+        rig.away.addAll(List.of(Rig.N2, Rig.N3));
+
+        // A new leader waits a little longer for those that may be coming back.
+        for (int i = 0; i < 10 * ELECTION_TICKS && rig.node.leads(); i++) {
+            rig.tick();
+        }
+        assertThat(rig.node.leads()).isFalse();
+        assertThat(appended).isNotDone();
+        rig.ticks(PATIENCE_TICKS);
+
+        assertThat(appended.join()).isEqualTo(new ProposalOutcome.Unknown("1 of 3 nodes answers, 2 are needed"));
+    }
+
+    @Test
+    void aNodeAloneAlwaysHasItsMajority() {
+        var alone = new Rig(Rig.N1);
+        alone.ticks(2 * PATIENCE_TICKS);
+        assertThat(alone.node.majority()).isEqualTo(new Majority(1, 1, 1, List.of(), false));
+        assertThat(alone.node.majority().sentence()).isEqualTo("1 of 1 node answers, 1 is needed");
+    }
+}

@@ -1,0 +1,88 @@
+package dlsms.engine.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Which clocks count, by example. Seconds ahead of the right time. */
+class ClockAgreementTest {
+
+    private static final long SECOND = 1_000_000;
+    private static final long HOUR = 3_600;
+    private static final long APART_MAX = 60 * SECOND;
+
+    @Test
+    void aClockThatIsAnHourAheadMovesNothing() {
+        assertThat(agreed(3, HOUR, 0, 0)).contains(0L);
+        assertThat(agreed(3, 0, HOUR, 0)).contains(0L);
+        assertThat(agreed(5, -HOUR, 1, 2, 3, HOUR)).contains(2L);
+    }
+
+    @Test
+    void aMajorityOfAllVotersIsNeededNotOfThoseWhoWereHeard() {
+        assertThat(agreed(5, 0, 0)).isEmpty();
+        assertThat(agreed(5, 0, 0, 0)).contains(0L);
+        assertThat(agreed(5, 0, 0, HOUR)).isEmpty();
+        assertThat(agreed(2, 0, HOUR)).isEmpty();
+    }
+
+    @Test
+    void aNodeAloneGoesByItsOwnClock() {
+        assertThat(agreed(1, HOUR)).contains(HOUR);
+    }
+
+    /** As in the released version, as long as no majority says otherwise. */
+    @Test
+    void whoTellsNothingAgreesWithTheMostAndElseWithTheNodeItself() {
+        assertThat(agreedBesideSilent(2, 3, HOUR)).contains(HOUR);
+        assertThat(agreedBesideSilent(1, 3, HOUR, 0)).contains(HOUR);
+        assertThat(agreedBesideSilent(1, 3, 0, HOUR)).contains(0L);
+        assertThat(agreedBesideSilent(2, 5, HOUR, 0, 0)).contains(0L);
+    }
+
+    @Test
+    void nearClocksAgreeAndTheMedianCounts() {
+        assertThat(agreed(3, 50, 0, 1)).contains(1L);
+        assertThat(agreed(3, -50, 0, 50)).as("the same whoever is asked").contains(0L);
+        assertThat(agreed(3, 0, -50, 50)).contains(0L);
+        assertThat(agreed(3, 0, 100, 200)).as("a hundred seconds apart").isEmpty();
+    }
+
+    @Test
+    void whatIsNotExactMayAgreeWithMore() {
+        var own = new Reading(0, 0, 0);
+        var vague = new Reading(0, 90 * SECOND, 40 * SECOND);
+        var exact = new Reading(0, 90 * SECOND, 0);
+        assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(vague), 0, 2), APART_MAX))
+                .isPresent();
+        assertThat(ClockAgreement.of(new ClockAgreement.Clocks(Optional.of(own), List.of(exact), 0, 2), APART_MAX))
+                .isEmpty();
+    }
+
+    @Test
+    void whetherEnoughWereHeardIsAnotherQuestionThanWhetherTheyAgree() {
+        assertThat(clocks(0, 3, HOUR).isMajority()).isFalse();
+        assertThat(clocks(0, 3, HOUR, 0).isMajority()).isTrue();
+        assertThat(clocks(1, 3, HOUR).isMajority()).isTrue();
+    }
+
+    /** @param seconds the first is the node's own clock */
+    private static Optional<Long> agreed(int voters, long... seconds) {
+        return agreedBesideSilent(0, voters, seconds);
+    }
+
+    private static Optional<Long> agreedBesideSilent(int silent, int voters, long... seconds) {
+        return ClockAgreement.of(clocks(silent, voters, seconds), APART_MAX).map(found -> found.aheadMicros() / SECOND);
+    }
+
+    private static ClockAgreement.Clocks clocks(int silent, int voters, long... seconds) {
+        List<Reading> readings = LongStream.of(seconds)
+                .mapToObj(each -> new Reading(0, each * SECOND, 1_000))
+                .toList();
+        return new ClockAgreement.Clocks(
+                Optional.of(readings.getFirst()), readings.subList(1, readings.size()), silent, voters);
+    }
+}

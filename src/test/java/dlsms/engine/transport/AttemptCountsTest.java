@@ -1,0 +1,68 @@
+package dlsms.engine.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.engine.raft.NodeId;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+/** Attempts to sign in are counted for the whole cluster. */
+class AttemptCountsTest {
+
+    private static final Duration PAUSE = Duration.ofMinutes(30);
+
+    private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - PAUSE.toNanos()); // it overflows
+    private final AttemptCounts counts = new AttemptCounts(nanos::get);
+
+    private Duration count(String account, int max) {
+        return Duration.ofMillis(counts.count(new AttemptCounts.Attempt(account, max, PAUSE).request())
+                .getWaitMillis());
+    }
+
+    private void pass(Duration time) {
+        nanos.addAndGet(time.toNanos());
+    }
+
+    @Test
+    void afterTheLastAllowedAttemptThereIsAWholePause() {
+        assertThat(count("s77", 2)).isZero();
+        pass(PAUSE.minusSeconds(1));
+        assertThat(count("s77", 2)).isZero();
+        pass(PAUSE.minusSeconds(1));
+        assertThat(count("s77", 2)).isBetween(Duration.ofSeconds(1), Duration.ofSeconds(2));
+        assertThat(count("s78", 2)).isZero();
+        pass(Duration.ofSeconds(1));
+        assertThat(count("s77", 2)).isZero();
+        assertThat(count("s77", 2)).isZero();
+        assertThat(count("s77", 2)).isPositive();
+    }
+
+    @Test
+    void theRightPasswordBeginsTheCountAnew() {
+        assertThat(count("s77", 1)).isZero();
+        assertThat(count("s77", 1)).isPositive();
+        assertThat(count("s77", 0)).isZero();
+        assertThat(count("s77", 1)).isZero();
+    }
+
+    @Test
+    void theLeaderCountsForAllAndEachForItselfWhileThereIsNone() {
+        try (var cluster = LoopbackCluster.of(3).start()) {
+            Member leader = cluster.leader();
+            Optional<NodeId> name = Optional.of(leader.id);
+            var attempt = new AttemptCounts.Attempt("s77", 2, PAUSE);
+            for (int i = 0; i < 4; i++) {
+                Member asked = cluster.members.get(i % 3);
+                Duration wait = asked.links
+                        .countAttempt(asked == leader ? Optional.empty() : name, attempt)
+                        .join();
+                assertThat(wait.isPositive()).isEqualTo(i >= 2);
+            }
+            Member other = cluster.follower();
+            cluster.kill(leader);
+            assertThat(other.links.countAttempt(name, attempt).join()).isZero();
+        }
+    }
+}

@@ -1,0 +1,107 @@
+package dlsms.engine.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.engine.raft.NodeId;
+import dlsms.net.tls.Authority;
+import dlsms.net.tls.SecurePorts;
+import dlsms.net.tls.TlsFolder;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes that know each other by their certificates. */
+class SecurePeersTest {
+
+    private static final String HOST = "127.0.0.1";
+
+    @TempDir
+    private Path folder;
+
+    private final List<SecurePorts> opened = new ArrayList<>();
+    private final LoopbackCluster cluster = LoopbackCluster.of(3);
+
+    @AfterEach
+    void close() {
+        cluster.close();
+        opened.forEach(SecurePorts::close);
+    }
+
+    @Test
+    void nodesAgreeOverTls() {
+        cluster.members.forEach(member -> member.tls = Optional.of(tls("ca", member.id, HOST, false)));
+        cluster.start().leader().propose("in secret").join();
+        cluster.awaitSame(1);
+        assertThat(opened).allMatch(each -> each.refused() == 0);
+    }
+
+    /** As a machine that has moved: its certificate names the node, though no longer the address. */
+    @Test
+    void aNodeIsKnownWhereverItIs() {
+        cluster.members.forEach(member -> member.tls = Optional.of(tls("ca", member.id, "10.9.9.9", false)));
+        cluster.start().leader().propose("moved").join();
+        cluster.awaitSame(1);
+    }
+
+    @Test
+    void nobodyElseSpeaksAsANode() {
+        Member outside = cluster.members.getLast();
+        cluster.members.forEach(member ->
+                member.tls = Optional.of(tls(member == outside ? "another ca" : "ca", member.id, HOST, false)));
+        leadWithout(outside);
+        await().atMost(Member.PATIENCE).until(() -> opened.getFirst().refused() > 0);
+        outside.tls = Optional.empty(); // and who speaks plain text
+        leadWithout(outside);
+    }
+
+    private void leadWithout(Member outside) {
+        cluster.start();
+        await().atMost(Member.PATIENCE)
+                .until(() -> cluster.members.stream()
+                        .filter(member -> member != outside)
+                        .allMatch(member -> member.node.leader().isPresent()));
+        assertThat(outside.node.leader()).isEmpty();
+        cluster.members.forEach(cluster::kill);
+    }
+
+    /** First all learn to speak TLS too, then none takes anything else: at no time is there more than one away. */
+    @Test
+    void aClusterMovesToTlsNodeByNode() {
+        cluster.start().leader().propose("plain").join();
+        int commands = 1;
+        for (boolean allowsPlain : new boolean[] {true, false}) {
+            for (Member member : cluster.members) {
+                cluster.awaitSame(commands);
+                cluster.kill(member);
+                member.tls = Optional.of(tls("ca", member.id, HOST, allowsPlain));
+                cluster.start(member);
+                cluster.leader()
+                        .propose("without plain: " + !allowsPlain + " " + member.id)
+                        .join();
+                commands += 1;
+            }
+        }
+        cluster.awaitSame(commands);
+    }
+
+    private SecurePorts tls(String authority, NodeId node, String host, boolean allowsPlain) {
+        try {
+            Path keys = Authority.in(folder.resolve(authority), Instant.now())
+                    .issue(node.value(), List.of(host), Instant.now());
+            var ports = new SecurePorts(new TlsFolder(keys), allowsPlain, () -> Set.of(HOST));
+            opened.add(ports);
+            return ports;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

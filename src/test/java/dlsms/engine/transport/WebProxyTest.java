@@ -1,0 +1,54 @@
+package dlsms.engine.transport;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.process.FreePorts;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Universities set a proxy for the web on all their machines. Nodes speak to each other without it. */
+class WebProxyTest {
+
+    private final ProxySelector usual = ProxySelector.getDefault();
+
+    /** Whoever asks it is sent where nobody listens. */
+    private static final class EverythingByProxy extends ProxySelector {
+
+        private final InetSocketAddress nobody = FreePorts.address();
+
+        @Override
+        public List<Proxy> select(URI uri) {
+            return List.of(new Proxy(Proxy.Type.HTTP, nobody));
+        }
+
+        @Override
+        public void connectFailed(URI uri, SocketAddress address, IOException failure) {}
+    }
+
+    @BeforeEach
+    void set() {
+        ProxySelector.setDefault(new EverythingByProxy());
+    }
+
+    @AfterEach
+    void restore() {
+        ProxySelector.setDefault(usual);
+    }
+
+    @Test
+    void nodesFindEachOther() {
+        try (var cluster = LoopbackCluster.of(3).start()) {
+            cluster.leader().propose("heard by all").join();
+            cluster.awaitSame(1);
+            assertThat(cluster.anyRunning().machine.commands()).hasSize(1);
+        }
+    }
+}

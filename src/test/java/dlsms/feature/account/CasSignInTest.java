@@ -1,0 +1,245 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.http.LogWatch;
+import dlsms.http.RawHttp;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.CasServer;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.UniversityAccounts;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.integration.auth.UniversityClient;
+import dlsms.net.gate.TrustedProxies;
+import dlsms.pages.StaffPagesTest;
+import dlsms.process.FreePorts;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** People come from the university's CAS server. */
+class CasSignInTest {
+
+    private static final String ADA = """
+            <cas:user>s2026001</cas:user>
+            <cas:attributes><cas:displayName>Ada Grünwald 王</cas:displayName>
+              <cas:affiliation>student</cas:affiliation><cas:affiliation>library</cas:affiliation></cas:attributes>""";
+
+    private final LogWatch log = new LogWatch();
+    private StrictCas campus;
+    private WebNode node;
+    private String site;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        campus = new StrictCas();
+        campus.knows(ADA);
+        int port = FreePorts.address().getPort();
+        site = "http://127.0.0.1:" + port;
+        var claims =
+                UniversityClaims.parse(CasServer.USUAL_ATTRIBUTES, "--cas-attributes", "staff=affiliation:library");
+        var server = new CasServer(campus.address(), URI.create(site), claims, Optional.empty());
+        node = WebNode.of(
+                folder,
+                port,
+                new Access.SignIn(
+                        Optional.of(otherService()),
+                        Optional.empty(),
+                        Optional.of(server),
+                        Optional.of(webServer()),
+                        PasswordUse.STAFF));
+    }
+
+    /** Another way to sign in, which these tests don't use. */
+    private UniversityAccounts otherService() {
+        return new UniversityAccounts(new UniversityClient(
+                campus.address(),
+                "dlsms",
+                Optional.empty(),
+                UniversityClient.scopes(UniversityClient.USUAL_SCOPES),
+                UniversityClaims.parse(UniversityClaims.USUAL),
+                Optional.empty()));
+    }
+
+    private static SignInProxy webServer() {
+        return new SignInProxy(
+                TrustedProxies.parse(TrustedProxies.NONE),
+                List.of(),
+                UniversityClaims.parse(SignInProxy.USUAL_ATTRIBUTES),
+                Optional.empty());
+    }
+
+    @AfterEach
+    void stop() {
+        log.close();
+        node.close();
+        campus.close();
+    }
+
+    private static String location(HttpResponse<?> answer) {
+        return answer.headers().firstValue("Location").orElseThrow();
+    }
+
+    /** Begins a visit. @return the cookie that the browser keeps, and the address to which it returns */
+    private String[] begin(String page) {
+        var answer = node.send(node.request("/sign-in/cas?to=" + page));
+        String cookie = answer.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+        String query = URI.create(location(answer)).getRawQuery();
+        String service = URLDecoder.decode(query.replaceAll("^service=|&.*", ""), StandardCharsets.UTF_8);
+        return new String[] {cookie, service};
+    }
+
+    private HttpResponse<String> comeBack(String cookie, String service, String ticket) {
+        String address = service + "&ticket=" + URLEncoder.encode(ticket, StandardCharsets.UTF_8);
+        return node.send(node.request(address.substring(site.length())).header("Cookie", cookie));
+    }
+
+    /** Follows the browser to the CAS server, which issues a ticket for the session. @return the page after that */
+    private String shown(HttpResponse<String> answer) {
+        URI server = URI.create(location(answer));
+        assertThat(server.toString()).startsWith(campus.address() + "/login?gateway=true&service=");
+        URI back = URI.create(location(node.send(HttpRequest.newBuilder(server))));
+        assertThat(back.getRawQuery()).contains("ticket=");
+        return location(node.send(HttpRequest.newBuilder(back)));
+    }
+
+    private void assertRefused(HttpResponse<String> answer, String why) {
+        assertThat(location(answer)).contains("refused=ID_TOKEN_INVALID");
+        assertThat(answer.headers().allValues("Set-Cookie")).noneMatch(each -> each.startsWith("dlsms_session="));
+        log.await("event=login-refused why=", why);
+    }
+
+    private JsonObject account(String studentId) {
+        return WebNode.json(node.send(node.byStaff("/v1/users/student:" + studentId)));
+    }
+
+    @Test
+    void aTicketBecomesASession() {
+        String[] visit = begin("/staff");
+        var answer = comeBack(visit[0], visit[1], campus.ticket(visit[1], false));
+        assertThat(shown(answer)).isEqualTo("/staff?signed-in");
+        assertThat(answer.headers().allValues("Set-Cookie")).anyMatch(each -> each.startsWith("dlsms_session="));
+        assertThat(account("s2026001").get("name").getAsString()).isEqualTo("Ada Grünwald 王");
+        assertThat(account("s2026001").get("role").getAsString()).isEqualTo("STAFF");
+    }
+
+    @Test
+    void aTicketIsGoodOnce() {
+        String[] visit = begin("/");
+        String ticket = campus.ticket(visit[1], false);
+        assertThat(shown(comeBack(visit[0], visit[1], ticket))).isEqualTo("/?signed-in");
+        assertRefused(comeBack(visit[0], visit[1], ticket), "INVALID_TICKET");
+    }
+
+    /** Whoever runs another site of the university knows the tickets with which people come there. */
+    @Test
+    void aTicketForAnotherServiceIsRefused() {
+        String[] visit = begin("/");
+        assertRefused(
+                comeBack(visit[0], visit[1], campus.ticket("https://blog.example.org/", false)), "INVALID_SERVICE");
+        String[] other = begin("/");
+        assertRefused(comeBack(visit[0], visit[1], campus.ticket(other[1], false)), "INVALID_SERVICE");
+    }
+
+    /** Otherwise the owner of another site could send people there, and use their tickets here. */
+    @Test
+    void theSiteIsNotTakenFromTheRequest() throws IOException {
+        String request = "GET /sign-in/cas HTTP/1.1\r\nHost: blog.example.org\r\nConnection: close\r\n\r\n";
+        assertThat(RawHttp.send(node.port().port(), request))
+                .contains(URLEncoder.encode(site, StandardCharsets.UTF_8))
+                .doesNotContain("blog.example.org");
+    }
+
+    /** Otherwise a page could sign its readers in as somebody else. */
+    @Test
+    void aTicketOfAnotherBrowserIsRefused() {
+        String[] visit = begin("/");
+        assertRefused(comeBack("dlsms_visit=none", visit[1], campus.ticket(visit[1], false)), "another browser");
+    }
+
+    @Test
+    void inPublicPlacesEverybodyTypesThePassword() {
+        String[] visit = begin("/hall%3Fkiosk");
+        assertRefused(comeBack(visit[0], visit[1], campus.ticket(visit[1], false)), "initial login");
+        String[] next = begin("/hall%3Fkiosk");
+        assertThat(location(comeBack(next[0], next[1], campus.ticket(next[1], true))))
+                .isEqualTo("/hall?kiosk&signed-in");
+    }
+
+    @Test
+    void whoSignsOutThereIsSignedOutHere() throws IOException {
+        String[] visit = begin("/");
+        var answer = comeBack(visit[0], visit[1], campus.ticket(visit[1], false));
+        shown(answer);
+        String session = answer.headers().allValues("Set-Cookie").stream()
+                .filter(each -> each.startsWith("dlsms_session="))
+                .map(each -> each.split(";")[0])
+                .findFirst()
+                .orElseThrow();
+        assertThat(status(session)).isEqualTo(200);
+        node.one.clock.forward(Duration.ofSeconds(2)); // tokens tell their time in seconds
+        assertThat(campus.signOut()).containsExactly(200, 200);
+        Awaitility.await().until(() -> status(session) == 401);
+    }
+
+    private int status(String session) {
+        return node.send(node.request("/v1/sessions/current").header("Cookie", session))
+                .statusCode();
+    }
+
+    @Test
+    void signingOutHereLeadsThere() {
+        var left = node.send(node.request("/sign-out?to=/staff").header("Cookie", "dlsms_cas=yes"));
+        assertThat(location(left))
+                .isEqualTo(campus.address() + "/logout?service="
+                        + URLEncoder.encode(site + "/staff", StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void theServerMayBeAway() {
+        String[] visit = begin("/");
+        campus.close();
+        assertRefused(comeBack(visit[0], visit[1], "ST-1"), "--cas does not answer");
+    }
+
+    @Test
+    @NeedsBrowser
+    void eachWayHasItsOwnButton(@TempDir Path profile) {
+        try (var browser = new Browser(profile, 390, 800)) {
+            for (String page : List.of("hall?kiosk", "staff", "")) {
+                browser.open(node.uri("/" + page));
+                browser.find("a[href^='/sign-in/cas']");
+                assertThat(browser.texts("a[href^='/sign-in']"))
+                        .containsExactly(
+                                "Sign in with your university account",
+                                "Sign in with CAS",
+                                "Sign in with your institution’s login");
+                assertThat(browser.barriers()).isEmpty();
+                assertThat(browser.isWiderThanWindow()).isFalse();
+                browser.picture(
+                        StaffPagesTest.PICTURES.resolve("sign-in-ways-" + page.replaceAll("\\W.*", "") + ".png"));
+            }
+            browser.open(node.uri("/#loans")); // a mail leads there
+            browser.press("a[href^='/sign-in/cas']");
+            browser.await(".loans", "You have no long loan");
+            assertThat(campus.visits).hasSize(2); // the second one names the session
+        }
+    }
+}

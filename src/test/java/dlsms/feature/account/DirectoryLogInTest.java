@@ -1,0 +1,176 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.Passwords;
+import dlsms.integration.auth.Person;
+import dlsms.integration.auth.QuickPasswords;
+import dlsms.integration.auth.Tokens;
+import dlsms.integration.ldap.CampusDirectory;
+import dlsms.integration.ldap.DirectoryProduct;
+import dlsms.integration.ldap.DirectorySettings;
+import dlsms.integration.ldap.LocalCounts;
+import dlsms.integration.ldap.UniversityDirectory;
+import dlsms.net.gate.CallerAddress;
+import dlsms.service.Call;
+import dlsms.service.CallOrigin;
+import dlsms.service.Failure;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The university's directory knows people's passwords: an LDAP server in this process. */
+class DirectoryLogInTest {
+
+    private static final CallOrigin HERE = new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty());
+
+    private final Passwords passwords = QuickPasswords.pool();
+    private CampusDirectory directory;
+    private OneNode one;
+    private Tokens tokens;
+    private LogIns logIns;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        directory = new CampusDirectory(DirectoryProduct.OPENLDAP);
+        directory.add("s77", "Ada, Countess", "employeeNumber: s77");
+        directory.add("b.oss", "Bea Oss", "employeeNumber: boss");
+        one = OneNode.withSampleData(folder);
+        tokens = new Tokens(one.secrets(), one.clock::now);
+        logIns = logIns(new DirectorySettings.ByLogin(DirectoryProduct.OPENLDAP.login));
+    }
+
+    private LogIns logIns(DirectorySettings.People people) {
+        var details = new DirectorySettings.Details(
+                Optional.of("employeeNumber"), Optional.empty(), Optional.empty(), Optional.empty(), false);
+        var asked = new UniversityDirectory(directory.settings(people, details), new LocalCounts());
+        var signIn = new Access.SignIn(Optional.empty(), Optional.of(asked), PasswordUse.STAFF);
+        return Access.of(one.gateway, tokens, passwords, signIn, false).logIns();
+    }
+
+    @AfterEach
+    void stop() {
+        directory.close();
+        one.close();
+        passwords.close();
+    }
+
+    private Result<LogIns.LoggedIn> logIn(String id, String password) {
+        var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
+        return logIns.logIn(call, HERE, id, password).join();
+    }
+
+    @Test
+    void whoIsKnownThereHasAnAccountHereFromThenOn() {
+        for (String typed : new String[] {"s77", "S77"}) {
+            assertThat(logIn(typed, "of-the-university"))
+                    .isInstanceOfSatisfying(
+                            Result.Ok.class,
+                            result -> assertThat(((LogIns.LoggedIn) result.value()).user())
+                                    .satisfies(user -> {
+                                        assertThat(user.studentId()).isEqualTo("s77");
+                                        assertThat(user.name()).isEqualTo("Ada, Countess");
+                                        assertThat(user.passwordHash()).isEmpty();
+                                    }));
+        }
+    }
+
+    /** The form for an allocation needs this to know that accounts can be confirmed. */
+    @Test
+    void theWaysToSignInNameTheDirectory(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.of(folder, 0, logIns.ways())) {
+            assertThat(node.send(node.request("/v1/sessions:ways")).body())
+                    .contains("\"directory\":true", "\"university\":false");
+        }
+    }
+
+    /** Many directories let in whoever shows no password, as nobody in particular. */
+    @Test
+    void aWrongOrEmptyPasswordIsRefusedAndSoAreStrangers() {
+        for (String[] each : new String[][] {
+            {"s77", "guessed"}, {"s77", ""}, {"s78", "of-the-university"}, {"s77,ou=people", "of-the-university"}
+        }) {
+            assertThat(logIn(each[0], each[1]))
+                    .as(each[0])
+                    .matches(result ->
+                            result instanceof Result.Failed<LogIns.LoggedIn>(Failure.Unauthenticated why, var basis));
+        }
+    }
+
+    /** Directories know people by several names, and one of them may be that of an account here. */
+    @Test
+    void nobodyComesIntoAStaffAccountThatHasAPassword() {
+        var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
+        new Accounts(one.gateway, passwords)
+                .addStaff(call, new Accounts.Registration("boss", "First Administrator", "of-the-library"))
+                .join();
+
+        assertThat(logIn("boss", "of-the-university")).isInstanceOf(Result.Failed.class);
+        assertThat(logIn("b.oss", "of-the-university"))
+                .matches(result -> result
+                                instanceof
+                                Result.Failed<LogIns.LoggedIn>(Failure.Rejected(Outcome.Rejected why), var basis)
+                        && why.refusal() == Refusal.LINK_NEEDS_PASSWORD);
+        assertThat(logIn("boss", "of-the-library")).isInstanceOf(Result.Ok.class);
+    }
+
+    @Test
+    void afterSomeWrongPasswordsTheDirectoryIsNotAsked() {
+        for (int i = 0; i < 3; i++) {
+            assertThat(logIn("s77", "guessed"))
+                    .matches(result ->
+                            result instanceof Result.Failed<LogIns.LoggedIn>(Failure.Unauthenticated why, var basis));
+        }
+        assertThat(logIn("s77", "of-the-university"))
+                .isEqualTo(Result.failed(new Failure.Busy("directoryFailuresMax", 1_800_000)));
+    }
+
+    @Test
+    void aDirectoryThatIsAwayIsSaidToBe() {
+        directory.close();
+        assertThat(logIn("s77", "of-the-university"))
+                .matches(result -> result instanceof Result.Failed<LogIns.LoggedIn>(Failure.NotNow why, var basis));
+    }
+
+    /** Somebody whom Kerberos has signed in, which knows people only by their names. */
+    private Result<LogIns.LoggedIn> comes(String name) {
+        var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
+        var person = new Person(Optional.empty(), name, name, Optional.empty(), Optional.empty());
+        String statement = tokens.confirmations().issue(person).orElseThrow();
+        return logIns.logInAtUniversity(call, HERE, statement, "").join();
+    }
+
+    private static User user(Result<LogIns.LoggedIn> result) {
+        return ((Result.Ok<LogIns.LoggedIn>) result).value().user();
+    }
+
+    @Test
+    void theDirectorySaysWhoComesWithoutAnIdentity() {
+        logIns = logIns(new DirectorySettings.BySearch(Optional.of(CampusDirectory.SEARCHER), "(uid={})"));
+        User bea = user(comes("b.oss"));
+        assertThat(bea.studentId()).isEqualTo("boss");
+        assertThat(bea.name()).isEqualTo("Bea Oss");
+        assertThat(user(logIn("b.oss", "of-the-university")).id()).isEqualTo(bea.id());
+        assertThat(user(comes("guest@other.example")).standing().identities()).isEmpty();
+        directory.close();
+        assertThat(comes("s77")).isInstanceOf(Result.Failed.class);
+    }
+
+    @Test
+    void withoutASearchAccountSuchAPersonCantUseALinkedAccount() {
+        assertThat(logIn("s77", "of-the-university")).isInstanceOf(Result.Ok.class);
+        assertThat(comes("s77")).isInstanceOf(Result.Failed.class);
+    }
+}

@@ -1,0 +1,183 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.http.LogWatch;
+import dlsms.http.RawHttp;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.integration.auth.SignInProxy;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.net.gate.TrustedProxies;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** People come through a web server that has signed them in, and others pretend to. */
+class ProxySignInTest {
+
+    private static final String SECRET = "of-this-test-alone-0123456789abcdef";
+
+    /** The web server sets all headers for everybody. */
+    private static final List<String> ADA = List.of(
+            "X-SSO-Secret: " + SECRET,
+            "X-SSO-Issuer: https://idp.example.org",
+            "eduPersonPrincipalName: s2026001",
+            "displayName: ",
+            "subject-id: ",
+            "eduPersonUniqueId: ",
+            "eduPersonEntitlement: ");
+
+    @TempDir
+    private Path folder;
+
+    private final LogWatch log = new LogWatch();
+    private WebNode node;
+
+    private void start(String addresses) throws IOException {
+        start(addresses, Optional.empty());
+    }
+
+    private void start(String addresses, Optional<String> signOut) throws IOException {
+        var claims = UniversityClaims.parse(
+                SignInProxy.USUAL_ATTRIBUTES,
+                "--sso-attributes",
+                "staff=eduPersonEntitlement:urn:mace:example.org:library;desk");
+        var proxy =
+                new SignInProxy(TrustedProxies.parse(addresses), List.of("another-" + SECRET, SECRET), claims, signOut);
+        node = WebNode.of(
+                folder,
+                0,
+                new Access.SignIn(
+                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(proxy), PasswordUse.STAFF));
+    }
+
+    @AfterEach
+    void stop() {
+        log.close();
+        node.close();
+    }
+
+    /** @param changes headers that replace those of {@link #ADA}. "+" adds another one, "-" removes one */
+    private String come(String... changes) throws IOException {
+        return comeTo("/staff", changes);
+    }
+
+    private String comeTo(String page, String... changes) throws IOException {
+        var headers = new ArrayList<>(ADA);
+        for (String change : changes) {
+            if (change.startsWith("+")) {
+                headers.add(change.substring(1));
+            } else {
+                String name = change.replaceFirst("^-", "").replaceFirst(":.*", ":");
+                headers.replaceAll(header -> header.startsWith(name) ? change : header);
+            }
+        }
+        headers.removeIf(header -> header.startsWith("-"));
+        return RawHttp.send(
+                node.port().port(),
+                "GET /sign-in/proxy?to=" + page + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
+                        + String.join("\r\n", headers) + "\r\n\r\n");
+    }
+
+    private JsonObject account(String studentId) {
+        return WebNode.json(node.send(node.byStaff("/v1/users/student:" + studentId)));
+    }
+
+    /** Apache sends the bytes of UTF-8 as they are, which Java reads as other letters. */
+    @Test
+    void headersBecomeAnAccount() throws Exception {
+        start("127.0.0.1");
+        String answer =
+                come("displayName: Zoë Grünwald 王", "eduPersonEntitlement: urn:x;urn:mace:example.org:library\\;desk");
+        assertThat(answer)
+                .contains("303 See Other", "ocation: /staff?signed-in\r\n")
+                .containsIgnoringCase("set-cookie: dlsms_session=");
+        assertThat(account("s2026001").get("name").getAsString()).isEqualTo("Zoë Grünwald 王");
+        assertThat(account("s2026001").get("role").getAsString()).isEqualTo("STAFF");
+    }
+
+    /** Apache's mod_headers sends this text for a variable that isn't set. */
+    @Test
+    void anAbsentAttributeIsNoText() throws Exception {
+        start("127.0.0.1");
+        assertThat(come("displayName: (null)")).contains("signed-in");
+        assertThat(account("s2026001").get("name").getAsString()).isEqualTo("s2026001");
+        assertRefused(come("eduPersonPrincipalName: (null)"), "no claim eduPersonPrincipalName");
+    }
+
+    private void assertRefused(String answer, String why) {
+        assertThat(answer).contains("refused=ID_TOKEN_INVALID").doesNotContainIgnoringCase("dlsms_session=");
+        log.await("event=login-refused why=", why);
+    }
+
+    @Test
+    void whoDoesntKnowTheSecretIsRefused() throws Exception {
+        start("127.0.0.1");
+        assertRefused(come("-X-SSO-Secret:"), "X-SSO-Secret is missing");
+        for (String wrong : List.of("", "wrong", SECRET.toUpperCase(Locale.ROOT), SECRET + "0")) {
+            assertRefused(come("X-SSO-Secret: " + wrong), "X-SSO-Secret has another secret");
+        }
+        assertRefused(come("+X-SSO-Secret: guessed"), "X-SSO-Secret was sent more than once");
+    }
+
+    @Test
+    void theSecretAloneIsNotEnough() throws Exception {
+        start("192.0.2.1,::1");
+        assertRefused(come(), "127.0.0.1 is not in --sso-proxy");
+        assertRefused(come("+X-Forwarded-For: 192.0.2.1"), "127.0.0.1 is not in --sso-proxy");
+    }
+
+    /** The web server passes the browser's own headers on, where it doesn't replace them. */
+    @Test
+    void headersThatABrowserMayHaveSentAreRefused() throws Exception {
+        start("127.0.0.1");
+        assertRefused(come("+eduPersonPrincipalName: l7"), "eduPersonPrincipalName was sent more than once");
+        assertRefused(come("+edupersonENTITLEMENT: urn:x"), "eduPersonEntitlement was sent more than once");
+        assertRefused(come("-subject-id:"), "subject-id is missing");
+        assertRefused(come("-X-SSO-Issuer:"), "X-SSO-Issuer is missing");
+    }
+
+    @Test
+    void inPublicPlacesTheSessionAtTheUniversityEndsAtOnce() throws Exception {
+        start("127.0.0.1");
+        assertRefused(comeTo("/hall%3Fkiosk"), "needs --sso-sign-out");
+        node.close();
+        start("127.0.0.1", Optional.of("/sign-in/mellon/logout?ReturnTo="));
+        assertThat(comeTo("/hall%3Fkiosk"))
+                .contains("ocation: /sign-in/mellon/logout?ReturnTo=%2Fhall%3Fkiosk%26signed-in\r\n")
+                .containsIgnoringCase("set-cookie: dlsms_session=");
+    }
+
+    @Test
+    void signingOutLeadsThere() throws Exception {
+        start("127.0.0.1", Optional.of("/sign-in/mellon/logout?ReturnTo="));
+        assertThat(come()).containsIgnoringCase("set-cookie: dlsms_sso=yes");
+        var left = node.send(node.request("/sign-out?to=/staff").header("Cookie", "dlsms_sso=yes"));
+        assertThat(left.headers().firstValue("Location")).contains("/sign-in/mellon/logout?ReturnTo=%2Fstaff");
+        var again = node.send(node.request("/sign-out?to=/staff"));
+        assertThat(again.headers().firstValue("Location")).contains("/staff");
+    }
+
+    @Test
+    void thePageForProgramsLeadsThere() throws Exception {
+        start("127.0.0.1");
+        assertThat(node.send(node.request("/sign-in?to=/staff")).headers().firstValue("Location"))
+                .contains("/sign-in/proxy?to=%2Fstaff");
+        assertThat(node.send(node.request("/v1/sessions:ways")).body())
+                .contains("\"university\":true", "\"university_pages\":[\"/sign-in/proxy\"]");
+    }
+
+    @Test
+    void withoutTheOptionThereIsNoSuchPage() throws Exception {
+        node = WebNode.withSampleData(folder);
+        assertThat(come()).startsWith("HTTP/1.1 404");
+    }
+}

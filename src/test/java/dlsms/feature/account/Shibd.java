@@ -1,0 +1,109 @@
+package dlsms.feature.account;
+
+import dlsms.servers.ServerProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The daemon of mod_shib, with Debian's settings except for what each site changes. */
+final class Shibd implements AutoCloseable {
+
+    private static final Path USUAL = SignInTools.FOLDER.resolve("etc/shibboleth");
+
+    private static final String SCOPE = """
+            <md:Extensions><shibmd:Scope xmlns:shibmd="urn:mace:shibboleth:metadata:1.0">example.org</shibmd:Scope>
+            </md:Extensions>""";
+
+    /** Where the daemon and Apache's module find their files. */
+    final Map<String, String> environment = new HashMap<>(SignInTools.LIBRARIES);
+
+    private final ServerProcess process;
+
+    /**
+     * Starts it.
+     *
+     * @param folder for its files
+     * @param site address of the site
+     * @param provider name of the identity provider
+     * @param metadata of the provider
+     */
+    Shibd(Path folder, URI site, String provider, String metadata) throws IOException {
+        Path settings = Files.createDirectory(folder.resolve("shibboleth"));
+        try (var files = Files.newDirectoryStream(USUAL)) {
+            for (Path file : files) {
+                String text = Files.readString(file).replaceAll("/var/log/[a-z0-9]+", folder.toString());
+                Files.writeString(settings.resolve(file.getFileName()), text);
+            }
+        }
+        change(settings, site, provider);
+        // The module drops names of a domain that the provider doesn't claim, and Keycloak's metadata claims none.
+        Files.writeString(
+                settings.resolve("idp.xml"), metadata.replaceFirst("(<md:IDPSSODescriptor[^>]*>)", "$1" + SCOPE));
+        makeKey(settings, "sp-signing");
+        makeKey(settings, "sp-encrypt");
+        for (String kind : List.of("CFG", "RUN", "LOG", "CACHE")) {
+            environment.put("SHIBSP_" + kind + "DIR", folder.toString());
+        }
+        environment.put("SHIBSP_LIBDIR", SignInTools.FOLDER + "/usr/lib/x86_64-linux-gnu");
+        environment.put("SHIBSP_SCHEMAS", catalogs(settings));
+        process = ServerProcess.start(
+                List.of(SignInTools.FOLDER + "/usr/sbin/shibd", "-f", "-F"),
+                environment,
+                folder.resolve("shibd.output"));
+    }
+
+    /** Changes what docs/sign-in.md says. */
+    private static void change(Path settings, URI site, String provider) throws IOException {
+        Path main = settings.resolve("shibboleth2.xml");
+        String text = Files.readString(main)
+                .replace("https://sp.example.org", site.toString())
+                .replace("https://idp.example.org/idp/shibboleth", provider)
+                .replace("handlerSSL=\"true\"", "handlerSSL=\"false\"") // the site has no TLS
+                .replace("<!-- Map to", "<MetadataProvider type=\"XML\" path=\"idp.xml\"/>\n<!-- Map to");
+        Files.writeString(main, text);
+        Path map = settings.resolve("attribute-map.xml");
+        String name = "<Attribute name=\"urn:oid:2.16.840.1.113730.3.1.241\" id=\"displayName\"/>";
+        Files.writeString(map, Files.readString(map).replace("</Attributes>", name + "</Attributes>"));
+    }
+
+    /** Writes the lists of XML schemas again, because they name the places of an installed package. */
+    private static String catalogs(Path folder) throws IOException {
+        var written = new ArrayList<String>();
+        for (String name : List.of("xmltooling/catalog", "opensaml/saml20-catalog", "shibboleth/catalog")) {
+            String text = Files.readString(SignInTools.FOLDER.resolve("usr/share/xml/" + name + ".xml"));
+            Path file = folder.resolve(name.replace('/', '-') + ".xml");
+            Files.writeString(file, text.replace("/usr/share", SignInTools.FOLDER + "/usr/share"));
+            written.add(file.toString());
+        }
+        return String.join(":", written);
+    }
+
+    private static void makeKey(Path folder, String name) throws IOException {
+        Process made = new ProcessBuilder(
+                        SignInTools.FOLDER.resolve("usr/sbin/shib-keygen").toString(),
+                        "-b",
+                        "-u",
+                        "",
+                        "-g",
+                        "",
+                        "-o",
+                        folder.toString(),
+                        "-n",
+                        name)
+                .inheritIO()
+                .start();
+        if (made.onExit().join().exitValue() != 0) {
+            throw new IOException("shib-keygen failed");
+        }
+    }
+
+    @Override
+    public void close() {
+        process.end("TERM");
+    }
+}

@@ -1,0 +1,224 @@
+package dlsms.feature.account;
+
+import static dlsms.http.WebNode.json;
+import static dlsms.http.WebNode.patch;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.UserId;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import dlsms.tier.NeedsBrowser;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Staff end accounts on their page, and a real node erases them. The tests are the steps of one story. */
+@NeedsBrowser
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class StaffAccountEndsTest {
+
+    private static final int USERS_MAX = Policy.DEFAULT.usersMax();
+    private static final Call BY_SYSTEM = Call.bySystem("", Duration.ofMinutes(1));
+
+    private static WebNode node;
+    private static Browser browser;
+    private static AccountUpkeep upkeep;
+    private static Path list;
+    private static Instant beforeFilling;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        upkeep = new AccountUpkeep(node.one.gateway);
+        list = Files.writeString(
+                folder.resolve("all.csv"), "student_id\nS2021005\nS2021006\nS2021007\nS2021008\nS2021009\nS2021010\n");
+        node.send(patch(node.byStaff("/v1/users/1"), "{\"email\":\"alice@uni.example\"}"));
+        node.send(patch(node.byStaff("/v1/users/4"), "{\"group\":\"guests\"}"));
+        browser = new Browser(folder.resolve("profile"), 1280, 820);
+        StaffPagesTest.signIn(node, browser);
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private static void look(String picture) {
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-accounts-" + picture + ".png"));
+    }
+
+    private static int figure(String name) {
+        return json(node.send(node.byStaff("/v1/accountEnds"))).get(name).getAsInt();
+    }
+
+    /** Lets the node do its upkeep, which a server does once a second. */
+    private static void awaitEnding(int expected) {
+        await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).until(() -> {
+            upkeep.look();
+            return node.one
+                                    .gateway
+                                    .read(BY_SYSTEM, state -> state.accounts().ending())
+                                    .join()
+                            instanceof Result.Ok<Integer>(Integer ending, var basis)
+                    && ending == expected;
+        });
+    }
+
+    private static void propose(SeatCommand command) {
+        assertThat(node.one.gateway.propose(BY_SYSTEM, command, answer -> true).join())
+                .isInstanceOf(Result.Ok.class);
+    }
+
+    @Test
+    @Order(1)
+    void wrongRequestsChangeNothing() {
+        String strangers = Base64.getEncoder().encodeToString("student_id\nX1\n".getBytes(StandardCharsets.UTF_8));
+        assertThat(node.send(post(node.byStaff("/v1/users:findMissing"), "{\"file\":\"" + strangers + "\"}"))
+                        .body())
+                .contains("nobody in the table has an account");
+        assertThat(node.send(post(node.byStaff("/v1/users:end"), "{\"user_ids\":[1,11]}"))
+                        .body())
+                .contains("account 11 can");
+        assertThat(node.send(post(node.byStaff("/v1/users:end"), "{\"user_ids\":[1],\"days\":366}"))
+                        .body())
+                .contains("days is 1 to 365");
+        assertThat(node.send(post(node.by(2, "/v1/users:end"), "{\"user_ids\":[1]}"))
+                        .statusCode())
+                .isEqualTo(403);
+        String large = "{\"file\":\"" + strangers + "\"" + " ".repeat(2 << 20) + "}";
+        assertThat(node.send(post(node.byStaff("/v1/users:findMissing"), large)).statusCode())
+                .isEqualTo(400);
+        assertThat(figure("ending_count")).isZero();
+    }
+
+    @Test
+    @Order(2)
+    void staffConfirmWhoIsMissing() {
+        browser.open(node.uri("/staff#people"));
+        browser.press("a.button[href='#accounts']");
+        browser.await(".ending", "No account is about to end.");
+        browser.set("select[name=months]", "24");
+        browser.pressText("Save");
+        browser.await(".said", "The setting is saved.");
+        look("none");
+        browser.press("#compare");
+        browser.find("#table").sendKeys(list.toString());
+        browser.await("dialog [role=status]", "4 people are missing");
+        browser.find(".groups label:last-child input").sendKeys(Keys.SPACE);
+        browser.await("dialog button.main", "End 3 accounts");
+        look("missing");
+        assertThat(figure("ending_count")).isZero();
+        browser.press("dialog button.main");
+        browser.await("h2.grow", "3 accounts will end");
+        look("ending");
+        browser.press("tbody tr:last-child button");
+        browser.await("h2.grow", "2 accounts will end");
+        assertThat(figure("unused_months")).isEqualTo(24);
+        assertThat(node.send(node.request("/v1/library")).statusCode()).isEqualTo(200);
+    }
+
+    private static void fillTheCluster() {
+        beforeFilling = node.one.clock.now();
+        for (int from = 12; from <= USERS_MAX; from += 500) {
+            List<SeatCommand.UserRow> rows = IntStream.range(from, Math.min(from + 500, USERS_MAX + 1))
+                    .mapToObj(number -> new SeatCommand.UserRow("N" + number, UserChange.NONE, ""))
+                    .toList();
+            propose(new SeatCommand.ImportUsers(rows, 1));
+        }
+        assertThat(figure("user_count")).isEqualTo(USERS_MAX);
+    }
+
+    @Test
+    @Order(3)
+    void thePagesSayInEachLanguageThatTheClusterIsNearlyFull() {
+        fillTheCluster();
+        for (var title : List.of("de:Ende von Konten", "zh:账户注销", "en:End of accounts")) {
+            browser.set(".menu footer select", title.substring(0, 2));
+            browser.await("h1", title.substring(3));
+            browser.find("tbody tr");
+            browser.await(".alert.full", "100");
+            look("full-" + title.substring(0, 2));
+        }
+        browser.press("nav a[href='#people']");
+        browser.await(".alert.full a", "End old accounts");
+        browser.await("tbody tr", "ends soon");
+        look("people");
+        assertThat(browser.complaints()).isEmpty();
+        browser.open(URI.create("about:blank"));
+    }
+
+    @Test
+    @Order(4)
+    void aSignInKeepsAnAccountAndThirtyPercentEndToMakeRoom() {
+        String sits = "{\"user\":\"1\",\"end_time\":\"" + node.one.clock.now().plusSeconds(3_600) + "\"}";
+        int past = json(node.send(post(node.byStaff("/v1/seats/1:sitDown"), sits)))
+                .get("id")
+                .getAsInt();
+        String bob = "{\"student_id\":\"S2021002\",\"password\":\"password123\"}";
+        assertThat(node.send(post(node.request("/v1/sessions"), bob)).statusCode())
+                .isEqualTo(200);
+        awaitEnding(1);
+        endThirtyPercent();
+        String newcomer = "{\"student_id\":\"X1\",\"name\":\"X\",\"password\":\"password123\"}";
+        assertThat(node.send(post(node.request("/v1/users:register"), newcomer)).body())
+                .contains("usersMax");
+
+        node.one.clock.forward(Duration.ofDays(31));
+        awaitEnding(0);
+        assertThat(figure("user_count")).isEqualTo(70_000);
+
+        assertThat(node.send(node.by(1, "/v1/sessions/current")).statusCode()).isEqualTo(401);
+        assertThat(node.send(node.by(2, "/v1/sessions/current")).statusCode()).isEqualTo(200);
+        for (String path : List.of("/v1/users/1", "/v1/reservations/" + past, "/v1/users/1/reservations")) {
+            assertThat(node.send(node.byStaff(path)).body())
+                    .contains("erased-1")
+                    .doesNotContain("Alice");
+        }
+        assertThat(node.send(node.byStaff("/v1/auditEntries?user=1&end_time=" + beforeFilling))
+                        .body())
+                .contains("AccountEnds")
+                .doesNotContain("Alice", "alice@", "S2021001");
+        String again = "{\"student_id\":\"S2021001\",\"name\":\"Alice\",\"password\":\"password123\"}";
+        JsonObject session = json(node.send(post(node.request("/v1/users:register"), again)));
+        assertThat(session.getAsJsonObject("user").get("id").getAsInt()).isEqualTo(USERS_MAX + 1);
+    }
+
+    /** Alice's account is the first of 30,000. The API splits a list into entries of the log. */
+    private static void endThirtyPercent() {
+        String body = "{\"user_ids\":" + IntStream.range(401, 1_000).boxed().toList() + "}";
+        assertThat(json(node.send(post(node.byStaff("/v1/users:end"), body)))
+                        .get("ending_count")
+                        .getAsInt())
+                .isEqualTo(600);
+        for (int from = 1_000; from < 30_400; from += 200) {
+            propose(new AccountCommand.EndAccounts(
+                    IntStream.range(from, from + 200).mapToObj(UserId::new).toList(), 30));
+        }
+    }
+}

@@ -1,0 +1,221 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.ExternalIdentity;
+import dlsms.core.seat.value.Role;
+import dlsms.integration.auth.Passwords;
+import dlsms.integration.auth.Person;
+import dlsms.integration.auth.QuickPasswords;
+import dlsms.integration.auth.Tokens;
+import dlsms.net.gate.CallerAddress;
+import dlsms.service.Call;
+import dlsms.service.CallOrigin;
+import dlsms.service.Failure;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each way in which somebody could get another person's account by signing in at the university. */
+class TakeOverTest {
+
+    private static final String CAMPUS = "https://login.uni.example";
+    private static final CallOrigin HERE = new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty());
+    private static final Call CALL = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
+    private static final Optional<Role> NOTHING = Optional.empty();
+
+    private static Passwords passwords;
+    private static OneNode one;
+    private static Access access;
+    private static ConfirmedPeople people;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        passwords = QuickPasswords.pool();
+        one = OneNode.withSampleData(folder);
+        access = Access.of(one.gateway, new Tokens(one.secrets(), one.clock::now), passwords, false);
+        people = new ConfirmedPeople(access.accounts());
+    }
+
+    @AfterAll
+    static void stop() {
+        one.close();
+        passwords.close();
+    }
+
+    /** @param victim makes the account @param told of the thief's role */
+    private record Case(String name, User victim, Optional<ExternalIdentity> thief, Optional<Role> told, Failure why) {
+
+        DynamicTest test() {
+            return DynamicTest.dynamicTest(name, () -> {
+                String spelled = " " + victim.studentId().toUpperCase(java.util.Locale.ROOT);
+                for (String id : List.of(victim.studentId(), spelled)) {
+                    Result<User> result = comes(thief, id, told);
+                    assertThat(result).isInstanceOf(Result.Failed.class);
+                    assertThat(((Result.Failed<User>) result).failure()).isEqualTo(why);
+                }
+                assertThat(account(victim)).isEqualTo(victim);
+            });
+        }
+    }
+
+    @TestFactory
+    Stream<DynamicTest> nobodyGetsTheAccountOfSomebodyElse() {
+        var thief = Optional.of(at(CAMPUS, "thief"));
+        Failure another = new Failure.Rejected(Refusal.LINKED_TO_ANOTHER.rejected());
+        Failure needsPassword = new Failure.Rejected(Refusal.LINK_NEEDS_PASSWORD.rejected());
+        Failure closed = new Failure.LibraryAccount();
+        Optional<Role> staff = Optional.of(Role.STAFF);
+        Optional<Role> student = Optional.of(Role.STUDENT);
+        User linked = ok(comes(Optional.of(at(CAMPUS, "ann")), "ann", NOTHING));
+        User boss = withRole(imported("boss"), Role.STAFF);
+        User operator = withRole(imported("runs-servers"), Role.OPERATOR);
+        User desk = changed(imported("desk"), UserChange.NONE.at(Optional.of(List.of("Main Library"))));
+        User erased = ok(access.accounts().erase(CALL, imported("gone").id()));
+        return Stream.of(
+                        new Case("an ID that was given again", linked, thief, NOTHING, another),
+                        new Case("an ID that was given again to a librarian", linked, thief, staff, another),
+                        new Case("a service without permanent names", linked, Optional.empty(), NOTHING, closed),
+                        new Case("a student who has a password", registered("ben"), thief, student, needsPassword),
+                        new Case("an administrator who has a password", staff("chef"), thief, staff, needsPassword),
+                        new Case("an administrator, as a student", boss, thief, student, needsPassword),
+                        new Case("an administrator, without a role", boss, thief, NOTHING, needsPassword),
+                        new Case("an administrator, as an operator", boss, thief, role(Role.OPERATOR), needsPassword),
+                        new Case("an operator, as a student", operator, thief, student, needsPassword),
+                        new Case("the staff of a branch, as a student", desk, thief, student, needsPassword),
+                        new Case("a program", ok(key("sync")), thief, staff, closed),
+                        new Case("a screen in the hall", registered("screen-0123456789"), thief, NOTHING, closed),
+                        new Case(
+                                "an account that was erased",
+                                account(erased),
+                                thief,
+                                NOTHING,
+                                new Failure.Rejected(Refusal.STUDENT_ID_TAKEN.rejected())))
+                .map(Case::test);
+    }
+
+    @Test
+    void theUniversitysMailAddressCountsUntilTheAccountHasOne() {
+        var who = Optional.of(at("https://login.uni.example", "mail-1"));
+        for (String told : List.of("", "eve@uni.example", "other@uni.example")) {
+            var person = new Person(who, "s777", "Eve", Optional.empty(), NOTHING, Optional.of(told));
+            User user = ok(people.account(CALL, HERE, person).join());
+            assertThat(user.standing().profile().get(ProfileField.EMAIL))
+                    .isEqualTo(told.isEmpty() ? "" : "eve@uni.example");
+        }
+    }
+
+    private static Optional<Role> role(Role role) {
+        return Optional.of(role);
+    }
+
+    private static ExternalIdentity at(String issuer, String subject) {
+        return new ExternalIdentity(issuer, subject);
+    }
+
+    private static Result<User> comes(Optional<ExternalIdentity> who, String id, Optional<Role> told) {
+        return people.account(CALL, HERE, new Person(who, id, "Somebody", Optional.empty(), told))
+                .join();
+    }
+
+    private static <T> T ok(Result<T> result) {
+        return switch (result) {
+            case Result.Ok<T> ok -> ok.value();
+            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
+        };
+    }
+
+    private static <T> T ok(CompletableFuture<Result<T>> result) {
+        return ok(result.join());
+    }
+
+    private static User account(User user) {
+        return ok(access.accounts().get(CALL, user.id()));
+    }
+
+    private static User imported(String id) {
+        return ok(access.accounts().put(CALL, id, UserChange.NONE));
+    }
+
+    private static User registered(String id) {
+        return add(id, Role.STUDENT);
+    }
+
+    private static User staff(String id) {
+        return add(id, Role.STAFF);
+    }
+
+    private static User add(String id, Role role) {
+        return account(ok(access.accounts().add(CALL, new Accounts.Registration(id, id, "password123"), role)));
+    }
+
+    private static Result<User> key(String name) {
+        return new ApiKeys(access).create(CALL, name, Role.STAFF, 1).join().map(made -> account(made.user()));
+    }
+
+    private static User changed(User user, UserChange change) {
+        return account(ok(access.accounts().change(CALL, user.id(), change)));
+    }
+
+    private static User withRole(User user, Role role) {
+        return changed(user, UserChange.NONE.role(Optional.of(role)));
+    }
+
+    /** The university has given the ID of one person to another one, who has an account already. */
+    @Test
+    void aNewIdDoesntOpenTheAccountThatHasIt() {
+        User eve = ok(comes(Optional.of(at(CAMPUS, "eve")), "eve", NOTHING));
+        User fay = imported("fay");
+        assertThat(ok(comes(Optional.of(at(CAMPUS, "eve")), "fay", NOTHING))).isEqualTo(eve);
+        assertThat(account(fay)).isEqualTo(fay);
+    }
+
+    @Test
+    void whoSignsInSeveralTimesAtOnceIsLinkedOnce() {
+        User imported = imported("gus");
+        for (String id : List.of("gus", "hal")) {
+            List<CompletableFuture<User>> sessions = IntStream.range(0, 8)
+                    .mapToObj(number -> CompletableFuture.supplyAsync(() ->
+                            ok(comes(Optional.of(at(CAMPUS, "sub-" + id)), id, NOTHING))))
+                    .toList();
+            assertThat(sessions.stream().map(CompletableFuture::join).distinct())
+                    .singleElement()
+                    .matches(user -> user.id().equals(imported.id()) == id.equals("gus")
+                            && user.standing().identities().size() == 1);
+        }
+    }
+
+    @Test
+    void staffUnlinkAnAccountOfWhichTheUniversityHasChangedThePermanentName() {
+        User ida = ok(comes(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING));
+        assertThat(comes(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
+        changed(ida, UserChange.NONE.unlinked());
+        assertThat(ok(comes(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).id())
+                .isEqualTo(ida.id());
+        assertThat(comes(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
+    }
+
+    @Test
+    void aLibrarianWhomTheUniversityConfirmsGetsTheAccountThatTheLibraryHasPrepared() {
+        User jan = withRole(imported("jan"), Role.STAFF);
+        assertThat(ok(comes(Optional.of(at(CAMPUS, "jan")), "jan", role(Role.STAFF))))
+                .matches(user -> user.id().equals(jan.id()) && user.staff());
+    }
+}

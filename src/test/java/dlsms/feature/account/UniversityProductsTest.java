@@ -1,0 +1,205 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.integration.auth.UniversityClient;
+import dlsms.process.FreePorts;
+import dlsms.tier.NeedsBrowser;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Account services differ in where and how they describe people. Each one here sends what its documentation says, with
+ * the settings of docs/sign-in.md.
+ */
+class UniversityProductsTest {
+
+    @TempDir
+    private Path folder;
+
+    private enum Product {
+        KEYCLOAK(
+                "staff=groups:librarians",
+                "openid profile",
+                Map.of("preferred_username", "s2026001", "name", "Ada Meyer", "groups", List.of("librarians")),
+                Map.of()),
+        /** Sends only the subject in ID tokens unless told otherwise, and can sign what UserInfo says. */
+        SHIBBOLETH(
+                "student_id=uid,staff=eduperson_entitlement:urn:mace:uni.example:librarian",
+                "openid profile eduperson_entitlement",
+                Map.of(),
+                Map.of(
+                        "uid",
+                        "s2026001",
+                        "name",
+                        "Ada Meyer",
+                        "eduperson_entitlement",
+                        List.of("urn:mace:uni.example:member", "urn:mace:uni.example:librarian"))),
+        SURFCONEXT(
+                "student_id=uids,staff=edumember_is_member_of:urn:collab:group:uni.example:librarians",
+                "openid",
+                Map.of("acr", "urn:oasis:names:tc:SAML:2.0:ac:classes:Password"),
+                Map.of(
+                        "uids",
+                        List.of("s2026001"),
+                        "name",
+                        "Ada Meyer",
+                        "schac_home_organization",
+                        "uni.example",
+                        "edumember_is_member_of",
+                        List.of("urn:collab:group:uni.example:librarians"))),
+        /** Has roles as an object, and puts the profile into ID tokens only if the application wants that. */
+        ZITADEL(
+                "staff=urn:zitadel:iam:org:project:roles:librarian",
+                "openid profile urn:zitadel:iam:org:project:role:librarian",
+                Map.of(),
+                Map.of(
+                        "preferred_username",
+                        "s2026001",
+                        "name",
+                        "Ada Meyer",
+                        "urn:zitadel:iam:org:project:roles",
+                        Map.of("librarian", Map.of("2019", "uni.zitadel.cloud")))),
+        ENTRA_ID(
+                "domain=uni.example,subject=oid,staff=roles:Librarian",
+                "openid profile",
+                Map.of(
+                        "preferred_username",
+                        "s2026001@uni.example",
+                        "name",
+                        "Ada Meyer",
+                        "oid",
+                        "00000000-0000-0000-66f3-3332eca7ea81",
+                        "roles",
+                        List.of("Librarian")),
+                Map.of("picture", "https://graph.example/photo")),
+        /** Knows neither user names nor groups. */
+        GOOGLE(
+                "student_id=email,domain=uni.example",
+                "openid profile email",
+                Map.of(
+                        "email",
+                        "s2026001@uni.example",
+                        "email_verified",
+                        true,
+                        "name",
+                        "Ada Meyer",
+                        "hd",
+                        "uni.example"),
+                Map.of("name", "Ada Meyer"));
+
+        final String claims;
+        final String scopes;
+        final Map<String, Object> idToken;
+        final Map<String, Object> userInfo;
+
+        Product(String claims, String scopes, Map<String, Object> idToken, Map<String, Object> userInfo) {
+            this.claims = claims;
+            this.scopes = scopes;
+            this.idToken = idToken;
+            this.userInfo = userInfo;
+        }
+    }
+
+    /** An account service and a library that is registered there. */
+    private final class Campus implements AutoCloseable {
+
+        final StrictAccounts accounts;
+        final WebNode node;
+
+        Campus(String claims, String scopes) throws Exception {
+            int port = FreePorts.address().getPort();
+            accounts = new StrictAccounts("http://127.0.0.1:" + port + "/sign-in/done");
+            node = WebNode.of(
+                    folder,
+                    port,
+                    new UniversityClient(
+                            accounts.issuer(),
+                            "dlsms",
+                            Optional.of(StrictAccounts.SECRET),
+                            UniversityClient.scopes(scopes),
+                            UniversityClaims.parse(claims),
+                            Optional.empty()));
+        }
+
+        /** Signs in as a browser would. @return where it is sent in the end */
+        String signIn() {
+            HttpResponse<String> sent = node.send(node.request("/sign-in"));
+            String cookie =
+                    sent.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+            URI back = URI.create(location(node.send(HttpRequest.newBuilder(URI.create(location(sent))))));
+            return location(node.send(
+                    node.request(back.getRawPath() + "?" + back.getRawQuery()).header("Cookie", cookie)));
+        }
+
+        private static String location(HttpResponse<String> answer) {
+            return answer.headers().firstValue("Location").orElseThrow();
+        }
+
+        JsonObject account(String studentId) {
+            return WebNode.json(node.send(node.byStaff("/v1/users/student:" + studentId)));
+        }
+
+        @Override
+        public void close() {
+            node.close();
+            accounts.close();
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SHIBBOLETH", "SURFCONEXT", "ZITADEL", "ENTRA_ID"})
+    @NeedsBrowser
+    void aBrowserSignsIn(Product product, @TempDir Path profile) throws Exception {
+        try (var campus = new Campus(product.claims, product.scopes);
+                var browser = new Browser(profile, 390, 800)) {
+            campus.accounts.knows(product.idToken);
+            campus.accounts.tells(product.userInfo, product == Product.SHIBBOLETH);
+            browser.open(campus.node.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.press("nav a.to-me");
+            browser.await("main", "s2026001");
+        }
+    }
+
+    /** Ada has one student ID and comes to one account, whatever the service. */
+    @ParameterizedTest
+    @EnumSource
+    void peopleComeToTheirAccount(Product product) throws Exception {
+        try (var campus = new Campus(product.claims, product.scopes)) {
+            campus.accounts.knows(product.idToken);
+            campus.accounts.tells(product.userInfo, product == Product.SHIBBOLETH);
+            assertThat(campus.signIn()).isEqualTo("/?signed-in");
+            var ada = campus.account("s2026001");
+            assertThat(ada.get("name").getAsString()).isEqualTo("Ada Meyer");
+            assertThat(ada.get("role").getAsString())
+                    .isEqualTo(product.claims.contains("staff=") ? "STAFF" : "STUDENT");
+            assertThat(campus.accounts.visits.getLast()).containsEntry("scope", product.scopes);
+        }
+    }
+
+    @Test
+    void anAnswerAboutSomebodyElseIsNotUsed() throws Exception {
+        try (var campus = new Campus("name=name", "openid profile")) {
+            campus.accounts.tells(Map.of("sub", "another", "preferred_username", "l7", "name", "Lena"), false);
+            assertThat(campus.signIn()).isEqualTo("/?refused=ID_TOKEN_INVALID");
+
+            campus.accounts.knows(Map.of("preferred_username", "s2026001"));
+            assertThat(campus.signIn()).isEqualTo("/?signed-in");
+            assertThat(campus.account("s2026001").get("name").getAsString()).isEqualTo("s2026001");
+        }
+    }
+}

@@ -1,0 +1,310 @@
+package dlsms.feature.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.integration.auth.UniversityClient;
+import dlsms.pages.StaffPagesTest;
+import dlsms.process.FreePorts;
+import dlsms.tier.Tier;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
+
+/** People sign in with the university's account: a real Keycloak and a real browser. */
+@Tier.Release
+class UniversitySignInIT {
+
+    private static final Map<String, Integer> PORTS = Stream.of("@LIBRARY@", "@MELLON@", "@SHIBBOLETH@")
+            .collect(Collectors.toMap(name -> name, name -> FreePorts.address().getPort()));
+
+    private static Keycloak campus;
+    private static WebNode node;
+
+    @TempDir
+    private static Path folder;
+
+    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+    private Browser browser;
+
+    @BeforeAll
+    static void start() throws IOException {
+        campus = new Keycloak(folder.resolve("keycloak"), PORTS);
+        var claims = UniversityClaims.parse("group=groups,staff=groups:librarians");
+        node = WebNode.of(
+                folder.resolve("node"),
+                PORTS.get("@LIBRARY@"),
+                new UniversityClient(
+                        campus.issuer(),
+                        "dlsms",
+                        Optional.of(Keycloak.SECRET),
+                        UniversityClient.scopes(UniversityClient.USUAL_SCOPES),
+                        claims,
+                        Optional.empty()));
+        campus.awaitReady();
+    }
+
+    @AfterAll
+    static void stop() {
+        Optional.ofNullable(node).ifPresent(WebNode::close);
+        Optional.ofNullable(campus).ifPresent(Keycloak::close);
+    }
+
+    @BeforeEach
+    void watch(@TempDir Path profile) {
+        browser = new Browser(profile, 390, 800);
+        log.start();
+        ours().addAppender(log);
+        ours().setLevel(Level.INFO); // tests usually hear of warnings only
+    }
+
+    @AfterEach
+    void unwatch() {
+        ours().detachAppender(log);
+        ours().setLevel(null);
+        browser.close();
+    }
+
+    private static Logger ours() {
+        return (Logger) LoggerFactory.getLogger("dlsms");
+    }
+
+    @Test
+    void aStudentSignsInAndHasAnAccountFromThenOn() {
+        browser.open(node.uri("/"));
+        browser.find("a[href^='/sign-in']");
+        browser.picture(StaffPagesTest.PICTURES.resolve("student-sign-in-university.png"));
+        assertThat(browser.barriers()).isEmpty();
+        signIn("s2026001");
+        browser.find("nav a[aria-current=page]");
+        assertThat(browser.ask("return location.href")).isEqualTo(node.uri("/").toString());
+        var ada = account("s2026001");
+        assertThat(ada.get("name").getAsString()).isEqualTo("Ada Meyer");
+        assertThat(ada.get("group").getAsString()).isEqualTo("doctoral");
+        assertThat(ada.get("role").getAsString()).isEqualTo("STUDENT");
+    }
+
+    @Test
+    void whoWorksAtTheLibraryComesToItsDesk() {
+        browser.open(node.uri("/staff"));
+        signIn("l7");
+        browser.find("nav a[href='#people']");
+        assertThat(account("l7").get("role").getAsString()).isEqualTo("STAFF");
+    }
+
+    /** Else the next person at this computer would be signed in as Ada. */
+    @Test
+    void signingOutEndsTheSessionAtTheUniversityToo() {
+        browser.open(node.uri("/"));
+        signIn("s2026001");
+        browser.press("nav a.to-me");
+        browser.find("button.sign-out");
+        Object page = browser.ask("return performance.timeOrigin");
+        browser.press("button.sign-out");
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> !page.equals(browser.ask("return performance.timeOrigin"))
+                        && node.uri("/").toString().equals(browser.ask("return location.href")));
+        browser.press("a[href^='/sign-in']");
+        browser.find("#username");
+        assertThat(browser.ask("return document.querySelector('#username').value + document.body.innerText")
+                        .toString())
+                .doesNotContain("s2026001");
+    }
+
+    /** Both have the university's page open, and what was typed into the second counts, too. */
+    @Test
+    void eachOfTwoTabsSignsIn() {
+        browser.open(node.uri("/staff"));
+        browser.press("a[href^='/sign-in']");
+        browser.find("#username");
+        String first = browser.anotherTab();
+        browser.open(node.uri("/"));
+        signIn("l7");
+        browser.find("nav a[aria-current=page]");
+
+        browser.showTab(first);
+        // Keycloak may send this tab on by itself at any moment, so one script fills the form and sends it.
+        String signIn = """
+                const button = document.querySelector('#kc-login');
+                if (button) {
+                  document.querySelector('#username').value = 'l7';
+                  document.querySelector('#password').value = arguments[0];
+                  button.click();
+                }
+                """;
+        browser.ask(signIn, Keycloak.PASSWORD);
+        browser.find("nav a[href='#people']");
+        browser.awaitNo("[role=alert]");
+        browser.back(); // to the university's page, which sends the browser here again
+        browser.find("nav a[href='#people']");
+        browser.awaitNo("[role=alert]");
+    }
+
+    /** The next one must not be taken for the one before, nor read the name. */
+    @Test
+    void theUniversitysPageAtTheKioskForgetsEverybody() {
+        for (String person : List.of("s2026001", "l7")) {
+            browser.open(node.uri("/hall?kiosk"));
+            signIn(person);
+            browser.find(".free-seats button");
+            browser.press("button.done");
+            browser.find("input[name=student_id]");
+        }
+        browser.press("a[href^='/sign-in']");
+        browser.find("#username");
+        assertThat(browser.ask("return document.querySelector('#username').value + document.body.innerText")
+                        .toString())
+                .doesNotContain("l7");
+    }
+
+    @Test
+    void aLocalAdministratorIsNobodyAtTheUniversity() throws Exception {
+        String boss = "{\"student_id\":\"boss\",\"password\":\"password123\",\"name\":\"First Administrator\"}";
+        node.send(WebNode.post(node.byStaff("/v1/users"), boss));
+        assertThat(show(campus.idToken("dlsms", "boss")).body()).contains("LINK_NEEDS_PASSWORD");
+        awaitRefused("the account boss has a password");
+        assertThat(account("boss").get("role").getAsString()).isEqualTo("STAFF");
+    }
+
+    private void signIn(String user) {
+        browser.press("a[href^='/sign-in']");
+        browser.fill("#username", user);
+        browser.fill("#password", Keycloak.PASSWORD);
+        browser.press("#kc-login");
+    }
+
+    private static JsonObject account(String studentId) {
+        return WebNode.json(node.send(node.byStaff("/v1/users/student:" + studentId)));
+    }
+
+    /** As it goes between servers, with what a thief may try. */
+    @Test
+    void aCodeIsGoodOnceAndForWhoAskedForIt() throws Exception {
+        var visit = node.send(node.request("/sign-in"));
+        String kept = cookie(visit);
+        assertThat(visit.headers().firstValue("Set-Cookie").orElseThrow()).contains("HTTPOnly", "SameSite=Lax");
+        URI back = campus.signIn(URI.create(location(visit)), "s2026001");
+
+        assertThat(location(come(back.getRawQuery().replaceFirst("state=[^&]*", "state=another"), kept)))
+                .isEqualTo("/?refused=ID_TOKEN_INVALID");
+        awaitRefused("another browser");
+        assertThat(location(come(back.getRawQuery(), "dlsms_visit=none"))).isEqualTo("/?refused=ID_TOKEN_INVALID");
+
+        var done = come(back.getRawQuery(), kept);
+        assertThat(location(done)).isEqualTo("/?signed-in");
+        assertThat(done.headers().allValues("Set-Cookie"))
+                .anyMatch(each -> each.startsWith("dlsms_session="))
+                .anyMatch(each -> each.startsWith("dlsms_visit=;"));
+
+        assertThat(location(come(back.getRawQuery(), kept))).isEqualTo("/?refused=ID_TOKEN_INVALID");
+        awaitRefused("invalid_grant");
+    }
+
+    private static HttpResponse<String> come(String query, String cookie) {
+        return node.send(node.request("/sign-in/done?" + query).header("Cookie", cookie));
+    }
+
+    private static String location(HttpResponse<?> answer) {
+        return answer.headers().firstValue("Location").orElseThrow();
+    }
+
+    private static String cookie(HttpResponse<?> answer) {
+        return answer.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
+    }
+
+    @Test
+    void aTokenForSomebodyElseIsRefused() throws Exception {
+        assertThat(show(campus.idToken("dlsms", "s2026001")).statusCode()).isEqualTo(200);
+        refused(campus.idToken("cafeteria", "s2026001"), "audience");
+    }
+
+    /** It lives for a second, and clocks may differ by half a minute. */
+    @Test
+    void aTokenThatHasExpiredIsRefused() throws Exception {
+        refused(campus.idToken("dlsms", "s2026001"), "xpired");
+    }
+
+    private void refused(String token, String why) {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(show(token).body()).contains("ID_TOKEN_INVALID"));
+        awaitRefused(why);
+    }
+
+    private void awaitRefused(String why) {
+        await().until(() -> log.list.stream()
+                .map(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.startsWith("event=login-refused why=") && line.contains(why)));
+    }
+
+    private static HttpResponse<String> show(String token) {
+        return node.send(node.request("/v1/sessions")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"id_token\":\"" + token + "\"}")));
+    }
+
+    @Test
+    void studentsCantUsePasswordsOfTheLibrary() {
+        var answer = node.send(node.request("/v1/sessions")
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"student_id\":\"S2021001\",\"password\":\"password123\"}")));
+        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(answer.body()).contains("PASSWORDS_OFF");
+    }
+
+    /** Apache asks the same Keycloak with SAML, tells the node who came, and signs them out there too. */
+    @ParameterizedTest
+    @EnumSource
+    void otherSitesUseSaml(SamlSite.Module module, @TempDir Path folder) throws IOException {
+        assumeTrue(SignInTools.areThere(), "no Apache here");
+        try (var site = new SamlSite(folder, module, PORTS.get("@" + module + "@"), campus.samlName())) {
+            browser.open(site.front.uri("/"));
+            signIn("l8");
+            browser.press("nav a.to-me");
+            var zoe = WebNode.json(site.node.send(site.node.byStaff("/v1/users/student:l8")));
+            assertThat(zoe.get("name").getAsString()).isEqualTo("Zoë");
+            assertThat(zoe.get("role").getAsString()).isEqualTo("STAFF");
+            assertThat(zoe.getAsJsonArray("linked_services")).hasSize(1);
+
+            browser.press("button.sign-out");
+            browser.press("a[href^='/sign-in']");
+            browser.find("#username");
+            assertThat(forged(site)).contains("localhost"); // where the provider is
+        }
+    }
+
+    /** Apache lets in only whom the provider has confirmed, whatever the headers say. */
+    private static String forged(SamlSite site) {
+        var request = HttpRequest.newBuilder(site.front.uri("/sign-in/proxy"))
+                .header("eduPersonPrincipalName", "l8")
+                .header("X-SSO-Secret", Apache.SECRET);
+        return location(site.node.send(request));
+    }
+}

@@ -1,0 +1,244 @@
+package dlsms.feature.account;
+
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.UniversityClaims;
+import dlsms.integration.auth.UniversityClient;
+import dlsms.process.FreePorts;
+import dlsms.tier.NeedsBrowser;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** People come from the university's account service, where the library has no passwords of students. */
+class UniversityVisitsTest {
+
+    private static final String STATUS = "return (await fetch('/v1/sessions/current')).status";
+
+    private StrictAccounts campus;
+    private WebNode node;
+
+    @TempDir
+    private Path profile;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        int port = FreePorts.address().getPort();
+        campus = new StrictAccounts("http://127.0.0.1:" + port + "/sign-in/done");
+        campus.knows(Map.of("uid", List.of("a.meyer"), "displayName", "Ada Meyer", "affiliation", "member"));
+        var claims = UniversityClaims.parse("student_id=uid,name=displayName,staff=affiliation:library");
+        node = WebNode.of(
+                folder,
+                port,
+                new UniversityClient(
+                        campus.issuer(),
+                        "dlsms",
+                        Optional.of(StrictAccounts.SECRET),
+                        UniversityClient.scopes(UniversityClient.USUAL_SCOPES),
+                        claims,
+                        Optional.empty()));
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+        campus.close();
+    }
+
+    /** A browser that keeps cookies and follows redirects. */
+    private final class Visitor {
+
+        private final Map<String, String> cookies = new TreeMap<>();
+
+        /** @return where the answer leads */
+        String goes(String path) {
+            String sent = cookies.entrySet().stream()
+                    .map(each -> each.getKey() + "=" + each.getValue())
+                    .collect(Collectors.joining("; "));
+            HttpResponse<String> answer = node.send(
+                    sent.isEmpty() ? node.request(path) : node.request(path).header("Cookie", sent));
+            answer.headers().allValues("Set-Cookie").forEach(each -> {
+                String[] cookie = each.split(";")[0].split("=", 2);
+                cookies.remove(cookie[0]);
+                if (!cookie[1].isEmpty()) {
+                    cookies.put(cookie[0], cookie[1]);
+                }
+            });
+            return answer.headers().firstValue("Location").orElseThrow();
+        }
+
+        /** Signs in at the university's page. @return the way back */
+        String signsIn(String page) {
+            var answer = node.send(java.net.http.HttpRequest.newBuilder(URI.create(page)));
+            URI back = URI.create(answer.headers().firstValue("Location").orElseThrow());
+            return back.getRawPath() + "?" + back.getRawQuery();
+        }
+    }
+
+    @Test
+    void eachOfSeveralTabsCanBeFinished() {
+        var visitor = new Visitor();
+        String desk = visitor.goes("/sign-in?to=/s/7");
+        String staff = visitor.goes("/sign-in?to=/staff");
+        String first = visitor.goes("/sign-in?to=/");
+        assertThat(visitor.goes(visitor.signsIn(staff))).isEqualTo("/staff?signed-in");
+        assertThat(visitor.goes(visitor.signsIn(desk))).isEqualTo("/s/7?signed-in");
+        assertThat(visitor.goes(visitor.signsIn(first))).isEqualTo("/?signed-in");
+        assertThat(visitor.cookies).containsOnlyKeys("dlsms_session", "dlsms_id_token");
+    }
+
+    /** The number of cookies stays small, however often somebody begins to sign in. */
+    @Test
+    void theNewestVisitsAreKept() {
+        var visitor = new Visitor();
+        String last = "";
+        for (int visit = 0; visit < 30; visit++) {
+            last = visitor.goes("/sign-in");
+        }
+        assertThat(visitor.cookies).hasSizeLessThan(12);
+        assertThat(visitor.goes(visitor.signsIn(last))).isEqualTo("/?signed-in");
+    }
+
+    /** During an upgrade it may have sent the browser away, or may take it back: it knows one cookie for all. */
+    @Test
+    void aNodeOfAnEarlierReleaseMayBeAtTheOtherEnd() {
+        var visitor = new Visitor();
+        String page = visitor.goes("/sign-in");
+        assertThat(visitor.cookies.get("dlsms_visit").split("~")).hasSize(4);
+        visitor.cookies.keySet().removeIf(name -> name.startsWith("dlsms_visit_"));
+        assertThat(visitor.goes(visitor.signsIn(page))).isEqualTo("/?signed-in");
+    }
+
+    @Test
+    void whoeverSignsOutHereSignsOutThere() {
+        var visitor = new Visitor();
+        visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/staff")));
+        assertThat(campus.visits.getLast()).doesNotContainKey("prompt");
+
+        String end = visitor.goes("/sign-out?to=/staff");
+        assertThat(end).startsWith(campus.issuer() + "/end?");
+        assertThat(visitor.goes(visitor.signsIn(end))).isEqualTo("/staff");
+        assertThat(campus.ends.getLast()).containsKey("id_token_hint");
+
+        // People can refuse to sign out there.
+        String again = visitor.goes("/sign-in?to=/");
+        assertThat(visitor.goes(visitor.signsIn(again))).isEqualTo("/?signed-in");
+        assertThat(campus.visits.getLast()).containsEntry("prompt", "login");
+        visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/")));
+        assertThat(campus.visits.getLast()).doesNotContainKey("prompt");
+    }
+
+    @Test
+    void nobodyElseHasToLeave() {
+        assertThat(new Visitor().goes("/sign-out?to=/staff")).isEqualTo("/staff");
+        assertThat(new Visitor().goes("/sign-out?to=https://evil.example")).isEqualTo("/");
+        assertThat(campus.ends).isEmpty();
+    }
+
+    @Test
+    void aServiceThatDoesNotAskAgainSignsNobodyIn() {
+        var visitor = new Visitor();
+        campus.knows(Map.of("uid", "a.meyer", "auth_time", 1_700_000_000));
+        assertThat(visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/hall?kiosk"))))
+                .isEqualTo("/hall?kiosk&refused=ID_TOKEN_INVALID");
+        assertThat(visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/")))).isEqualTo("/?signed-in");
+    }
+
+    @Test
+    @NeedsBrowser
+    void theButtonSignsOutAtTheServiceToo() {
+        try (var browser = new Browser(profile, 390, 800)) {
+            browser.open(node.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.press("nav a.to-me");
+            browser.press("button.sign-out");
+            browser.find("a[href^='/sign-in']");
+            org.awaitility.Awaitility.await().until(() -> !campus.ends.isEmpty());
+            browser.find("a[href^='/sign-in']");
+            assertThat(browser.ask("return location.pathname + location.search"))
+                    .isEqualTo("/");
+            assertThat(campus.ends)
+                    .singleElement()
+                    .satisfies(end -> assertThat(end).containsKey("id_token_hint"));
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    void theBackButtonRefusesNobodyWhoIsSignedIn() {
+        try (var browser = new Browser(profile, 390, 800)) {
+            browser.open(node.uri("/"));
+            browser.press("a[href^='/sign-in']");
+            browser.find("nav a[aria-current=page]");
+            browser.open(node.uri("/sign-in/done?code=used&state=used/"));
+            browser.find("nav a[aria-current=page]");
+            browser.awaitNo("[role=alert]");
+
+            browser.run("return (await fetch('/v1/sessions/current', { method: 'DELETE' })).status");
+            browser.run("localStorage.clear()");
+            browser.open(node.uri("/sign-in/done?code=used&state=used/"));
+            browser.await("[role=alert]", "did not confirm who you are");
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    void studentsUseTheKioskAndLeaveNothing() {
+        try (var browser = new Browser(profile, 768, 1024)) {
+            browser.open(node.uri("/hall?kiosk&branch=Science%20Library"));
+            browser.press("a[href^='/sign-in']");
+            browser.press(".free-seats button");
+            browser.await("[role=status]", "is yours until");
+            assertThat(browser.ask("return location.search")).isEqualTo("?kiosk&branch=Science%20Library");
+            assertThat(campus.visits.getLast()).containsEntry("prompt", "login");
+            assertThat(campus.requests).contains("/end");
+
+            browser.press("button.done");
+            browser.find("a[href^='/sign-in']");
+            org.awaitility.Awaitility.await().until(() -> browser.run(STATUS).equals(401L));
+        }
+    }
+
+    @Test
+    @NeedsBrowser
+    void aScreenCanBeSetUpAndComesBack() {
+        try (var browser = new Browser(profile, 1280, 720)) {
+            browser.open(node.uri("/hall?branch=Science%20Library"));
+            browser.press("button.main");
+            browser.find(".area.free strong");
+            browser.open(node.uri("/hall?branch=Science%20Library"));
+            browser.find(".area.free strong");
+        }
+    }
+
+    /** Anybody can set one up, so it only reads. */
+    @Test
+    void aScreenCantTakeASeat() {
+        String account = "{\"student_id\":\"screen-0123456789\",\"password\":\"password123\",\"name\":\"Hall\"}";
+        var screen = node.send(post(node.request("/v1/users:register"), account));
+        assertThat(screen.statusCode()).isEqualTo(200);
+        String token = "Bearer " + WebNode.json(screen).get("token").getAsString();
+        assertThat(node.send(node.request("/v1/branches").header("Authorization", token))
+                        .statusCode())
+                .isEqualTo(200);
+        String sitDown = "{\"end_time\":\"" + node.one.clock.now().plusSeconds(3_600) + "\"}";
+        assertThat(node.send(post(node.request("/v1/seats/26:sitDown").header("Authorization", token), sitDown))
+                        .statusCode())
+                .isEqualTo(403);
+        assertThat(node.send(post(node.request("/v1/users:register"), account.replace("screen-", "s")))
+                        .body())
+                .contains("REGISTRATION_OFF");
+    }
+}

@@ -1,0 +1,194 @@
+package dlsms.feature.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.feature.seats.Seats;
+import dlsms.integration.auth.QuickPasswords;
+import dlsms.service.Call;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BootstrapTest {
+
+    private static Optional<User> user(OneNode one, String studentId) {
+        return ok(one.gateway.read(CALL, state -> state.userByStudentId(studentId)));
+    }
+
+    private static final Bootstrap.InitialData NONE = new Bootstrap.InitialData(false, Optional.empty());
+    private static final Call CALL = Call.bySystem("", Duration.ofSeconds(5));
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void theSampleDataHasTheSeatsOfTheContract() {
+        try (var one = OneNode.withSampleData(folder)) {
+            List<Seat> seats = seats(one);
+
+            assertThat(seats).hasSize(50);
+            assertArea(seats, 1, 15, "Main Library / Silent Study Zone", 11, 4);
+            assertArea(seats, 16, 25, "Main Library / Group Study Zone", 8, 4);
+            assertArea(seats, 26, 30, "Science Library / Research Zone", 5, 4);
+            assertArea(seats, 31, 35, "Science Library / Reading Room", 3, 1);
+            assertArea(seats, 36, 37, "Science Library / Quiet Zone", 2, 0);
+            assertArea(seats, 38, 43, "Engineering Library / Computer Lab", 6, 6);
+            assertArea(seats, 44, 47, "Engineering Library / Study Desks", 3, 0);
+            assertArea(seats, 48, 50, "Engineering Library / Collaborative Space", 3, 2);
+        }
+    }
+
+    @Test
+    void theSampleUsersAreNumberedFromOne() {
+        try (var one = OneNode.withSampleData(folder)) {
+            Optional<User> last = user(one, "S2021010");
+
+            assertThat(last).map(User::id).contains(new UserId(10));
+            assertThat(last).map(User::name).contains("Jack Wilson");
+            assertThat(last).map(User::staff).contains(false);
+        }
+    }
+
+    @Test
+    void aSecondStartAddsNothing() {
+        long index;
+        String cluster;
+        try (var one = OneNode.withSampleData(folder)) {
+            index = one.gateway.appliedIndex();
+            cluster = clusterId(one);
+        }
+        try (var one = OneNode.withSampleData(folder)) {
+            assertThat(seats(one)).hasSize(50);
+            assertThat(clusterId(one)).isEqualTo(cluster);
+            // The new leader's own first entry, and nothing else.
+            assertThat(one.gateway.appliedIndex()).isEqualTo(index + 1);
+        }
+    }
+
+    /** Its students have a password that everybody can read. */
+    @Test
+    void aLibraryWithSeatsOrPeopleOfItsOwnGetsNoSampleData(@TempDir Path other) {
+        try (var one = OneNode.wanting(folder, NONE)) {
+            ok(one.useCases.seats().add(CALL, new SeatCommand.AddSeat("Own", "Hall", true, true, false)));
+        }
+        try (var one = OneNode.wanting(other, NONE)) {
+            propose(one, new SeatCommand.Register("s77", "Ada", "$2b$12$hash", Role.STUDENT));
+        }
+        for (Path each : List.of(folder, other)) {
+            try (var one = OneNode.withSampleData(each)) {
+                assertThat(seats(one)).hasSizeLessThan(2);
+                assertThat(user(one, "S2021001")).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void whatIsDeletedOfTheSampleDataStaysDeleted() {
+        try (var one = OneNode.withSampleData(folder)) {
+            erase(one, 3);
+            erase(one, 10);
+        }
+        try (var one = OneNode.withSampleData(folder)) {
+            assertThat(user(one, "S2021003")).isEmpty();
+            assertThat(user(one, "S2021010")).isEmpty();
+            int accounts = ok(one.gateway.read(CALL, state -> state.users().size()));
+            assertThat(accounts).isEqualTo(10);
+        }
+    }
+
+    /** The leader may die after any command, and staff may be quicker than the next one. */
+    @Test
+    void whatALeaderHasBegunTheNextOneFinishes(@TempDir Path other) {
+        List<SampleData.Missing> all;
+        try (var one = OneNode.wanting(folder, NONE)) {
+            all = ok(one.gateway.read(CALL, state -> SampleData.missing(state, QuickPasswords.SAMPLE_HASH)));
+            all.subList(0, 7).forEach(each -> propose(one, each.command()));
+        }
+        try (var one = OneNode.wanting(other, NONE)) {
+            all.subList(0, 54).forEach(each -> propose(one, each.command()));
+            propose(one, new SeatCommand.Register("boss", "First", "$2b$12$hash", Role.STAFF));
+            erase(one, 2);
+        }
+        for (Path each : List.of(folder, other)) {
+            try (var one = OneNode.withSampleData(each)) {
+                assertThat(seats(one)).hasSize(50);
+                assertThat(user(one, "S2021010")).isPresent();
+                assertThat(user(one, "S2021002").isPresent()).isEqualTo(each.equals(folder));
+            }
+        }
+    }
+
+    /** A request with the same id would be answered with the first account, for ever. */
+    @Test
+    void theFirstOfTheStaffIsMadeAgainAfterBeingErased() {
+        var wanted = new Bootstrap.InitialData(
+                false, Optional.of(new Bootstrap.FirstStaff("desk", "Front Desk", "$2b$12$hash")));
+        try (var one = OneNode.wanting(folder, wanted)) {
+            erase(one, 1);
+        }
+        try (var one = OneNode.wanting(folder, wanted)) {
+            assertThat(user(one, "desk")).map(User::id).contains(new UserId(2));
+        }
+    }
+
+    private static void erase(OneNode one, int user) {
+        propose(one, new SeatCommand.RaiseLevel(Level.ONE, 0)); // needed for that
+        propose(one, new SeatCommand.EraseUser(new UserId(user)));
+    }
+
+    private static void propose(OneNode one, SeatCommand command) {
+        assertThat(ok(one.gateway.propose(CALL, command, SeatAnswer::outcome))).isNotInstanceOf(Outcome.Rejected.class);
+    }
+
+    @Test
+    void theFirstOfTheStaffIsMadeOnce() {
+        var staff = new Bootstrap.FirstStaff("desk", "Front Desk", "$2b$12$hash");
+        var wanted = new Bootstrap.InitialData(false, Optional.of(staff));
+        try (var one = OneNode.wanting(folder, wanted)) {
+            assertThat(user(one, "desk"))
+                    .hasValueSatisfying(user -> assertThat(user.staff()).isTrue());
+        }
+        try (var one = OneNode.wanting(folder, wanted)) {
+            assertThat(user(one, "desk")).map(User::id).contains(new UserId(1));
+        }
+    }
+
+    private static void assertArea(List<Seat> seats, int from, int to, String place, int... powerAndMonitor) {
+        List<Seat> area = seats.subList(from - 1, to);
+        assertThat(area).allMatch(seat -> (seat.branch() + " / " + seat.area()).equals(place));
+        assertThat(area).filteredOn(Seat::power).hasSize(powerAndMonitor[0]);
+        assertThat(area).filteredOn(Seat::monitor).hasSize(powerAndMonitor[1]);
+    }
+
+    private static List<Seat> seats(OneNode one) {
+        var all = new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);
+        return ok(one.useCases.seats().find(CALL, all, "", "")).stream()
+                .map(Seats.SeatView::seat)
+                .toList();
+    }
+
+    private static String clusterId(OneNode one) {
+        return ok(one.upkeep.cluster().status(CALL, false)).clusterId();
+    }
+
+    private static <T> T ok(CompletableFuture<Result<T>> result) {
+        return switch (result.join()) {
+            case Result.Ok<T> ok -> ok.value();
+            case Result.Failed<T> failed -> throw new AssertionError(failed.failure());
+        };
+    }
+}

@@ -1,0 +1,190 @@
+package dlsms.feature.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.storage.MemoryLogStore;
+import dlsms.core.storage.MemorySeatRecords;
+import dlsms.engine.node.Deadline;
+import dlsms.engine.node.NoDisk;
+import dlsms.engine.node.Node;
+import dlsms.engine.node.NodePorts;
+import dlsms.engine.node.NodeSettings;
+import dlsms.engine.node.Peers;
+import dlsms.engine.node.ProposalOutcome;
+import dlsms.engine.raft.Envelope;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.raft.Message;
+import dlsms.engine.raft.NodeId;
+import dlsms.engine.raft.RaftSettings;
+import dlsms.service.Gateway;
+import dlsms.service.MovableClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Who lets things expire must lead, and know that it still does. */
+class ExpirySchedulerTest {
+
+    private static final NodeId N1 = new NodeId("n1");
+    private static final NodeId N2 = new NodeId("n2");
+    private static final NodeId N3 = new NodeId("n3");
+
+    private final MovableClock clock = new MovableClock();
+    private final SeatMachine machine = new SeatMachine(new MemorySeatRecords(), Policy.DEFAULT);
+    private final Outgoing sent = new Outgoing();
+    private final Node node = Node.simulated(
+            NodeSettings.of(
+                    new RaftSettings(N1, new TreeSet<>(List.of(N1, N2, N3)), 40, 2, RaftSettings.Limits.DEFAULT)),
+            new NodePorts(new MemoryLogStore(), new NoDisk(), machine, sent, clock),
+            new SplittableRandom(1));
+    private final Gateway gateway = new Gateway(node, machine);
+    private final ExpiryScheduler sweeper = new ExpiryScheduler(gateway);
+
+    @AfterEach
+    void close() {
+        sweeper.close();
+        gateway.close();
+    }
+
+    @Test
+    void aLeaderThatAMajorityConfirmsExpiresWhatIsDue() {
+        aReservationThatFellDue();
+        sweeper.look();
+        await().until(() -> {
+            confirm();
+            return machine.state()
+                    .reservation(new ReservationId(1))
+                    .map(Reservation::status)
+                    .isEmpty();
+        });
+        assertThat(machine.past(new ReservationId(1))).map(Reservation::status).contains(Reservation.Status.NO_SHOW);
+    }
+
+    @Test
+    void aLeaderThatNobodyConfirmsProposesNothing() {
+        aReservationThatFellDue();
+        long last = node.status().last().index();
+        sweeper.look();
+        for (int i = 0; i < 5; i++) {
+            node.advance();
+        }
+        assertThat(node.leads()).as("as far as it knows").isTrue();
+        assertThat(node.status().last().index()).isEqualTo(last);
+
+        long term = node.status().term();
+        node.received(N2, new Message.Append(term + 1, node.status().last(), 0, List.of(), last, 0));
+        node.advance();
+        node.received(N2, new Message.ReadGranted(term + 1, 1, last));
+        for (int i = 0; i < 5; i++) {
+            node.advance();
+        }
+        assertThat(node.status().last().index()).isEqualTo(last);
+        assertThat(sent.forwarded).isZero();
+    }
+
+    private void aReservationThatFellDue() {
+        elect();
+        Instant now = clock.now();
+        propose(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
+        propose(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
+        propose(new SeatCommand.Reserve(
+                new UserId(1), new SeatId(1), new Slot(now.plusSeconds(60), now.plusSeconds(3_600))));
+        assertThat(machine.nextDue()).isPresent();
+        clock.forward(Duration.ofMinutes(30));
+    }
+
+    private void elect() {
+        await().until(() -> {
+            node.advance();
+            sent.asked()
+                    .forEach(asked -> node.received(
+                            N2,
+                            new Message.Vote(
+                                    asked.term(), asked.reason() == Message.RequestVote.Reason.PRE_VOTE, true)));
+            return node.leads();
+        });
+        confirm();
+    }
+
+    private void propose(SeatCommand command) {
+        var proposed = node.propose(
+                CommandCodec.encode(new Request("", Actor.SYSTEM, command)), Deadline.in(Duration.ofMinutes(1), clock));
+        node.advance();
+        await().until(() -> {
+            confirm();
+            return proposed.isDone();
+        });
+    }
+
+    /** As n2 would answer all that was sent to it. */
+    private void confirm() {
+        node.advance();
+        sent.appended().forEach(append -> {
+            long match = append.entries().isEmpty()
+                    ? append.previous().index()
+                    : append.entries().getLast().index();
+            node.received(N2, new Message.Appended(append.term(), match, append.round()));
+        });
+        node.advance();
+    }
+
+    /** What goes to n2. */
+    private static final class Outgoing implements Peers {
+
+        private final List<Message> messages = new CopyOnWriteArrayList<>();
+        private volatile int forwarded;
+
+        @Override
+        public void send(List<Envelope> envelopes) {
+            envelopes.stream()
+                    .filter(envelope -> envelope.to().equals(N2))
+                    .forEach(envelope -> messages.add(envelope.message()));
+        }
+
+        List<Message.RequestVote> asked() {
+            return taken(Message.RequestVote.class);
+        }
+
+        List<Message.Append> appended() {
+            return taken(Message.Append.class);
+        }
+
+        private <M extends Message> List<M> taken(Class<M> kind) {
+            var found =
+                    messages.stream().filter(kind::isInstance).map(kind::cast).toList();
+            messages.clear();
+            return found;
+        }
+
+        @Override
+        public CompletableFuture<ProposalOutcome> forward(NodeId leader, byte[] command, Deadline deadline) {
+            forwarded++;
+            return CompletableFuture.completedFuture(new ProposalOutcome.Refused("not here"));
+        }
+
+        @Override
+        public void sendSnapshot(NodeId to) {}
+
+        @Override
+        public void members(Membership membership) {}
+    }
+}

@@ -1,0 +1,50 @@
+package dlsms.feature.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.tier.NeedsBrowser;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Who looks after the servers finds the pages about them, and no others. */
+@NeedsBrowser
+class OperatorPagesTest {
+
+    @Test
+    void operatorsSeeTheServersAndTheLog(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.withSampleData(folder.resolve("node"));
+                var browser = new Browser(folder.resolve("profile"), 1280, 820)) {
+            var operator = node.byStaff("/v1/users/student:S2021001")
+                    .header("Content-Type", "application/json")
+                    .method("PATCH", BodyPublishers.ofString("{\"role\":\"OPERATOR\"}"));
+            assertThat(StaffPagesTest.ask(node, operator).statusCode()).isEqualTo(200);
+            browser.open(node.uri("/staff"));
+            browser.fill("input[name=student_id]", "S2021001");
+            browser.fill("input[name=password]", "password123" + Keys.ENTER);
+            browser.await(".states", "The only server answers");
+            assertThat(browser.ask("return [...document.querySelectorAll('nav a')].map(each => each.hash).join()"))
+                    .isEqualTo("#messages,#log,#cluster");
+            browser.picture(StaffPagesTest.PICTURES.resolve("staff-operator.png"));
+            assertThat(browser.barriers()).isEmpty();
+            browser.press("nav a[href='#messages']");
+            browser.await("main", "No message waits to be sent.");
+            browser.press("nav a[href='#log']");
+            browser.await(".log", "S2021001");
+            browser.open(node.uri("/staff#people"));
+            browser.await(".states", "The only server answers");
+            browser.pressText("Sign out");
+            browser.find("input[name=password]");
+            browser.open(node.uri("/staff?anew#log"));
+            browser.fill("input[name=student_id]", "S2021001");
+            browser.fill("input[name=password]", "password123" + Keys.ENTER);
+            browser.await(".log", "S2021001");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dlsms.feature.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.Role;
+import dlsms.feature.settings.TimeZones;
+import dlsms.service.Call;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the leader sets by itself, besides what falls due. */
+class SampleRulesTest {
+
+    private OneNode node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = OneNode.empty(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private static Call call() {
+        return Call.bySystem("", Duration.ofSeconds(20));
+    }
+
+    private <T> T read(Function<SeatState, T> look) {
+        return node.gateway.read(call(), look::apply).join() instanceof Result.Ok<T>(T found, var ignored)
+                ? found
+                : null;
+    }
+
+    private void does(SeatCommand command) {
+        assertThat(node.gateway
+                        .propose(call(), command, Outcome.class, outcome -> outcome)
+                        .join())
+                .isInstanceOf(Result.Ok.class);
+    }
+
+    @Test
+    void sampleRulesComeWithTheSampleDataHoweverLateTheseAre() {
+        var rules = new SampleRules(node.gateway);
+        rules.look();
+        boolean none = read(state -> state.rules().all().isEmpty());
+        assertThat(none).isTrue();
+
+        does(new SeatCommand.Register(SampleData.FIRST_STUDENT_ID, "Alice", "hash", Role.STUDENT));
+        await().until(() -> {
+            rules.look();
+            return read(state -> !state.rules().all().isEmpty()
+                    && state.calendars().get(Scope.ALL).isPresent());
+        });
+    }
+
+    @Test
+    void anOldTableOfATimeZoneIsRenewed() {
+        var old = new ZoneOffsets(
+                "Europe/Berlin", "1999a", List.of(new ZoneOffsets.Change(Instant.EPOCH, 0)), Instant.EPOCH);
+        does(new SeatCommand.SetOpeningHours(
+                Scope.ALL,
+                Optional.of(new SeatCommand.UsualHours(Optional.of(old), new TreeMap<>())),
+                new TreeMap<>(),
+                new TreeSet<>(),
+                false));
+
+        new TimeZones(node.gateway).look();
+        await().until(() -> !zone().equals(old));
+        assertThat(zone())
+                .isEqualTo(TimeZones.table("europe/berlin", node.gateway.now()).orElseThrow());
+        assertThat(zone().changes().size()).as("summer and winter, for years").isGreaterThan(10);
+    }
+
+    private ZoneOffsets zone() {
+        return read(state -> state.calendars().get(Scope.ALL).flatMap(OpeningHours::zone))
+                .orElseThrow();
+    }
+}

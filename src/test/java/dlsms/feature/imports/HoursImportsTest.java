@@ -1,0 +1,286 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.OpeningHours;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.service.Call;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HoursImportsTest {
+
+    private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
+
+    private static final String TABLE = """
+            Öffnungszeiten 2027;;;;
+            Bibliothek;Tag;Von;Bis;Bemerkung
+            Main Library;Mo-Fr;8:00;22 Uhr;
+            Main Library;Sa;10:00;18:00;
+            Main Library;24.12.2027;9:00;12:00;Heiligabend
+            Main Library;25.12.2027;geschlossen;;Weihnachten
+            ;01.01.2028;;;Neujahr
+            """;
+
+    private OneNode one;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        one = OneNode.withSampleData(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        one.close();
+    }
+
+    private static Call call() {
+        return new Call(STAFF, "", Duration.ofSeconds(30), Call.Freshness.LINEARIZABLE);
+    }
+
+    private static <T> T ok(Result<T> result) {
+        return ((Result.Ok<T>) result).value();
+    }
+
+    private ImportReport take(byte[] file, boolean onlyLook) {
+        return ok(one.hoursImports
+                .take(call(), file, "", new HoursImports.How(onlyLook, false))
+                .join());
+    }
+
+    private OpeningHours ofMainLibrary() {
+        return ok(one.useCases.openingSettings().all(call()).join()).stream()
+                .filter(each -> each.scope().branch().equals("Main Library"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    @Test
+    void aYearsHoursAndNothingTheSecondTime() {
+        byte[] file = TABLE.getBytes(Charset.forName("windows-1252"));
+        ImportReport preview = take(file, true);
+        assertThat(preview.problems()).isEmpty();
+        assertThat(preview.done()).isFalse();
+        assertThat(preview.changes()).hasSize(2);
+
+        assertThat(take(file, false).done()).isTrue();
+        OpeningHours set = ofMainLibrary();
+        assertThat(set.hours().week()).hasSize(6);
+        assertThat(set.hours().week().get(DayOfWeek.FRIDAY)).hasToString("[08:00-22:00]");
+        assertThat(set.hours().special().get(LocalDate.of(2027, 12, 25)).open()).isEmpty();
+        assertThat(set.hours().special().get(LocalDate.of(2027, 12, 24)).reason())
+                .isEqualTo("Heiligabend");
+        assertThat(take(file, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 2, 0, 0));
+
+        for (boolean excel : List.of(true, false)) {
+            byte[] exported = ok(one.hoursImports.export(call(), excel).join());
+            ImportReport again = take(exported, false);
+            assertThat(again.problems()).isEmpty();
+            assertThat(again.changes()).isEmpty();
+        }
+    }
+
+    @Test
+    void eachFaultIsNamedByRowAndNothingIsSet() {
+        String faults = """
+                branch,day,opens,closes
+                Nowhere,Monday,8:00,9:00
+                Main Library,3/4/2027,8:00,9:00
+                Main Library,someday,8:00,9:00
+                Main Library,Monday,early,9:00
+                Main Library,Tuesday,8:00,9:00
+                """;
+        ImportReport report = take(faults.getBytes(StandardCharsets.UTF_8), false);
+        assertThat(report.done()).isFalse();
+        assertThat(report.counts().unchanged()).isZero();
+        assertThat(report.problems().stream().map(ImportReport.Problem::row)).containsExactlyInAnyOrder(2, 3, 4, 5);
+        assertThat(report.problems().toString()).contains("can be two dates", "Branch not found", "'early'");
+    }
+
+    private ImportReport take(String table) {
+        return take(table.getBytes(StandardCharsets.UTF_8), false);
+    }
+
+    private String open(String date) {
+        var here =
+                ok(one.useCases.openingSettings().at(call(), "Main Library", "").join());
+        return here.calendar().open(LocalDate.parse(date)).toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Library,Day,Opening time,Closing time\nMain Library,Mon-Sun,8:00 AM,10:00 PM\n",
+                "Library,Day,From,Till\nMain Library,Mon-Sun,8:00,22:00\n",
+                "Bibliothek;Wochentag;Öffnungszeit;Schließzeit\nMain Library;Mo-So;8:00;22:00\n",
+                "Bibliothek;Tag;Öffnungszeiten\nMain Library;täglich;8:00 – 22:00 Uhr\n",
+                "图书馆,星期,开馆时间,闭馆时间\nMain Library,周一至周日,8:00,22:00\n",
+                "图书馆,星期,开放时间\nMain Library,每天,8:00-22:00\n"
+            })
+    void columnsForTimesHaveManyTitles(String table) {
+        assertThat(take(table).problems()).isEmpty();
+        assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "branch,day,Auf,Zu\nMain Library,Mon-Sun,8:00,22:00\n",
+                "branch,day,Auf,Zu\nMain Library,2027-03-02,8,22\n",
+                "branch,day,,\nMain Library,2027-03-02,8:00,22:00\n",
+                "branch,day\nMain Library,Mon-Sun\n",
+                "branch,day,opens,closes\nMain Library,Mon-Sun,,\n",
+                "branch,day,opens,closes,Zeitfenster\nMain Library,2027-03-02,,,8:00-22:00\n",
+                "branch,date,opens,closes,Status\nMain Library,2027-03-02,,,Open\n",
+                "branch,date,Closed,reason\nMain Library,2027-03-02,no,Term begins\n",
+                "branch,date,reason\nMain Library,2027-03-02,Open until 14:00\n"
+            })
+    void aTableWithoutTimesClosesNothingByMistake(String table) {
+        ImportReport report = take(table);
+        assertThat(report.counts().problems()).isPositive();
+        assertThat(report.done()).isFalse();
+        assertThat(open("2027-03-02")).isEqualTo("[00:00-24:00]");
+    }
+
+    @Test
+    void somebodyCanSayWhatTheColumnsAre() {
+        byte[] file = "Haus;Wann;Auf;Zu;Nr\nMain Library;Mo-So;8:00;22:00;1\n".getBytes(StandardCharsets.UTF_8);
+        ImportReport asked = take(file, true);
+        assertThat(asked.columns().titles().keySet()).containsExactly("Haus", "Wann", "Auf", "Zu", "Nr");
+        assertThat(asked.columns().known()).contains("branch", "day", "opens", "closes");
+
+        var said = Map.of("Haus", "branch", "Wann", "day", "Auf", "opens", "Zu", "closes", "Nr", "");
+        var how = new HoursImports.How(false, false, said);
+        assertThat(ok(one.hoursImports.take(call(), file, "", how).join()).done())
+                .isTrue();
+        assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
+
+        var wrong = new HoursImports.How(false, false, Map.of("Auf", "begins"));
+        assertThat(one.hoursImports.take(call(), file, "", wrong).join()).isInstanceOf(Result.Failed.class);
+    }
+
+    @Test
+    void datesWithReasonsAreClosures() {
+        assertThat(take("Datum;Wochentag;Feiertag\n25.12.2026;Freitag;Weihnachten\n")
+                        .done())
+                .isTrue();
+        assertThat(open("2026-12-25")).isEqualTo("[]");
+        assertThat(take("Datum;Wochentag;Feiertag\n26.12.2026;Freitag;Weihnachten\n")
+                        .problems()
+                        .toString())
+                .contains("2026-12-26 is a Saturday");
+    }
+
+    @Test
+    void aPeriodClosesAllOfItsDays() {
+        assertThat(take("branch,day,opens,closes,reason\nMain Library,2026-12-24 - 2027-01-01,,,Winter break\n")
+                        .done())
+                .isTrue();
+        assertThat(ofMainLibrary().hours().special()).hasSize(9);
+        assertThat(take("branch,Start date,End date,reason\nMain Library,2027-07-01,2027-07-03,Works\n")
+                        .done())
+                .isTrue();
+        assertThat(ofMainLibrary().hours().special()).hasSize(12);
+        ImportReport later = take("branch,day,opens,closes\nMain Library,2026-12-24 and later,,\n");
+        assertThat(later.problems().toString()).contains("2026-12-24 and later", "no period");
+    }
+
+    @Test
+    void aRowForFewDaysIsAnExceptionToOneForMore() {
+        String table = """
+                branch,day,opens,closes
+                Main Library,Mon-Sun,14:00,22:00
+                Main Library,Mon,08:00,12:00
+                Main Library,Sun,closed,
+                main library,Sat,10:00,16:00
+                Main Library,2026-12-24 - 2027-01-01,closed,
+                Main Library,2026-12-31,9:00,12:00
+                """;
+        assertThat(take(table).problems()).isEmpty();
+        assertThat(open("2027-03-01")).isEqualTo("[08:00-12:00, 14:00-22:00]");
+        assertThat(open("2027-03-06")).isEqualTo("[10:00-16:00]");
+        assertThat(open("2027-03-07")).isEqualTo("[]");
+        assertThat(open("2026-12-31")).isEqualTo("[09:00-12:00]");
+        assertThat(open("2027-01-01")).isEqualTo("[]");
+        assertThat(take("branch,day,opens,closes\nMain Library,Mon,8:00,12:00\nMain Library,Mon,closed,\n")
+                        .problems()
+                        .toString())
+                .contains("row 2 says otherwise");
+    }
+
+    @Test
+    void thePreviewNamesDaysThatTheTableLacksAndThatBecomeClosed() {
+        String week = "branch,day,opens,closes\nMain Library,Mon,8:00,12:00\nMain Library,Tue,8:00,20:00\n";
+        assertThat(take(week.getBytes(StandardCharsets.UTF_8), true).changes())
+                .extracting(ImportReport.Change::what)
+                .containsExactly("Mon 08:00-12:00, Tue 08:00-20:00, Wed closed, Thu closed, Fri closed, Sat closed,"
+                        + " Sun closed");
+        String date = "branch,day,opens,closes\nMain Library,2027-03-02,8:00,12:00\n";
+        assertThat(take(date.getBytes(StandardCharsets.UTF_8), true).changes())
+                .extracting(ImportReport.Change::what)
+                .containsExactly("2027-03-02 08:00-12:00");
+    }
+
+    @Test
+    void aLibraryThatIsClosedAllWeekIsExportedAndImportedAgain() {
+        assertThat(take("branch,day,opens,closes\nMain Library,Mon-Sun,closed,\n")
+                        .done())
+                .isTrue();
+        assertThat(open("2027-03-02")).isEqualTo("[]");
+        byte[] exported = ok(one.hoursImports.export(call(), false).join());
+        assertThat(take(exported, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 1, 0, 0));
+    }
+
+    @Test
+    void aColumnWithPlacesIsNotPassedOver() {
+        assertThat(take("Zweig,Tag,Von,Bis\nMain Library,Mo-So,8:00,22:00\n")
+                        .problems()
+                        .toString())
+                .contains("'Main Library' is a place", "Zweig");
+    }
+
+    @Test
+    void rowsOfMergedCellsAreNotForAllLibraries() {
+        assertThat(take("branch,day,opens,closes\nMain Library,Mon,8:00,22:00\n,Tue,8:00,22:00\n,Wed,8:00,22:00\n")
+                        .problems()
+                        .toString())
+                .contains("row=3", "library of the row above");
+        assertThat(take("branch,day,opens,closes\nMain Library,Mon-Fri,8:00,22:00\n,Mon-Fri,8:00,20:00\n")
+                        .done())
+                .isTrue();
+    }
+
+    /** As people and spreadsheets write the same list again. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Datum;Feiertag\n26.03.2027;Karfreitag\n25.12.2027;Weihnachten\n",
+                "\ufeffsep=;\r\nDatum;Feiertag\r\n26.3.27;Karfreitag\r\n25.12.27;Weihnachten\r\n",
+                "Feiertage 2027\n\nDatum\tFeiertag\n26-Mar-27\tKarfreitag\n\n25-Dec-27\tWeihnachten\n",
+                "Date,Holiday\n3/26/2027,Good Friday\n12/25/2027,Christmas Day\n",
+                "Date,Holiday\n\"Friday, March 26, 2027\",Good Friday\n\"Saturday, December 25, 2027\",Christmas Day\n",
+                "日期,节日\n2027年3月26日,耶稣受难日\n２０２７年12月25日,圣诞节\n"
+            })
+    void aListOfHolidaysIsReadHoweverItWasSaved(String table) {
+        assertThat(take(table).problems()).isEmpty();
+        assertThat(open("2027-03-26")).isEqualTo("[]");
+        assertThat(open("2027-12-25")).isEqualTo("[]");
+        assertThat(open("2027-12-26")).isEqualTo("[00:00-24:00]");
+    }
+}

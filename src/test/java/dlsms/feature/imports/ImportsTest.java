@@ -1,0 +1,266 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.UserId;
+import dlsms.integration.sheet.SheetWriter;
+import dlsms.service.Call;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ImportsTest {
+
+    private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
+    private static final int PEOPLE = 20_000;
+
+    private OneNode one;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        one = OneNode.withSampleData(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        one.close();
+    }
+
+    private ImportReport take(Imports.Kind kind, byte[] file, boolean onlyLook) {
+        var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
+        var result = one.imports
+                .take(call, new Imports.Upload(kind, file, ""), onlyLook)
+                .join();
+        return ((Result.Ok<ImportReport>) result).value();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void aNoteIsExportedAndImported() {
+        var list = "branch,number,area,note\nMain Library,1,Silent Study Zone,\"Cold, but near the door\"\n";
+        assertThat(take(Imports.Kind.SEATS, bytes(list), false)
+                        .changes()
+                        .getFirst()
+                        .what())
+                .isEqualTo("note:  → Cold, but near the door");
+        var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
+        byte[] file = ((Result.Ok<byte[]>)
+                        one.imports.export(call, Imports.Kind.SEATS, false).join())
+                .value();
+        assertThat(new String(file, StandardCharsets.UTF_8)).contains("Cold, but near the door");
+    }
+
+    @Test
+    void whatIsClosedForATimeIsExportedAndImported() {
+        var closed =
+                "branch,number,area,closed_from,closed_until,reason\nMain Library,1,Silent Study Zone,%s,%s,Painters\n";
+        ImportReport wrong = take(Imports.Kind.SEATS, bytes(closed.formatted("2030-03-01", "")), true);
+        assertThat(wrong.problems().getFirst().text()).contains("needs both");
+        assertThat(take(Imports.Kind.SEATS, bytes(closed.formatted("soon", "later")), true)
+                        .problems())
+                .hasSize(2);
+
+        ImportReport done = take(Imports.Kind.SEATS, bytes(closed.formatted("1.3.2030 8:00", "2030-03-02")), false);
+        assertThat(done.changes().getFirst().what())
+                .isEqualTo("closed_from:  → 2030-03-01 08:00, closed_until:  → 2030-03-03 00:00,"
+                        + " closed_reason:  → Painters");
+        var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
+        byte[] file = ((Result.Ok<byte[]>)
+                        one.imports.export(call, Imports.Kind.SEATS, false).join())
+                .value();
+        assertThat(new String(file, StandardCharsets.UTF_8)).contains("2030-03-01 08:00");
+        assertThat(take(Imports.Kind.SEATS, file, true).counts().changed()).isZero();
+    }
+
+    @Test
+    void aWholeUniversityAndNothingTheSecondTime() {
+        var text = new StringBuilder("Studierende im Wintersemester;;;\nMatrikelnummer;Nachname;Vorname;Status\n");
+        IntStream.range(0, PEOPLE).forEach(i -> text.append("%07d;Müller%d;Jörg;Bachelor\n".formatted(i, i)));
+        byte[] file = text.toString().getBytes(Charset.forName("windows-1252"));
+
+        assertThat(take(Imports.Kind.PEOPLE, file, true).counts().added()).isEqualTo(PEOPLE);
+        ImportReport done = take(Imports.Kind.PEOPLE, file, false);
+        assertThat(done.done()).isTrue();
+        assertThat(done.codes()).hasSize(PEOPLE);
+        assertThat(done.codes().getLast().name()).isEqualTo("Jörg Müller19999");
+
+        ImportReport again = take(Imports.Kind.PEOPLE, file, false);
+        assertThat(again.counts()).isEqualTo(new ImportReport.Counts(0, 0, PEOPLE, 10, 0));
+        assertThat(again.codes()).isEmpty();
+
+        List<List<String>> rows = Stream.concat(
+                        Stream.of(List.of("Student ID", "Name", "Group")),
+                        IntStream.range(0, PEOPLE)
+                                .mapToObj(i -> List.of(
+                                        "%07d".formatted(i), "Jörg Müller" + i, i == 7 ? "Master" : "bachelor")))
+                .toList();
+        ImportReport excel = take(Imports.Kind.PEOPLE, SheetWriter.xlsx("People", rows), false);
+        assertThat(excel.counts().changed()).isEqualTo(1);
+        assertThat(excel.changes().getFirst())
+                .isEqualTo(
+                        new ImportReport.Change(9, ImportReport.Kind.CHANGED, "0000007", "group: bachelor → master"));
+    }
+
+    @Test
+    void whoAsksOnceMoreGetsTheSameAnswer() {
+        var call = new Call(STAFF, "one request", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
+        var upload = new Imports.Upload(Imports.Kind.PEOPLE, bytes("id,name\nN1,Ann\nN2,Ben\n"), "");
+        var first =
+                (Result.Ok<ImportReport>) one.imports.take(call, upload, false).join();
+        var second =
+                (Result.Ok<ImportReport>) one.imports.take(call, upload, false).join();
+        assertThat(first.value().codes()).hasSize(2);
+        assertThat(second.value()).isEqualTo(first.value());
+        assertThat(second.basis().replayed()).isTrue();
+    }
+
+    @Test
+    void everyFaultIsNamedByItsRowAndNothingIsDone() {
+        take(Imports.Kind.PEOPLE, bytes("id,name\n0042,Ada\n"), false);
+        String long65 = "x".repeat(65);
+        String file = String.join(
+                "\n",
+                "student_id,name,group,card,blocked",
+                "N1,Ann,,C1,no", // row 2 is right
+                ",Ben,,,", // 3: no id
+                long65 + ",Cem,,,", // 4: too long
+                "N1,Dan,,,", // 5: twice
+                "1.23457E+11,Eva,,,", // 6: rounded
+                "42,Ada,,,", // 7: zeros are lost
+                "N2,Fay,,C1,", // 8: somebody else's card
+                "N3,Gus,,,maybe", // 9: neither yes nor no
+                "N4," + "x".repeat(201) + ",,,", // 10
+                "N5,Hal," + "x".repeat(51) + ",,", // 11
+                "N6,Ida,," + long65 + ",", // 12
+                "N7,J\u0007,,,", // 13: a control character
+                "n1,Kim,,,"); // 14: the same in another letter case
+        ImportReport report = take(Imports.Kind.PEOPLE, bytes(file), false);
+        assertThat(report.problems())
+                .extracting(ImportReport.Problem::row)
+                .containsExactly(3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14);
+        assertThat(report.problems())
+                .extracting(ImportReport.Problem::text)
+                .anyMatch(text -> text.contains("there is 0042"));
+        assertThat(report.done()).isFalse();
+        assertThat(take(Imports.Kind.PEOPLE, bytes("id\nN1\n"), true).counts().added())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void anEmptyCellLeavesThingsAsTheyAre() {
+        take(Imports.Kind.PEOPLE, bytes("id,name,group,blocked\nN1,Ann,master,yes\n"), false);
+        assertThat(take(Imports.Kind.PEOPLE, bytes("id,name,group,blocked\nN1,,,\n"), true)
+                        .counts()
+                        .unchanged())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void seatsHaveAPlaceOnThePlan() {
+        String file = "branch;area;label;plan_x;plan_y\nAnnex;Hall;H1;2500;4000\nAnnex;Hall;H2;7500;\n";
+        ImportReport half = take(Imports.Kind.SEATS, bytes(file), false);
+        assertThat(half.problems()).singleElement().asString().contains("needs both", "3");
+        assertThat(take(Imports.Kind.SEATS, bytes(file.replace("7500;", "7500;10001")), false)
+                        .problems())
+                .singleElement()
+                .asString()
+                .contains("is not 1 to 10000");
+
+        take(Imports.Kind.SEATS, bytes(file.replace("7500;", "7500;10000")), false);
+        assertThat(take(Imports.Kind.SEATS, bytes(file.replace("7500;", ";")), false)
+                        .counts()
+                        .unchanged())
+                .as("an empty cell leaves things as they are")
+                .isEqualTo(2);
+    }
+
+    @Test
+    void aNewSeatMayHaveTheLabelOfOneThatIsGone() {
+        String here = "branch;area;label;retired\nAnnex;Hall;R1;no\n";
+        String gone = here.replace("no", "yes");
+        assertThat(take(Imports.Kind.SEATS, bytes(here), false).counts().added())
+                .isEqualTo(1);
+        assertThat(take(Imports.Kind.SEATS, bytes(gone), false).counts().changed())
+                .isEqualTo(1);
+        assertThat(take(Imports.Kind.SEATS, bytes(gone), false).counts().unchanged())
+                .isEqualTo(1);
+        assertThat(take(Imports.Kind.SEATS, bytes(here), false).counts().added())
+                .isEqualTo(1);
+        assertThat(take(Imports.Kind.SEATS, bytes(here), false).counts().unchanged())
+                .isEqualTo(1);
+        whatIsExportedCanBeImportedAgain(); // with two seats of one label
+    }
+
+    @Test
+    void seatsAreFoundByTheirLabels() {
+        String file = "Bibliothek;Bereich;Platz;Steckdose\nNeubau;Lesesaal;A-1;ja\nneubau;Lesesaal ;A-2;nein\n";
+        assertThat(take(Imports.Kind.SEATS, bytes(file), false).counts().added())
+                .isEqualTo(2);
+        ImportReport changed = take(Imports.Kind.SEATS, bytes(file.replace("nein", "ja")), false);
+        assertThat(changed.counts().changed()).isEqualTo(1);
+        assertThat(changed.changes().getFirst().what()).isEqualTo("power: no → yes");
+        assertThat(changed.changes().getFirst().row()).isEqualTo(3);
+    }
+
+    /** Spreadsheets make a date of 1-2, and 1 of 001. */
+    @Test
+    void labelsThatASpreadsheetHasChanged() {
+        String file =
+                "branch,area,label,people\nAnnex,Hall,001,6.0\nAnnex,Hall,3-12,1\nAnnex,Attic,1.101,1\nTotal,,,8\n";
+        assertThat(take(Imports.Kind.SEATS, bytes(file), false).counts().added())
+                .isEqualTo(3);
+        ImportReport changed =
+                take(Imports.Kind.SEATS, bytes(file.replace("001", "1").replace("3-12", "2026-03-12")), false);
+        assertThat(changed.problems())
+                .extracting(ImportReport.Problem::text)
+                .satisfiesExactly(
+                        zeros -> assertThat(zeros).contains("there is 001"),
+                        date -> assertThat(date).contains("is a date"));
+        assertThat(take(Imports.Kind.SEATS, bytes("branch,area,label\nAnnex,Attic,1\n"), true)
+                        .problems())
+                .isEmpty();
+    }
+
+    @Test
+    void aMistypedNameIsRemarkedAndOtherLibrariesAreNotMissed() {
+        take(Imports.Kind.SEATS, bytes("branch,area,label\nTower,Hall,T-1\nTower,Hall,T-2\n"), false);
+        ImportReport report = take(
+                Imports.Kind.SEATS, bytes("branch,area,label\nTower,Hall,T-1\nTower,Hal,T-3\nTowr,Hall,T-4\n"), true);
+        assertThat(report.changes())
+                .extracting(ImportReport.Change::kind)
+                .containsExactly(ImportReport.Kind.ADDED, ImportReport.Kind.ADDED, ImportReport.Kind.MISSING);
+        assertThat(report.changes().get(0).what()).startsWith("a new area; ");
+        assertThat(report.changes().get(1).what()).startsWith("a new library; ");
+        assertThat(report.changes().get(2).key()).contains("T-2");
+    }
+
+    @Test
+    void whatIsExportedCanBeImportedAgain() {
+        for (Imports.Kind kind : Imports.Kind.values()) {
+            for (boolean excel : List.of(true, false)) {
+                var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
+                var file = (Result.Ok<byte[]>)
+                        one.imports.export(call, kind, excel).join();
+                ImportReport report = take(kind, file.value(), false);
+                assertThat(report.problems()).isEmpty();
+                assertThat(report.counts().added() + report.counts().changed()).isZero();
+                assertThat(report.counts().unchanged()).isPositive();
+            }
+        }
+    }
+}

@@ -1,0 +1,276 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Refusal;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.SeatChange;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.reports.BranchReport;
+import dlsms.feature.reports.Reports;
+import dlsms.feature.reservations.ReservationList;
+import dlsms.feature.settings.TimeZones;
+import dlsms.integration.sheet.SheetWriter;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ReservationImportsTest {
+
+    private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
+    private static final Actor ALICE = new Actor(new UserId(1), Role.STUDENT, "Alice");
+    private static final String MAIN = "Main Library";
+    private static final String TITLES = "student_id,number,start,end,status\n";
+
+    private final Instant began = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+    private OneNode one;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        one = OneNode.withSampleData(folder);
+        var berlin = new SeatCommand.UsualHours(TimeZones.table("Europe/Berlin", one.clock.now()), new TreeMap<>());
+        ok(does(
+                STAFF,
+                new SeatCommand.SetOpeningHours(
+                        Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false)));
+        for (int seat : List.of(5, 30)) {
+            var label = SeatChange.builder().label("A5").build();
+            ok(does(STAFF, new SeatCommand.ChangeSeat(new SeatId(seat), label, SeatCommand.WhenReserved.REFUSE)));
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        one.close();
+    }
+
+    @Test
+    void theSameReservationIsFoundInEachFormOfAFileAndAddedOnce() {
+        String plain = """
+                student_id,branch,label,start,end,status,created,checked_in
+                S2021001,Main Library,A5,2023-07-13 22:00,2023-07-14 01:30,completed,2023-07-12 18:20,22:04
+                """;
+        assertThat(take(plain, true).counts().added()).isOne();
+        assertThat(read(state -> state.lastIds().reservation())).isZero();
+        assertThat(take(plain, false).done()).isTrue();
+
+        Reservation added = ok(one.useCases
+                        .reservationList()
+                        .newest(call(STAFF), "", 10, 0)
+                        .join())
+                .getFirst()
+                .reservation();
+        assertThat(added.seat()).isEqualTo(new SeatId(5));
+        assertThat(added.slot())
+                .isEqualTo(new Slot(Instant.parse("2023-07-13T20:00:00Z"), Instant.parse("2023-07-13T23:30:00Z")));
+        assertThat(added.created()).isEqualTo("2023-07-12T16:20:00Z");
+        assertThat(added.checkedIn()).contains(Instant.parse("2023-07-13T20:04:00Z"));
+        List<String> others = List.of(
+                plain,
+                "Buchungen\nMatrikelnummer;Bibliothek;Platz;Datum;Von;Bis;Status\n"
+                        + "s2021001;main library;a5;13.07.2023;22 Uhr;1:30;Genutzt\nSumme: 1",
+                "学号,编号,开始时间,结束时间,状态\nS2021001,5,2023年7月13日 22:00,2023/7/14 1:30:00,已完成",
+                TITLES + "S2021001,5,7/13/2023 10:00:07 PM,7/14/2023 1:30 AM,Checked out",
+                TITLES + "S2021001,5.0,2023-07-13T20:00:00.000Z,2023-07-14 01:30:00+02,COMPLETED",
+                TITLES + "S2021001,5,45120.9166666667,45121.0625,completed");
+        assertThat(others)
+                .allSatisfy(form ->
+                        assertThat(take(form, false).counts()).isEqualTo(new ImportReport.Counts(0, 0, 1, 0, 0)));
+        byte[] workbook = SheetWriter.file(
+                plain.lines().map(line -> List.of(line.split(","))).toList(), true);
+        assertThat(ok(take(STAFF, workbook, false)).counts().unchanged()).isOne();
+    }
+
+    @Test
+    void eachErrorIsNamedByItsRowAndNothingIsAdded() {
+        take(TITLES + "S2021001,5,2023-07-13 09:00,2023-07-13 12:00,completed", false);
+        ImportReport report = take("""
+                student_id,label,number,start,end,status
+                S2021002,,6,2023-07-13 09:00,2023-07-13 12:00,completed
+                S2021003,,6,2023-07-13 11:00,2023-07-13 13:00,completed
+                S2021003,,5,2023-07-13 11:00,2023-07-13 13:00,completed
+                S9,A5,,2023-07-13 09:00,2023-07-13 12:00,confirmed
+                S2021002,B1,,2023-07-13 09:00,2023-07-13 12:00,no-show
+                S2021002,,7,03/04/2023 09:00,soon,cancelled
+                S2021002,,7,2023-07-13 9:00,5:00,completed
+                S2021002,,7,2023-07-13 09:00,2023-07-15 09:00,completed
+                S2021002,,7,2099-07-13 09:00,2099-07-13 10:00,cancelled
+                """, false);
+
+        assertThat(report.problems().stream().map(each -> each.row() + " " + each.column() + ": " + each.text()))
+                .containsExactly(
+                        "3 : row 2 has this seat from 2023-07-13 09:00 to 2023-07-13 12:00",
+                        "4 : reservation 1 has this seat from 2023-07-13 09:00 to 2023-07-13 12:00",
+                        "5 student_id: 'S9' has no account: import the people first",
+                        "5 label: 'A5' can be 2 seats: add the branch and the area, or the number",
+                        "5 status: 'confirmed' is none of completed, no-show and cancelled",
+                        "6 label: there is no seat 'B1': import the seats first",
+                        "7 start: '03/04/2023 09:00' can be two dates: write it like 2026-12-24 08:00",
+                        "7 end: 'soon' is no time: write it like 2026-12-24 08:00",
+                        "8 end: '5:00' is not after the start",
+                        "9 end: '2023-07-15 09:00' is more than 24 hours after the start",
+                        "10 end: '2099-07-13 10:00' is not over yet: only past reservations can be imported");
+        assertThat(read(state -> state.lastIds().reservation())).isOne();
+        assertThat(take("student_id,start,end\n", true).problems().getFirst().text())
+                .isEqualTo("no column has the title 'label' or 'status'");
+    }
+
+    @Test
+    void nobodyIsToldPausedOrLimited() {
+        var strict = new TreeMap<>(Map.of(
+                BookingRule.NO_SHOWS_MAX,
+                1,
+                BookingRule.DAY_RESERVATIONS_MAX,
+                1,
+                BookingRule.WEEK_RESERVATIONS_MAX,
+                1));
+        ok(does(STAFF, new SeatCommand.SetBookingRules(Scope.ALL, strict)));
+        String rows = row(1, 1, 2, "completed") + row(2, 4, 5, "no-show") + row(3, 6, 7, "cancelled");
+
+        assertThat(take(TITLES + rows, false).counts().added()).isEqualTo(3);
+        assertThat(one.personalNotices().forMessages(0, user -> true).notices()).isEmpty();
+        Instant now = one.clock.now();
+        ok(does(ALICE, new SeatCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(now, now.plusSeconds(60)))));
+        assertThat(take(ALICE, (TITLES + row(4, 1, 2, "completed")).getBytes(StandardCharsets.UTF_8), false))
+                .isInstanceOfSatisfying(
+                        Result.Failed.class,
+                        failed -> assertThat(failed.failure())
+                                .isEqualTo(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())));
+    }
+
+    /** Searches stop at an old reservation, and an imported one must not make them stop too early. */
+    @Test
+    void oldYearsThatComeLaterHideNothingFromReportsTrialsAndLists() {
+        int days = 1_440;
+        take(
+                TITLES + row(1, 3 * days, 3 * days + 120, "completed") + row(2, 3 * days, 3 * days + 60, "no-show"),
+                false);
+        String old = IntStream.range(0, 1_200)
+                .mapToObj(each -> row(3, 800 * days + 60 * each, 800 * days + 60 * each + 60, "completed"))
+                .collect(Collectors.joining());
+        assertThat(take(TITLES + old, false).counts().added()).isEqualTo(1_200);
+        assertThat(take(TITLES + old, false).counts().unchanged()).isEqualTo(1_200);
+
+        Optional<LocalDate> any = Optional.empty();
+        List<BranchReport.Area> areas = ok(one.useCases
+                        .reports()
+                        .of(call(STAFF), MAIN, new Reports.Days(any, any))
+                        .join())
+                .areas();
+        assertThat(List.of(areas.getLast().used(), areas.getLast().noShows())).containsExactly(1, 1);
+        assertThat(areas.getLast().total().used()).isEqualTo(120);
+        var shorter = new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 90)));
+        var trial = ok(
+                one.useCases.ruleTrials().run(call(STAFF), List.of(shorter), 0).join());
+        assertThat(List.of(trial.reservations(), trial.refused())).containsExactly(2, 1);
+        var then = new ReservationList.OfBranch(MAIN, new Slot(ago(4 * days), ago(0)), true, 0, 10);
+        assertThat(ok(one.useCases.reservationList().ofBranch(call(STAFF), then).join()))
+                .hasSize(2);
+    }
+
+    @Test
+    void theyAreDeletedLikeOthersAndDoNotComeBack() {
+        String table = TITLES + row(1, 5_000, 5_060, "completed") + row(2, 5_000, 5_060, "cancelled");
+        take(table, false);
+        assertThat(one.gateway.machine().past(new ReservationId(2))).isPresent();
+
+        ok(does(STAFF, new SeatCommand.SetRetention(2)));
+        await().until(() -> one.gateway.machine().pastOf(ALICE.user(), 10).isEmpty());
+        ImportReport again = take(table, false);
+        assertThat(again.counts().added()).isZero();
+        assertThat(again.format()).endsWith("without 2 rows that are older than the 2 days for which history is kept");
+    }
+
+    @Test
+    void whatIsInTheTotalsDoesNotCountTwice() {
+        String table = TITLES + row(5, 14_400, 14_460, "completed") + row(6, 14_400, 14_460, "no-show");
+        assertThat(take(table, false).counts().added()).isEqualTo(2);
+        ok(does(STAFF, new NamesCommand.KeepNames(2)));
+        await().until(() ->
+                one.gateway.machine().history().names().droppedBefore().isAfter(Instant.EPOCH));
+        ImportReport again = take(table + row(5, 28_800, 28_860, "completed"), false);
+        assertThat(again.counts().added()).isEqualTo(1);
+        assertThat(again.format()).endsWith("without 2 rows of days that are in the totals already");
+    }
+
+    @Test
+    void theRulesReadOnlySoManyReservationsFromTheDisk() {
+        assertThat(does(STAFF, new ImportReservations(List.of(), -ImportReservations.UNCOMPARED_MAX - 1)))
+                .isInstanceOfSatisfying(
+                        Result.Failed.class,
+                        failed -> assertThat(failed.failure())
+                                .isEqualTo(new Failure.Rejected(
+                                        Refusal.limitReached("uncomparedReservationsMax", 5_000))));
+    }
+
+    /** A row of Alice, with its times in minutes before now. */
+    private String row(int seat, int end, int start, String status) {
+        Instant until = ago(end);
+        return "S2021001," + seat + "," + until.minusSeconds(60L * (start - end)) + "," + until + "," + status + "\n";
+    }
+
+    private Instant ago(int minutes) {
+        return began.minusSeconds(60L * minutes);
+    }
+
+    private ImportReport take(String table, boolean onlyLook) {
+        return ok(take(STAFF, table.getBytes(StandardCharsets.UTF_8), onlyLook));
+    }
+
+    private Result<ImportReport> take(Actor actor, byte[] file, boolean onlyLook) {
+        return new ReservationImports(one.gateway)
+                .take(call(actor), file, "", onlyLook)
+                .join();
+    }
+
+    private Result<Outcome> does(Actor actor, SeatCommand command) {
+        return one.gateway
+                .propose(call(actor), command, Outcome.class, outcome -> outcome)
+                .join();
+    }
+
+    private int read(Function<SeatState, Integer> query) {
+        return ok(one.gateway.read(call(STAFF), query).join());
+    }
+
+    private static Call call(Actor actor) {
+        return new Call(actor, "", Duration.ofSeconds(30), Call.Freshness.LINEARIZABLE);
+    }
+
+    private static <T> T ok(Result<T> result) {
+        assertThat(result).isInstanceOf(Result.Ok.class);
+        return ((Result.Ok<T>) result).value();
+    }
+}

@@ -1,0 +1,68 @@
+package dlsms.feature.imports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.rules.Library;
+import dlsms.core.seat.SeatFeature;
+import dlsms.core.seat.SeatQuantity;
+import dlsms.core.seat.SeatText;
+import dlsms.core.seat.state.SeatState;
+import dlsms.core.seat.value.NamedField;
+import dlsms.core.seat.value.SeatId;
+import dlsms.wire.command.ChangeSeat;
+import dlsms.wire.command.SeatDetails;
+import dlsms.wire.v1.CreateSeatRequest;
+import dlsms.wire.v1.Seat;
+import dlsms.wire.v1.UpdateSeatRequest;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Names each file that lacks a new field of a seat. The tests of the projection ask for its column. */
+class SeatFieldsTest {
+
+    static Stream<String> values() {
+        return Stream.<NamedField>concat(Stream.of(SeatText.values()), Stream.of(SeatQuantity.values()))
+                .map(NamedField::field);
+    }
+
+    static Stream<String> all() {
+        return Stream.concat(values(), Stream.of(SeatFeature.values()).map(SeatFeature::field));
+    }
+
+    @ParameterizedTest
+    @MethodSource("values")
+    void recordsCommandsAndTheApiHaveIt(String field) {
+        Stream.of(
+                        SeatDetails.getDescriptor(),
+                        ChangeSeat.getDescriptor(),
+                        Seat.getDescriptor(),
+                        CreateSeatRequest.getDescriptor(),
+                        UpdateSeatRequest.getDescriptor())
+                .forEach(message -> assertThat(message.findFieldByName(field))
+                        .as("%s.%s", message.getName(), field)
+                        .isNotNull());
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void tablesHaveIt(String field) {
+        SeatState state = Library.open().state;
+        assertThat(new SeatTable().cells(state.seat(new SeatId(1)).orElseThrow(), state.calendars()))
+                .as("the columns of SeatTable")
+                .extracting(ImportTable.Cell::column)
+                .contains(field);
+    }
+
+    @ParameterizedTest
+    @MethodSource("values")
+    void staffCanChangeIt(String field) {
+        assertThat(Path.of("src/main/java/dlsms/cli/SeatChanges.java"))
+                .content()
+                .contains("\"--" + field.replace('_', '-') + "\"");
+        assertThat(Path.of("src/main/resources/dlsms/pages/staff/seat-forms.js"))
+                .content()
+                .contains(field);
+    }
+}

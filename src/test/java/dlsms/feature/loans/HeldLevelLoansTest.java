@@ -1,0 +1,45 @@
+package dlsms.feature.loans;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.Scope;
+import dlsms.service.Call;
+import dlsms.service.Failure;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Older nodes know no loans, so nothing about them may reach the log while the level is held. */
+class HeldLevelLoansTest {
+
+    @Test
+    void loansWaitForTheUpgradeAndTheirListsAreEmpty(@TempDir Path folder) {
+        try (OneNode one = OneNode.ofTheFirstLevel(folder)) {
+            Call call = Call.bySystem("", Duration.ofSeconds(20));
+            var basement = new Scope("Main Library", "Basement");
+            List<Result<?>> refused = List.of(
+                    one.useCases
+                            .loans()
+                            .addPlaces(call, basement, LoanPlace.Kind.LOCKER, "1-9", List.of())
+                            .join(),
+                    one.useCases.allocations().apply(call, 1, List.of(1), false).join(),
+                    one.useCases
+                            .allocations()
+                            .enterNumber(call, 1, "1 2 3 4 5", false)
+                            .join());
+            assertThat(refused)
+                    .allMatch(result -> result instanceof Result.Failed<?> failed
+                            && failed.failure() instanceof Failure.UpgradeUnderWay
+                            && failed.index() == 0);
+            assertThat(((Result.Ok<List<AllocationView>>)
+                                    one.useCases.allocations().list(call).join())
+                            .value())
+                    .isEmpty();
+        }
+    }
+}

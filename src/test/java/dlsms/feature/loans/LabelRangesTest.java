@@ -1,0 +1,33 @@
+package dlsms.feature.loans;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.service.Result;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Staff type the labels of lockers, or paste them from a spreadsheet. */
+class LabelRangesTest {
+
+    private static List<String> read(String typed) {
+        return ((Result.Ok<List<String>>) LabelRanges.read(typed)).value();
+    }
+
+    @Test
+    void aRangeStandsForAllOfItsLabels() {
+        Stream.of("L08-L10", "L08 – L10", "L08..10", "Ｌ０８～Ｌ１０", " L08\r\nL09;L10,\r\n", "\uFEFFL08\tL09\u00A0，L10")
+                .forEach(typed -> assertThat(read(typed)).as(typed).containsExactly("L08", "L09", "L10"));
+        assertThat(read("9-11, Window")).containsExactly("9", "10", "11", "Window");
+        assertThat(read("2.01a-2.02a")).containsExactly("2.01a", "2.02a");
+        assertThat(read("A-1-A-2, B-7")).containsExactly("A-1", "A-2", "B-7");
+    }
+
+    @Test
+    void aMistakeIsNamed() {
+        assertThat(LabelRanges.read("20-1").toString()).contains("runs backwards");
+        assertThat(LabelRanges.read("1-999999").toString()).contains("allocationPlacesMax");
+        assertThat(LabelRanges.read("x".repeat(21)).toString()).contains("longer than 20");
+        assertThat(LabelRanges.read("A1-B20").toString()).contains("no range");
+    }
+}

@@ -1,0 +1,143 @@
+package dlsms.feature.loans;
+
+import static dlsms.feature.loans.TermLibrary.objects;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.pages.StudentAtPage;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** A seat on long loan looks lent, and neither free nor broken, in the API, on the pages and in reports. */
+class LentSeatsTest {
+
+    private static final String BRANCH = "/v1/branches/" + StudentAtPage.BRANCH;
+    private static final int SEAT = StudentAtPage.FIRST_SEAT;
+
+    private TermLibrary term;
+    private LocalDate today;
+
+    /** Lends one seat from today for ten days, and the next one from the day after tomorrow. */
+    private void lendSeats(WebNode node) {
+        term = new TermLibrary(node);
+        today = LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC);
+        term.staff(BRANCH + "/loanPlaces", "{'kind':'SEAT','seat_ids':[%d,%d]}".formatted(SEAT, SEAT + 1));
+        term.staff(BRANCH + "/loanPlaces", "{'kind':'LOCKER','area':'Hall','labels':'L1-L3'}");
+        lend(1, "S2021002", 0, 10);
+        lend(2, "S2021003", 2, 10);
+    }
+
+    private String lend(int place, String student, int firstDay, int lastDay) {
+        String loan = "{'place_id':%d,'user':'student:%s','first_day':'%s','last_day':'%s'}"
+                .formatted(place, student, today.plusDays(firstDay), today.plusDays(lastDay));
+        return "/v1/loans/" + term.staff("/v1/loans", loan).get("id");
+    }
+
+    @Test
+    void theApiAndItsReportsShowLoans(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.withSampleData(folder)) {
+            lendSeats(node);
+            assertThat(seat(SEAT).toString())
+                    .contains("\"state\":\"CLOSED\"", "\"available\":false", "\"lent\":true,\"lent_periods\":[{")
+                    .contains("\"closed\":true,\"lent\":true");
+            assertThat(seat(SEAT + 1).toString())
+                    .contains("\"state\":\"FREE\"", "\"available_until\":\"" + today.plusDays(2) + "T00:00:00Z");
+            Instant then = node.one.clock.now().plus(3, ChronoUnit.DAYS);
+            String window = "/availability?start_time=" + then + "&end_time=" + then.plusSeconds(3_600);
+            assertThat(term.staffReads("/v1/seats/" + SEAT + window).toString())
+                    .contains("\"available\":false", "\"lent\":true", today.plusDays(11) + "T00:00:00Z");
+            assertThat(term.anybodyReads("/v1/free").toString()).contains("\"seats\":12,\"free\":12");
+
+            term.staff(lend(3, "S2021004", 0, 1) + ":handOver", "{'key':'K1'}");
+            lend(4, "S2021005", 0, 30);
+            term.later(Duration.ofDays(4));
+            reportsCountLoans(node);
+            term.later(Duration.ofDays(8));
+            assertThat(seat(SEAT).toString()).contains("FREE", "\"taken\":[]", "\"lent\":false,\"lent_periods\":[{");
+        }
+    }
+
+    private void reportsCountLoans(WebNode node) {
+        String days = "?first_day=" + today.plusDays(1) + "&last_day=" + today.plusDays(2);
+        JsonObject report = term.staffReads(BRANCH + "/report" + days);
+        JsonObject area = objects(report, "areas").stream()
+                .filter(each -> each.get("lent_seats").getAsInt() == 2)
+                .findFirst()
+                .orElseThrow();
+        long dayMinutes = Duration.ofDays(1).toMinutes();
+        assertThat(area.get("past_lent_minutes").getAsLong()).isEqualTo(3 * dayMinutes);
+        assertThat(area.get("open_minutes").getAsLong())
+                .isEqualTo((2L * area.get("seats").getAsInt() - 1) * dayMinutes);
+        assertThat(report.getAsJsonObject("summary").get("past_lent_minutes")).isEqualTo(area.get("lent_minutes"));
+        String export = BRANCH + "/report:export" + days + "&format=CSV&table=";
+        assertThat(node.send(term.asDesk(1, export + "LOANS")).body().lines())
+                .endsWith("LOCKER,3,1,0,1", "SEAT,2,2,0,0");
+        assertThat(node.send(term.asDesk(1, export + "AREAS")).body()).contains("lent_seats,lent_minutes", ",2,4320");
+    }
+
+    private JsonObject seat(int number) {
+        return term.staffReads("/v1/seats/" + number);
+    }
+
+    @Test
+    @NeedsBrowser
+    void studentsStaffAndScreensSeeLoans(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390)) {
+            Browser browser = alice.browser;
+            alice.signIn("/");
+            browser.find(".seat.free");
+            lendSeats(alice.node);
+            browser.press("li[data-seat='" + SEAT + "'] .seat.lent");
+            browser.await(".sheet", "on long loan until");
+            browser.await(".sheet .main", "39 beside it is free");
+            assertThat(browser.texts(".sheet .wait, .seat.closed")).isEmpty();
+            browser.await(".legend", "on long loan");
+            alice.check("lent-seat");
+            alice.open("/s/" + SEAT);
+            browser.await(".desk .state", "long loan until");
+
+            browser.tell("Network.clearBrowserCookies", Map.of());
+            StaffPagesTest.signIn(alice.node, browser);
+            staffSeeLoans(alice);
+
+            alice.open("/hall?branch=" + StudentAtPage.BRANCH);
+            browser.pressText("Show the free seats");
+            browser.await(".area", "1 on long loan");
+        }
+    }
+
+    private void staffSeeLoans(StudentAtPage at) {
+        Browser browser = at.browser;
+        browser.set(".menu select.branch", "Engineering Library");
+        browser.await(".line[data-seat='" + SEAT + "'] .block.lent", "On long loan until");
+        browser.await("main", "1 on long loan");
+        assertThat(browser.texts(".block.blocked")).hasSize(1);
+        browser.ask("document.querySelector('.block.lent').scrollIntoView({ block: 'center' })");
+        at.check("lent-today");
+        at.open("/staff#seats");
+        browser.find(".seat-chip[title*='On long loan from']");
+        browser.press(".seat-chip.lent");
+        assertThat(browser.texts(".seat-chip.shut")).isEmpty();
+        browser.pressText("Who sat here?");
+        browser.set(".sat-when [name=day]", today.plusDays(1).toString());
+        browser.await(".sat .then", "on long loan then");
+        browser.keys(Keys.ESCAPE);
+        at.open("/staff#reports");
+        browser.await("[data-question=lent]", "Places on long loan today: 1 of 5. Overdue keys: 0.");
+        browser.await("[data-question=lent]", "Lent seats in this period");
+        browser.ask("document.querySelector('[data-question=lent]').scrollIntoView()");
+        at.check("lent-report");
+    }
+}

@@ -1,0 +1,201 @@
+package dlsms.feature.loans;
+
+import static dlsms.feature.loans.StudentAtLoans.place;
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.DoubleTaps;
+import dlsms.pages.StudentAtPage;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Alice chooses among 900 lockers on a narrow phone, and extends and gives back what she has borrowed. */
+@NeedsBrowser
+class StudentLoansTest {
+
+    private static final String LOAN =
+            "{'place_id':%d,'user':'1','first_day':'%s','last_day':'%s','extension_days':%d}";
+
+    private StudentAtPage phone;
+    private Browser browser;
+    private StudentAtLoans alice;
+    private TermLibrary library;
+    private List<Integer> lockers;
+    private String allocation;
+
+    @Test
+    void aStudentAppliesAndLooksAfterHerLoans(@TempDir Path folder) throws Exception {
+        try (var opened = new StudentAtPage(folder, 320)) {
+            phone = opened;
+            browser = phone.browser;
+            alice = new StudentAtLoans(phone.node, browser);
+            library = new TermLibrary(phone.node);
+            aLibraryWithoutLoansShowsNothing();
+            aHintLeadsToTheAllocation();
+            sheChoosesAmongMany();
+            sheOrdersHerWishesByKeyboard();
+            sheWithdrawsAndTakesAnyPlace();
+            sheExtendsAndGivesBack();
+            theNumberIsLate();
+            herLoanOutlastsTheAllocation();
+        }
+    }
+
+    private void aLibraryWithoutLoansShowsNothing() {
+        phone.signIn("/#mine");
+        String loaded = "performance.getEntriesByType('resource').some(each => each.name.endsWith('%s'))";
+        browser.awaitThat("return " + loaded.formatted("/v1/users/me/loans"));
+        assertThat(browser.text()).doesNotContain("Long loans");
+        assertThat(browser.ask("return " + loaded.formatted("loans.js"))).isEqualTo(false);
+    }
+
+    private void aHintLeadsToTheAllocation() {
+        library.lockers("1-800");
+        library.staff(TermLibrary.AT_BRANCH + "/loanPlaces", "{'kind':'LOCKER','area':'Attic','labels':'A1-A100'}");
+        lockers = library.lockers("801-802");
+        String terms = ",'note':'Keys are at the <b>desk</b>.','weights':[{'group':'doctoral','weight':3}]";
+        var announced = library.staff("/v1/allocations", library.announcement(lockers.subList(0, 900), terms));
+        allocation = "/v1/allocations/" + announced.get("id");
+        library.staff(allocation + ":takeOut", "{'place_id':%d,'reason':'No door'}".formatted(lockers.get(2)));
+        phone.open("/");
+        browser.await(".loan-hint", "Lockers for the summer: apply by");
+        alice.check("hint");
+        browser.press(".loan-hint button");
+        browser.awaitNo(".loan-hint");
+        browser.press(".to-mine");
+        browser.press(".loan-entry a");
+        browser.await(".note", "Keys are at the <b>desk</b>.");
+        assertThat(alice.fact("places")).isEqualTo("899");
+        assertThat(alice.fact("weights")).startsWith("doctoral: 3");
+        alice.check("open");
+    }
+
+    private void sheChoosesAmongMany() {
+        browser.press(".apply");
+        browser.press(place("A7"));
+        browser.press("[name=area] option[value=Basement]");
+        assertThat(browser.find(place("3")).isEnabled()).isFalse();
+        browser.ask("[...document.querySelectorAll('[data-place]')].slice(10, 35).forEach(each => each.click())");
+        browser.await(".next-step", "You have chosen 20 places.");
+        alice.check("choose");
+        browser.ask("document.querySelectorAll('[data-number]').forEach(each => each.click())");
+        browser.press(".page-after");
+        browser.press(place("51"));
+        browser.fill("[name=place]", "locker 777");
+        browser.await(".found", "Places found: 1");
+        browser.press(place("777"));
+        browser.back();
+        browser.press(".apply");
+        browser.await(".next-step", "3 of 20 chosen");
+        checkWithLargeText("choose");
+        browser.press(".next-step .main");
+    }
+
+    private void sheOrdersHerWishesByKeyboard() {
+        browser.find(".order");
+        phone.tabTo("li:last-child .up");
+        browser.enter();
+        browser.awaitThat("return document.activeElement.matches('li:nth-child(2) .up')");
+        browser.enter();
+        browser.await(".order li:first-child", "Locker 777");
+        alice.check("order");
+        checkWithLargeText("order");
+        DoubleTaps.tap(browser, ".send", 150);
+        alice.awaits("APPLIED");
+        assertThat(alice.fact("wishes")).containsSubsequence("Locker 777", "Locker A7", "Locker 51");
+        assertThat(alice.fact("ticket"))
+                .isEqualTo(library.application(ALICE).get("ticket").getAsString());
+        browser.await(".no-mail", "No mail can reach you");
+        alice.check("applied");
+        browser.press(".change");
+        browser.press(".order li:first-child .remove");
+        browser.press(".send");
+        browser.await(".done", "Your wishes are saved.");
+        assertThat(alice.fact("wishes")).doesNotContain("777");
+    }
+
+    private void sheWithdrawsAndTakesAnyPlace() {
+        alice.confirms(".allocation");
+        browser.await(".done", "Your application is withdrawn.");
+        browser.press(".apply");
+        browser.press(".next-step .main");
+        assertThat(browser.find(".send").isEnabled()).isFalse();
+        browser.press("[name=any_other]");
+        browser.press(".send:enabled");
+        browser.await("[data-fact=wishes]", "Any place");
+        library.apply(ALICE, allocation, lockers.subList(0, 2));
+        library.apply(BOB, allocation, lockers.subList(0, 1));
+    }
+
+    private void sheExtendsAndGivesBack() {
+        LocalDate today = LocalDate.ofInstant(phone.node.one.clock.now(), ZoneOffset.UTC);
+        library.staff("/v1/loans", LOAN.formatted(lockers.get(900), today, today.plusDays(10), 30));
+        browser.await(".loan .key", "fetch it at the desk");
+        DoubleTaps.tap(browser, ".extend", 150);
+        browser.await(".loan", "This loan has had its one extension.");
+        assertThat(browser.texts(".notice, .question")).isEmpty();
+        assertThat(library.loan(ALICE).get("last_day").getAsString())
+                .isEqualTo(today.plusDays(40).toString());
+        browser.press(".loan .final");
+        browser.awaitThat("return document.activeElement.matches('.question .no')");
+        alice.check("give-back");
+        checkWithLargeText("give-back");
+        browser.keys(Keys.TAB);
+        browser.enter();
+        browser.await("[data-past-loan]", "It ended early");
+        var second = library.staff("/v1/loans", LOAN.formatted(lockers.get(901), today, today.plusDays(1), 0));
+        library.staff("/v1/loans/" + second.get("id") + ":handOver", "{'key':'K7'}");
+        browser.ask("document.dispatchEvent(new Event('visibilitychange'))");
+        browser.await(".loan", "You have key K7.");
+        assertThat(browser.texts(".loan button")).isEmpty();
+    }
+
+    private void theNumberIsLate() {
+        library.later(Duration.ofDays(1));
+        library.later(Duration.ofDays(2));
+        alice.comes(ALICE);
+        browser.await(".standing", "The public number was due on");
+        browser.await(".loan .alert", "you still have key K7");
+        library.later(Duration.ofDays(1));
+        alice.comes(ALICE);
+        browser.await(".standing", "so the substitute of");
+        alice.check("late");
+        browser.press(".to-seats");
+        browser.await(".loan-hint", "Locker 802: the key is overdue.");
+    }
+
+    private void herLoanOutlastsTheAllocation() {
+        String number = "{'number':'3 11 19 27 35 43','substitute':true}";
+        library.byDesk(1, allocation + ":enterNumber", number);
+        library.byDesk(2, allocation + ":enterNumber", number);
+        browser.await(".loan-hint", "is offered to you");
+        browser.press(".loan-hint a");
+        alice.awaits("OFFERED");
+        assertThat(alice.fact("drawn-substitute")).contains("43");
+        browser.goDark();
+        alice.check("offer-dark");
+        browser.press(".allocation .accept");
+        alice.awaits("ACCEPTED");
+        library.staff(allocation + ":cancel", "{'reason':'The basement is flooded'}");
+        browser.ask("document.dispatchEvent(new Event('visibilitychange'))"); // Holders get no notice of this.
+        browser.await(".standing", "The basement is flooded");
+        browser.await(".standing", "Your loan is not affected.");
+    }
+
+    private void checkWithLargeText(String name) {
+        browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));
+        browser.awaitThat("return getComputedStyle(document.body).fontSize === '32px'");
+        alice.check(name + "-large");
+        browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16)));
+    }
+}

@@ -1,0 +1,34 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AccountEndMailTest extends WithCourier {
+
+    @Test
+    void peopleAreToldWhateverTheyHaveChosenUnlessTheAccountIsKeptMeanwhile() {
+        UserChange silent = UserChange.NONE.with(ProfileField.MESSAGES, Optional.of("account:none"));
+        does(Actor.SYSTEM, new SeatCommand.ChangeUser(ANN, silent));
+        switchOn();
+        does(Actor.SYSTEM, new AccountCommand.EndAccounts(List.of(ANN, BEN), 30));
+        does(Actor.SYSTEM, new AccountCommand.NoteUse(List.of(BEN)));
+
+        awaitLetters(PersonalNotice.Kind.ACCOUNT_ENDS);
+
+        assertThat(mail.letters).singleElement().satisfies(letter -> {
+            assertThat(letter.reader().id()).isEqualTo(ANN);
+            assertThat(letter.notice().until()).contains(letter.notice().time().plus(Duration.ofDays(30)));
+            assertThat(MessageText.of(letter).subject()).matches("Your account .* ends on \\w+ \\d+ \\w+");
+        });
+    }
+}

@@ -1,0 +1,157 @@
+package dlsms.feature.messages;
+
+import static dlsms.feature.messages.DeliveryReportTest.failed;
+import static dlsms.feature.messages.DeliveryReportTest.report;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.icegreen.greenmail.user.GreenMailUser;
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.GreenMailUtil;
+import com.icegreen.greenmail.util.ServerSetup;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.messages.BounceReader.Finding;
+import dlsms.service.Call;
+import dlsms.service.OneNode;
+import jakarta.mail.Flags;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A real node reads reports from a real IMAP server. */
+class BounceReaderTest {
+
+    private static final UserId ANN = new UserId(4);
+    private static final String ADDRESS = "ann@uni.example";
+    private static final String UNKNOWN = failed("5.1.1", "550 no such user");
+    private static final Call CALL = Call.bySystem("", Duration.ofSeconds(20));
+
+    private final GreenMail server = new GreenMail(
+            new ServerSetup[] {new ServerSetup(0, "127.0.0.1", "imap"), new ServerSetup(0, "127.0.0.1", "imaps")});
+    private final List<Finding> findings = new ArrayList<>();
+    private GreenMailUser inbox;
+    private OneNode node;
+    private BounceTokens tokens;
+
+    @BeforeEach
+    void open(@TempDir Path folder) {
+        server.start();
+        inbox = server.setUser("seats@uni.example", "seats", "secret");
+        node = OneNode.withSampleData(folder);
+        tokens = new BounceTokens(node.gateway::clusterSecret, node.gateway::now);
+        var change = UserChange.NONE.with(ProfileField.EMAIL, Optional.of(ADDRESS));
+        Dispatch.value(node.gateway
+                .propose(CALL, new SeatCommand.ChangeUser(ANN, change), answer -> true)
+                .join());
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+        server.stop();
+    }
+
+    private String plain() {
+        return "imap://seats@127.0.0.1:" + server.getImap().getPort() + "?tls=off";
+    }
+
+    private static BounceMailbox mailbox(String address, String password) {
+        return new BounceMailbox(
+                new MailSettings.Mailbox(MailSettings.Server.parseMailbox(address), password), Optional.empty());
+    }
+
+    /** Each look is that of a new leader, which remembers nothing. */
+    private Duration look(String password) {
+        try (var mailbox = mailbox(plain(), password)) {
+            return new BounceReader(node.gateway, mailbox, tokens, findings::add).look();
+        }
+    }
+
+    private void arrives(String mail) {
+        inbox.deliver(GreenMailUtil.newMimeMessage(mail.replace("\n", "\r\n")));
+    }
+
+    private boolean isMarked() {
+        return Dispatch.value(node.gateway.read(CALL, state -> state.user(ANN)).join())
+                .orElseThrow()
+                .standing()
+                .profile()
+                .bounced()
+                .isPresent();
+    }
+
+    @Test
+    void aReportMarksTheAddressOnceAndOtherMailsStayUnread() {
+        arrives("From: ann@uni.example\nAuto-Submitted: auto-replied\nSubject: Out of office\n\nBack on Monday\n");
+        arrives(report(tokens.of(ANN, ADDRESS), UNKNOWN));
+        look("secret");
+        look("secret");
+        assertThat(findings).containsExactly(Finding.UNKNOWN_ADDRESS);
+        assertThat(isMarked()).isTrue();
+        assertThat(server.getReceivedMessages())
+                .extracting(mail -> mail.isSet(Flags.Flag.SEEN))
+                .containsExactly(false, true);
+    }
+
+    @Test
+    void aFullMailboxAndADelayMarkNothing() {
+        arrives(report(tokens.of(ANN, ADDRESS), failed("5.2.2", "552 no room")));
+        arrives(report(tokens.of(ANN, ADDRESS), "Action: delayed\nStatus: 4.4.1"));
+        look("secret");
+        assertThat(findings).containsExactly(Finding.OTHER_FAILURE, Finding.IGNORED);
+        assertThat(isMarked()).isFalse();
+    }
+
+    @Test
+    void forgedAndOldReportsAndThoseOfAFormerAddressMarkNothing() {
+        Instant past = node.gateway.now().minus(Duration.ofDays(BounceTokens.AGE_DAYS_MAX + 1));
+        List<String> wrong = List.of(
+                "nonsense",
+                tokens.of(ANN, "former@uni.example"),
+                tokens.of(new UserId(999), ADDRESS),
+                tokens.of(new UserId(5), ADDRESS).replaceFirst("5", "4"),
+                new BounceTokens(() -> new byte[32], node.gateway::now).of(ANN, ADDRESS),
+                new BounceTokens(node.gateway::clusterSecret, () -> past).of(ANN, ADDRESS));
+        wrong.forEach(token -> arrives(report(token, UNKNOWN)));
+        look("secret");
+        assertThat(findings).hasSameSizeAs(wrong).containsOnly(Finding.IGNORED);
+        assertThat(isMarked()).isFalse();
+    }
+
+    @Test
+    void aReportThatCouldNotBeStoredComesAgain() throws Exception {
+        arrives(report("t", UNKNOWN));
+        try (var mailbox = mailbox(plain(), "secret")) {
+            assertThatThrownBy(() -> mailbox.read(report -> {
+                        throw new IllegalStateException("no majority");
+                    }))
+                    .hasMessage("no majority");
+            List<DeliveryReport> reports = new ArrayList<>();
+            mailbox.read(reports::add);
+            mailbox.read(reports::add);
+            assertThat(reports).hasSize(1);
+        }
+    }
+
+    @Test
+    void wrongSettingsAreExplained() {
+        assertThat(look("wrong")).isEqualTo(MailFault.PASSWORD_PAUSE);
+        assertThat(mailbox(plain(), "wrong").test().orElseThrow()).contains("--mail-bounces-password-file");
+        assertThat(mailbox(plain().replace("?tls=off", ""), "secret").test().orElseThrow())
+                .contains("STARTTLS required");
+        assertThat(mailbox("imaps://seats@127.0.0.1:" + server.getImaps().getPort(), "secret")
+                        .test()
+                        .orElseThrow())
+                .contains("--mail-ca");
+    }
+}

@@ -1,0 +1,124 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The reports here are written for this test in the forms of several servers. MailedOfferTest reads a real one. */
+class DeliveryReportTest {
+
+    /** @param recipient the fields that say what became of the mail */
+    static String report(String token, String recipient) {
+        return """
+                From: MAILER-DAEMON@uni.example
+                MIME-Version: 1.0
+                Content-Type: multipart/report; report-type=delivery-status; boundary=outer
+
+                --outer
+                Content-Type: text/plain
+
+                Explanation
+                --outer
+                Content-Type: message/delivery-status
+
+                Reporting-MTA: dns; mail.uni.example
+
+                Final-Recipient: rfc822; ann@uni.example
+                %s
+
+                --outer
+                Content-Type: message/rfc822
+
+                To: ann@uni.example
+                X-Seats-Recipient:
+                 %s
+
+                Seat A5 is free for you
+                --outer--
+                """.formatted(recipient, token);
+    }
+
+    static String failed(String status, String words) {
+        return "Action: failed\nStatus: " + status + "\nDiagnostic-Code: smtp;\n " + words;
+    }
+
+    private static Optional<DeliveryReport> read(String mail) {
+        return DeliveryReport.read(mail.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | 5.1.1  | 550 5.1.1 <sender@uni.example>: User unknown in relay recipient table
+            true  | 5.4.4  | Host not found
+            true  | 5.0.0  | 550-5.1.1 nobody has this address
+            true  | 5.0.0  | 550 no such user at 10.5.7.1
+            true  | 5.1.10 | 550 5.1.10 RESOLVER.ADR.RecipientNotFound
+            true  | 5.4.1  | 550 5.4.1 Recipient address rejected: Access denied
+            true  | 5.2.1  | 550 5.2.1 this account is inactive
+            false | 5.2.1  | 550 5.2.1 this user gets too many mails
+            false | 5.2.2  | 552 5.2.2 no room, and the account is inactive
+            false | 5.0.0  | 550 mailbox disabled: over quota
+            false | 5.0.0  | 550 refused
+            false | 5.7.26 | 550 5.7.26 no DKIM signature
+            false | 5.1.1  | 550 5.1.1 <seats@uni.example>: Sender address rejected: User unknown
+            false | 4.4.7  | given up after five days
+            """)
+    void onlyAnAddressThatDoesNotExistCounts(boolean isUnknown, String status, String words) {
+        DeliveryReport report = read(report("t", failed(status, words))).orElseThrow();
+        assertThat(report).isEqualTo(new DeliveryReport("t", List.of(status + " smtp; " + words)));
+        assertThat(report.isAddressUnknown()).isEqualTo(isUnknown);
+    }
+
+    @Test
+    void eximNamesItsOwnReasonInTheExplanation() {
+        String mail = report("t", "Action: failed\nStatus: 5.0.0");
+        assertThat(read(mail.replace("Explanation", "  ann@uni.example\n    Unrouteable address")))
+                .get()
+                .matches(DeliveryReport::isAddressUnknown);
+        assertThat(read(mail.replace("Explanation", "mailbox is full"))
+                        .orElseThrow()
+                        .isAddressUnknown())
+                .isFalse();
+    }
+
+    /** Exchange and Gmail explain in text and HTML, and servers may return the headers only. */
+    @Test
+    void partsMayBeNested() {
+        String nested = "multipart/alternative; boundary=inner\n\n--inner\n\nText\n--inner\n"
+                + "Content-Type: text/html\n\n<p>Text\n--inner--";
+        String mail = report("t", failed("5.1.1", "550"))
+                .replace("text/plain\n\nExplanation", nested)
+                .replace("message/rfc822", "text/rfc822-headers");
+        String wrapped = "Content-Type: multipart/mixed; boundary=gateway\n\n--gateway\n" + mail + "--gateway--\n";
+        assertThat(List.of(mail, wrapped))
+                .allMatch(each -> read(each).orElseThrow().isAddressUnknown());
+    }
+
+    @Test
+    void aDelayIsNoFailure() {
+        assertThat(read(report("t", "Action: delayed\nStatus: 4.1.1"))).contains(new DeliveryReport("t", List.of()));
+    }
+
+    @Test
+    void anAnswerWithTheMailAttachedIsNoReport() {
+        assertThat(read(report("t", failed("5.1.1", "550")).replace("message/delivery-status", "text/plain")))
+                .isEmpty();
+    }
+
+    @Test
+    void aReportMayEndAnywhere() {
+        String mail = report("t", failed("5.1.1", "550"));
+        for (int end = 0; end < mail.length(); end++) {
+            assertThat(read(mail.substring(0, end))
+                            .filter(report -> report.token().equals("t"))
+                            .isPresent())
+                    .as("cut at " + end)
+                    .isEqualTo(end > mail.indexOf(" t\n") + 1);
+        }
+    }
+}

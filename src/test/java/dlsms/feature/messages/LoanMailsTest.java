@@ -1,0 +1,284 @@
+package dlsms.feature.messages;
+
+import static dlsms.feature.loans.LoanStory.CHARLIE;
+import static dlsms.feature.loans.LoanStory.DIANA;
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import com.sun.net.httpserver.HttpServer;
+import dlsms.core.lot.Sha256;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Webhook;
+import dlsms.core.seat.command.MessagingCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.UserId;
+import dlsms.feature.loans.LoanStory;
+import dlsms.feature.loans.TermLibrary;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.service.Call;
+import jakarta.mail.Multipart;
+import jakarta.mail.internet.MimeMessage;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Applicants and holders get their mails from a real mail server, and staff and webhooks learn nothing too early. */
+class LoanMailsTest {
+
+    private final GreenMail mailServer = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    private final List<String> hooked = new CopyOnWriteArrayList<>();
+    private HttpServer receiver;
+    private WebNode node;
+    private MailSender mail;
+    private WebhookSender webhooks;
+    private Courier courier;
+    private LoanStory story;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        mailServer.start();
+        node = WebNode.withSampleData(folder);
+        for (int student = ALICE; student <= DIANA; student++) {
+            var change = UserChange.NONE
+                    .with(ProfileField.EMAIL, Optional.of(student + "@uni.example"))
+                    .with(ProfileField.MESSAGES, Optional.of("offers:none changes:none account:none"));
+            propose(new SeatCommand.ChangeUser(new UserId(student), change));
+        }
+        var server = MailSettings.Server.parse(
+                "smtp://127.0.0.1:" + mailServer.getSmtp().getPort() + "?tls=off");
+        mail = new MailSender(new MailSettings(
+                server,
+                Optional.empty(),
+                "seats@uni.example",
+                Optional.empty(),
+                Optional.empty(),
+                1_000,
+                Optional.empty()));
+        webhooks = startWebhook();
+        URI site = URI.create("https://seats.uni.example");
+        var dispatch = new Dispatch(
+                node.one.gateway,
+                Map.of(MessageChannel.MAIL, mail, MessageChannel.WEBHOOK, webhooks),
+                Optional.of(site),
+                new MessageLinks(site, new ActionLinks(() -> new byte[32])),
+                (channel, delivery) -> {});
+        courier = new Courier(node.one.gateway, node.one.personalNotices(), dispatch);
+        courier.look();
+    }
+
+    private WebhookSender startWebhook() throws IOException {
+        receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            hooked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        String url = "http://127.0.0.1:" + receiver.getAddress().getPort();
+        var webhook = new Webhook("locks", url, WebhookSender.SECRET_PREFIX + "c2VjcmV0", node.one.gateway.now(), "");
+        propose(new MessagingCommand.SetWebhook(webhook));
+        return new WebhookSender(
+                new WebhookSettings(Set.of("127.0.0.1"), Optional.empty()),
+                name -> Optional.of(webhook),
+                node.one.gateway::now);
+    }
+
+    private void propose(SeatCommand command) {
+        Dispatch.value(node.one
+                .gateway
+                .propose(Call.bySystem("", Dispatch.TIMEOUT), command, answer -> true)
+                .join());
+    }
+
+    @AfterEach
+    void stop() {
+        courier.close();
+        mail.close();
+        webhooks.close();
+        node.close();
+        receiver.stop(0);
+        mailServer.stop();
+    }
+
+    private void sendAll() {
+        await().atMost(Duration.ofMinutes(1))
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> {
+                    courier.look();
+                    return node.one.gateway.machine().messagesWaiting() == 0;
+                });
+    }
+
+    /** Returns the plain texts of a student's mails, the oldest first. */
+    private List<String> mails(int student) throws Exception {
+        List<String> texts = new ArrayList<>();
+        for (MimeMessage each : mailServer.getReceivedMessages()) {
+            if (each.getAllRecipients()[0].toString().equals(student + "@uni.example")) {
+                texts.add(((Multipart) each.getContent())
+                        .getBodyPart(0)
+                        .getContent()
+                        .toString());
+            }
+        }
+        return texts;
+    }
+
+    private List<String> beginWith(int student, String... subjects) throws Exception {
+        List<String> mails = mails(student);
+        assertThat(mails)
+                .zipSatisfy(
+                        List.of(subjects), (text, subject) -> assertThat(text).startsWith(subject));
+        return mails;
+    }
+
+    @Test
+    void eachStepIsOneMailEvenToPeopleWhoHaveTurnedMailsOff() throws Exception {
+        story = new LoanStory(node, this::sendAll);
+        story.untilFrozen();
+        staffAndWebhooksKnowNoTicket();
+        story.drawAndMoveUp();
+        story.lendDirectly();
+
+        aliceLetsHerOfferLapse();
+        bobMovesUp();
+        List<String> charlie = beginWith(
+                CHARLIE,
+                "You have applied",
+                "Your ticket is on the list",
+                "No place for you so far",
+                "Locker L02 is offered",
+                "The library has removed your ticket");
+        assertThat(charlie.get(2)).contains("Your rank: 3 of 4", "ahead of you: 0", "The public number: ");
+        assertThat(charlie.get(4)).contains("The reason: Not enrolled");
+        List<String> diana = beginWith(
+                DIANA,
+                "You have applied",
+                "Your ticket is on the list",
+                "You have withdrawn",
+                "Locker L03 is lent to you",
+                "You have received the key",
+                "Your loan ends on",
+                "Your loan is extended",
+                "Please bring the key back",
+                "Your key is noted as lost");
+        assertThat(diana.get(5)).contains("You can extend the loan once", "bring the key back");
+        assertThat(hooked)
+                .anySatisfy(
+                        body -> assertThat(body).contains("notice.place_accepted", "\"place\":\"L02\"", "first_day"))
+                .noneMatch(body -> body.contains(story.ticket(BOB)));
+        assertThat(TermLibrary.objects(story.term.staffReads("/v1/users/2/notices"), "notices")
+                        .reversed())
+                .extracting(notice -> notice.get("kind").getAsString())
+                .containsExactly("PLACE_OFFERED", "PLACE_IMPROVED", "PLACE_LOST", "PLACE_OFFERED");
+    }
+
+    private void staffAndWebhooksKnowNoTicket() {
+        assertThat(hooked).isEmpty();
+        for (int student : List.of(ALICE, DIANA)) {
+            String data = "/v1/users/" + student + "/personalData";
+            assertThat(story.term.staffReads(data).toString())
+                    .contains("\"incomplete\":[\"applications\"]")
+                    .doesNotContain(story.ticket(student), "wishes", "L01");
+            assertThat(story.term.staffReads("/v1/auditEntries").toString())
+                    .contains("ApplicationLeft")
+                    .doesNotContain(story.ticket(student));
+            assertThat(node.send(node.by(student, data)).body()).contains(story.ticket(student), "L01");
+        }
+    }
+
+    private void aliceLetsHerOfferLapse() throws Exception {
+        String ticket = story.ticket(ALICE);
+        String list =
+                story.term.anybodyReads("/v1/allocations/1/draw").get("list").getAsString();
+        List<String> mails = beginWith(
+                ALICE,
+                "You have applied: Lockers for the summer",
+                "You have changed your wishes",
+                "Your ticket is on the list",
+                "Locker L01 is offered to you until",
+                "The offer is over: Locker L01");
+        assertThat(mails.get(0)).contains(ticket + ", weight 1", "Basement / L01; Basement / L02");
+        assertThat(mails.get(1)).contains("Basement / L01; any free place");
+        assertThat(mails.get(2))
+                .contains(new Sha256().hex(list), "decides: Round 1000 (", "decides: Lotto (")
+                .contains("https://seats.uni.example/#loans", "https://seats.uni.example/draw/1#" + ticket)
+                .doesNotContain("/#me");
+        assertThat(mails.get(3)).contains("Your rank: 1 of 4", "Locker L01 · Basement · Main Library");
+    }
+
+    private void bobMovesUp() throws Exception {
+        List<String> mails = beginWith(
+                BOB,
+                "You have applied",
+                "Your ticket is on the list",
+                "Locker L02 is offered",
+                "You have accepted: Locker L02",
+                "You have got a better wish: Locker L01",
+                "You have received the key",
+                "Locker L01 is no longer available",
+                "Locker L02 is offered",
+                "You have returned the key",
+                "You have accepted: Locker L02",
+                "You have given back: Locker L02");
+        assertThat(mails.get(3)).contains("may still move");
+        assertThat(mails.get(6)).contains("bring the key", "The reason: Flooded");
+        assertThat(mails.get(7)).doesNotContain("Not enrolled");
+        assertThat(mails.get(9)).doesNotContain("may still move");
+    }
+
+    @Test
+    void lateMailsSayOnlyWhatStillHolds() throws Exception {
+        story = new LoanStory(node, () -> {});
+        story.untilFrozen();
+        story.term.later(Duration.ofDays(3));
+        for (int desk = 1; desk <= 2; desk++) {
+            story.term.byDesk(desk, "/v1/allocations/1:enterNumber", "{'number':'6 5 4 3 2 1','substitute':true}");
+        }
+        story.term.later(Duration.ZERO);
+        List<Integer> inOrder = Stream.of(ALICE, BOB, CHARLIE)
+                .sorted(Comparator.comparing(
+                        student -> story.term.application(student).get("rank").getAsInt()))
+                .toList();
+        story.term.by(inOrder.get(1), "/v1/allocations/1:withdraw", "{}");
+        story.term.staff("/v1/loanPlaces/1:setOutOfOrder", "{'out_of_order':true,'reason':'Flooded'}");
+        story.term.staff("/v1/loanPlaces/1:setOutOfOrder", "{'out_of_order':false}");
+        story.term.staff("/v1/allocations/1:takeOut", "{'place_id':2,'reason':'Needed'}");
+        sendAll();
+        story.term.staff("/v1/allocations/1:cancel", "{'reason':'Building work'}");
+        story.term.later(Duration.ZERO);
+        sendAll();
+
+        assertThat(mails(inOrder.getFirst()))
+                .anyMatch(text -> text.startsWith("Locker L01 is offered") || text.startsWith("You have got a better"))
+                .noneMatch(text -> text.startsWith("Locker L02 is offered") || text.startsWith("Your ticket is on"));
+        beginWith(inOrder.get(1), "You have left the allocation");
+        assertThat(mails(inOrder.getLast()))
+                .anyMatch(text -> text.contains("its substitute decided: 1-2-3-4-5-6"))
+                .last()
+                .asString()
+                .contains("The allocation is cancelled", "The reason: Building work");
+    }
+}

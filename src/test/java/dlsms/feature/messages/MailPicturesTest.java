@@ -1,0 +1,83 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.User;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.tier.NeedsBrowser;
+import jakarta.mail.Multipart;
+import jakarta.mail.Session;
+import jakarta.mail.internet.MimeMessage;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Shows mails in a browser, and leaves pictures of them in target/pictures/mail. */
+@NeedsBrowser
+class MailPicturesTest {
+
+    private static final String REASON =
+            "Die Heizung ist ausgefallen: https://bibliothek.uni.example/aktuelles/heizungsausfall_im_lesesaal";
+
+    private static final Map<String, Letter> BY_NAME = Map.of(
+            "en", letter("en", SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "")),
+            "de", letter("de", SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 2, REASON)),
+            "zh", letter("zh", SampleLetters.notice(PersonalNotice.Kind.CHECK_IN_SOON, 3, "")),
+            "listed", SampleLoanLetters.of(LoanNews.Step.APPLICATION_LISTED, "de"));
+
+    @Test
+    void mailsFitOnWatchesPhonesAndDesktopsAndCanBeReadInTheDark(@TempDir Path folder) throws Exception {
+        try (var browser = new Browser(folder.resolve("profile"), 360, 480)) {
+            for (String colours : List.of("light", "dark")) {
+                for (String mail : BY_NAME.keySet()) {
+                    browser.open(Files.writeString(folder.resolve(mail + ".html"), html(BY_NAME.get(mail)))
+                            .toUri());
+                    for (int width : List.of(200, 360, 900)) {
+                        String name = mail + "-" + colours + "-" + width;
+                        browser.resize(width, 480);
+                        browser.picture(Path.of("target/pictures/mail", name + ".png"));
+                        assertThat(browser.isWiderThanWindow()).as(name).isFalse();
+                    }
+                    assertThat(browser.barriers()).noneMatch(barrier -> barrier.contains("contrast"));
+                }
+                browser.goDark();
+            }
+        }
+    }
+
+    private static Letter letter(String language, PersonalNotice notice) {
+        User reader = SampleLetters.reader(language);
+        var links = new MessageLinks(URI.create(SampleLetters.LIBRARY.address()), new ActionLinks(() -> new byte[32]));
+        return new Letter(
+                "1",
+                notice,
+                reader,
+                Optional.of(SampleLetters.PLACE),
+                SampleLetters.LIBRARY,
+                links.apply(reader, notice),
+                Optional.empty());
+    }
+
+    private static String html(Letter letter) throws Exception {
+        var settings = new MailSettings(
+                MailSettings.Server.parse("smtp://localhost"),
+                Optional.empty(),
+                "seats@uni.example",
+                Optional.empty(),
+                Optional.empty(),
+                1,
+                Optional.empty());
+        MimeMessage mail =
+                new MailWriter(Session.getInstance(new Properties()), settings).write(letter, "ann@uni.example");
+        return ((Multipart) mail.getContent()).getBodyPart(1).getContent().toString();
+    }
+}

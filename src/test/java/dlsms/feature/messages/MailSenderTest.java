@@ -1,0 +1,291 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dlsms.feature.messages.Delivery.Later;
+import dlsms.feature.messages.Delivery.Never;
+import dlsms.feature.messages.Delivery.Sent;
+import dlsms.net.tls.Authority;
+import dlsms.net.tls.ServerTrust;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSocketFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What becomes of mails at servers that behave as those of universities do. */
+class MailSenderTest {
+
+    private static final Duration WAIT_MAX = Duration.ofSeconds(5);
+
+    @TempDir
+    private static Path folder;
+
+    private static SSLSocketFactory trust;
+    private static Path keys;
+
+    private final AtomicLong nanos = new AtomicLong();
+    private ScriptedMailServer server;
+
+    @BeforeEach
+    void start() throws Exception {
+        if (keys == null) {
+            keys = Authority.in(folder.resolve("ca"), Instant.now()).issue("mail", List.of("localhost"), Instant.now());
+            trust = ServerTrust.in(folder.resolve("ca/ca.crt")).getSocketFactory();
+        }
+        server = ScriptedMailServer.secured(keys);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        server.close();
+    }
+
+    private MailSettings settings(String address, Optional<SSLSocketFactory> trusted, int perHour) {
+        var parsed = MailSettings.Server.parse(address);
+        return new MailSettings(
+                parsed,
+                parsed.user().map(any -> "secret"),
+                "seats@uni.example",
+                Optional.empty(),
+                trusted,
+                perHour,
+                Optional.empty());
+    }
+
+    private MailSender sender(String address) {
+        return new MailSender(settings(address, Optional.of(trust), 1_000), Optional.empty(), nanos::get, WAIT_MAX);
+    }
+
+    private MailSender sender() {
+        return sender("smtp://library@localhost:" + server.port());
+    }
+
+    private static String problem(Delivery delivery) {
+        assertThat(delivery).isInstanceOf(Later.class);
+        return ((Later) delivery).problem();
+    }
+
+    @Test
+    void oneConnectionServesManyMailsAndSignsInOnce() {
+        try (MailSender sender = sender()) {
+            for (int i = 1; i <= 5; i++) {
+                assertThat(sender.send(SampleLetters.offer(i), "ann@uni.example"))
+                        .isEqualTo(new Sent());
+            }
+        }
+
+        assertThat(server.mails()).hasSize(5);
+        assertThat(server.connections()).isEqualTo(1);
+        assertThat(server.commands())
+                .filteredOn(each -> each.startsWith("AUTH"))
+                .hasSize(1);
+        // Before the connection is encrypted nobody hears the name or the password.
+        assertThat(server.commands().subList(0, 2)).element(1).isEqualTo("STARTTLS");
+    }
+
+    @Test
+    void oneRefusedRecipientStopsNobodyElse() {
+        server.answer(line -> line.contains("gone@") ? "550 5.1.1 <gone@uni.example>: no such user here" : null);
+        try (MailSender sender = sender()) {
+            assertThat(sender.send(SampleLetters.offer(1), "gone@uni.example"))
+                    .isEqualTo(new Never(
+                            "The mail server refuses this address:"
+                                    + " 550 5.1.1 <gone@uni.example>: no such user here",
+                            true));
+            assertThat(sender.send(SampleLetters.offer(2), "ann@uni.example")).isEqualTo(new Sent());
+        }
+
+        assertThat(server.connections()).isEqualTo(1);
+    }
+
+    @Test
+    void greylistingPostponesThisMailOnly() {
+        Set<String> seen = new HashSet<>();
+        server.answer(line -> line.startsWith("RCPT") && seen.add(line) ? "450 4.2.0 Greylisted, try again" : null);
+        try (MailSender sender = sender()) {
+            Delivery first = sender.send(SampleLetters.offer(1), "ann@uni.example");
+            assertThat(problem(first)).contains("450 4.2.0 Greylisted");
+            assertThat(((Later) first).pause()).isBetween(Duration.ofSeconds(30), Duration.ofMinutes(5));
+            assertThat(sender.send(SampleLetters.offer(1), "ann@uni.example")).isEqualTo(new Sent());
+        }
+    }
+
+    @Test
+    void aServerThatIsAwayIsLeftAloneForAWhile() throws IOException {
+        int port = server.port();
+        server.close();
+        try (MailSender sender = sender("smtp://localhost:" + port)) {
+            assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
+                    .isEqualTo("Nothing listens at localhost:" + port);
+            try (var back = new ServerSocket(port)) {
+                Delivery second = sender.send(SampleLetters.offer(2), "bob@uni.example");
+                assertThat(((Later) second).pause()).isEqualTo(Duration.ofSeconds(30));
+                back.setSoTimeout(1);
+                assertThat(catchThrowable(back::accept)).as("nobody called").isInstanceOf(SocketTimeoutException.class);
+            }
+            nanos.addAndGet(Duration.ofSeconds(31).toNanos());
+            Delivery third = sender.send(SampleLetters.offer(1), "ann@uni.example");
+            assertThat(((Later) third).pause()).isEqualTo(Duration.ofMinutes(1));
+        }
+    }
+
+    @Test
+    void aSilentServerKeepsOnlyTheFirstMailWaiting() throws IOException {
+        try (var silent = new ServerSocket(0, 5, java.net.InetAddress.getLoopbackAddress());
+                MailSender sender = sender("smtp://localhost:" + silent.getLocalPort())) {
+            assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
+                    .contains("doesn't answer")
+                    .contains("smtps://");
+            silent.accept().close();
+
+            assertThat(problem(sender.send(SampleLetters.offer(2), "ben@uni.example")))
+                    .contains("doesn't answer");
+            silent.setSoTimeout(100);
+            assertThat(catchThrowable(silent::accept))
+                    .as("the second mail opens no connection")
+                    .isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    @Test
+    void aClosedConnectionIsReplaced() throws IOException {
+        try (MailSender sender = sender()) {
+            sender.send(SampleLetters.offer(1), "ann@uni.example");
+            server.drop();
+
+            assertThat(sender.send(SampleLetters.offer(2), "ann@uni.example")).isEqualTo(new Sent());
+        }
+        assertThat(server.connections()).isEqualTo(2);
+    }
+
+    @Test
+    void aMissingStartTlsIsSaidAndNoPasswordIsSent() throws IOException {
+        try (var plain = ScriptedMailServer.plain();
+                MailSender sender = sender("smtp://library@localhost:" + plain.port())) {
+            assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
+                    .contains("offers no STARTTLS");
+            assertThat(plain.commands()).noneMatch(each -> each.startsWith("AUTH") || each.startsWith("MAIL"));
+        }
+    }
+
+    @Test
+    void plainTextIsPossibleIfTheAddressSaysSo() throws IOException {
+        try (var plain = ScriptedMailServer.plain();
+                MailSender sender = sender("smtp://localhost:" + plain.port() + "?tls=off")) {
+            assertThat(sender.send(SampleLetters.offer(1), "ann@uni.example")).isEqualTo(new Sent());
+        }
+    }
+
+    @Test
+    void anUnknownCertificateIsSaid() {
+        try (var sender = new MailSender(settings("smtp://localhost:" + server.port(), Optional.empty(), 10))) {
+            assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
+                    .contains("--mail-ca");
+        }
+        try (MailSender sender = sender("smtp://127.0.0.1:" + server.port())) {
+            assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
+                    .contains("is for another name");
+        }
+    }
+
+    @Test
+    void aWrongPasswordIsTriedOnlyEveryTenMinutes() {
+        server.answer(line -> line.startsWith("AUTH") ? "535 5.7.8 authentication failed" : null);
+        try (MailSender sender = sender()) {
+            for (int i = 1; i <= 20; i++) {
+                assertThat(problem(sender.send(SampleLetters.offer(i), "ann@uni.example")))
+                        .contains("refuses the name or password of library")
+                        .contains("535 5.7.8 authentication failed");
+            }
+        }
+        assertThat(server.commands())
+                .filteredOn(each -> each.startsWith("AUTH"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aRefusedSenderIsAMatterOfTheSettingsWhereverTheServerSaysSo() {
+        for (String command : List.of("MAIL FROM", "RCPT TO", ".")) {
+            server.answer(
+                    line -> line.startsWith(command) ? "553 5.7.1 Sender address rejected: not owned by user" : null);
+            try (MailSender sender = sender()) {
+                assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
+                        .as(command)
+                        .contains("refuses the sender seats@uni.example")
+                        .contains("--mail-from");
+            }
+        }
+    }
+
+    /** One mailbox may refuse the library; the others get their mails. */
+    @Test
+    void aSenderWhoWasAcceptedBeforeIsRefusedByOneRecipientOnly() {
+        server.answer(line -> line.contains("ben@") ? "550 5.7.1 sender blocked by the owner of this mailbox" : null);
+        try (MailSender sender = sender()) {
+            sender.send(SampleLetters.offer(1), "ann@uni.example");
+            assertThat(problem(sender.send(SampleLetters.offer(2), "ben@uni.example")))
+                    .contains("sender blocked");
+            assertThat(sender.send(SampleLetters.offer(3), "ann@uni.example")).isEqualTo(new Sent());
+        }
+    }
+
+    @Test
+    void theHourlyLimitKeepsRoomForFreeSeats() {
+        var settings = settings("smtp://localhost:" + server.port(), Optional.of(trust), 10);
+        try (var sender = new MailSender(settings, Optional.empty(), nanos::get, WAIT_MAX)) {
+            for (int i = 1; i <= 9; i++) {
+                assertThat(sender.send(closedDay(i), "ann@uni.example")).isEqualTo(new Sent());
+            }
+            assertThat(problem(sender.send(closedDay(10), "ann@uni.example"))).contains("--mail-per-hour");
+            assertThat(sender.send(SampleLetters.offer(11), "ann@uni.example")).isEqualTo(new Sent());
+            assertThat(((Later) sender.send(SampleLetters.offer(12), "ann@uni.example")).pause())
+                    .isEqualTo(Duration.ofHours(1));
+            nanos.addAndGet(Duration.ofHours(1).toNanos());
+            assertThat(sender.send(closedDay(10), "ann@uni.example")).isEqualTo(new Sent());
+        }
+    }
+
+    private static Letter closedDay(int number) {
+        return SampleLetters.of(
+                SampleLetters.notice(dlsms.core.seat.PersonalNotice.Kind.CANCELLED, number, "closed"),
+                "en",
+                SampleLetters.PLACE);
+    }
+
+    @Test
+    void aMailThatIsAcceptedSlowlyIsDeliveredOnce() throws Exception {
+        server.answer(line -> {
+            if (line.equals(".")) {
+                sleep(WAIT_MAX.plusSeconds(1));
+            }
+            return null;
+        });
+        try (MailSender sender = sender()) {
+            assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
+                    .contains("doesn't answer");
+            assertThat(sender.send(SampleLetters.offer(1), "ann@uni.example")).isEqualTo(new Sent());
+        }
+        assertThat(server.mails()).hasSize(1);
+    }
+
+    private static void sleep(Duration time) {
+        try {
+            Thread.sleep(time); // the server thinks
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.icegreen.greenmail.util.GreenMail;
+import com.icegreen.greenmail.util.ServerSetup;
+import dlsms.core.seat.PersonalNotice;
+import jakarta.mail.BodyPart;
+import jakarta.mail.internet.InternetAddress;
+import jakarta.mail.internet.MimeMessage;
+import jakarta.mail.internet.MimeMultipart;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What arrives in the reader's mailbox. */
+class MailWriterTest {
+
+    private final GreenMail server = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
+    private MailSender sender;
+
+    @BeforeEach
+    void start() {
+        server.start();
+        server.setUser("library", "secret");
+        var address = MailSettings.Server.parse(
+                "smtp://library@127.0.0.1:" + server.getSmtp().getPort() + "?tls=off");
+        sender = new MailSender(new MailSettings(
+                address,
+                Optional.of("secret"),
+                "seats@uni.example",
+                Optional.of("Auskunft Süd <help@uni.example>"),
+                Optional.empty(),
+                100,
+                Optional.empty()));
+    }
+
+    @AfterEach
+    void stop() {
+        sender.close();
+        server.stop();
+    }
+
+    private MimeMessage arrived(Letter letter) {
+        assertThat(sender.send(letter, "ann@uni.example")).isEqualTo(new Delivery.Sent());
+        return server.getReceivedMessages()[server.getReceivedMessages().length - 1];
+    }
+
+    private static List<BodyPart> parts(MimeMessage mail) throws Exception {
+        var parts = (MimeMultipart) mail.getContent();
+        assertThat(parts.getContentType()).startsWith("multipart/alternative");
+        return java.util.stream.IntStream.range(0, parts.getCount())
+                .<BodyPart>mapToObj(i -> {
+                    try {
+                        return parts.getBodyPart(i);
+                    } catch (jakarta.mail.MessagingException e) {
+                        throw new IllegalStateException(e);
+                    }
+                })
+                .toList();
+    }
+
+    @Test
+    void headersSayWhoWritesAndThatNobodyNeedsToAnswer() throws Exception {
+        MimeMessage mail = arrived(SampleLetters.of(PersonalNotice.Kind.SEAT_FREE, "zh"));
+
+        assertThat(mail.getSubject()).isEqualTo("座位 A5 为您保留至 14:10");
+        assertThat(mail.getFrom()).containsExactly(new InternetAddress("seats@uni.example", "University Library"));
+        assertThat(((InternetAddress) mail.getReplyTo()[0]).getPersonal()).isEqualTo("Auskunft Süd");
+        assertThat(mail.getMessageID()).isEqualTo("<1-1-mail@uni.example>");
+        assertThat(mail.getSentDate()).isNotNull();
+        assertThat(mail.getHeader("Auto-Submitted", null)).isEqualTo("auto-generated");
+        assertThat(mail.getHeader("List-Unsubscribe", null)).isEqualTo("<https://seats.uni.example/#me>");
+    }
+
+    @Test
+    void aRepetitionHasTheSameId() throws Exception {
+        String first = arrived(SampleLetters.offer(3)).getMessageID();
+
+        assertThat(arrived(SampleLetters.offer(3)).getMessageID()).isEqualTo(first);
+        assertThat(arrived(SampleLetters.offer(4)).getMessageID()).isNotEqualTo(first);
+    }
+
+    @Test
+    void plainTextAndHtmlSayTheSame() throws Exception {
+        List<BodyPart> parts = parts(arrived(SampleLetters.of(PersonalNotice.Kind.SEAT_FREE, "de")));
+
+        assertThat(parts).hasSize(2);
+        assertThat(parts.get(0).getContent().toString().replace("\r", "")).isEqualTo("""
+                Platz A5 ist bis 14:10 für Sie frei
+                Bis 14:10 annehmen. Danach wird die nächste Person gefragt.
+                Platz A5 · Reading room · Stockwerk 2 · Main library
+
+                Annehmen:
+                https://seats.uni.example/do#x=1&y=2
+
+                --\s
+                University Library
+                Wählen Sie, was wir Ihnen schreiben https://seats.uni.example/#me
+                """);
+        assertThat(parts.get(1).getContent().toString())
+                .contains("<html lang=\"de\">")
+                .contains("Platz A5 ist bis 14:10 für Sie frei</h1>")
+                .contains("href=\"https://seats.uni.example/do#x=1&amp;y=2\"")
+                .doesNotContainPattern("\\{[a-z]+}");
+    }
+
+    @Test
+    void whatPeopleTypedStaysText() throws Exception {
+        var place = new Letter.SeatLocation("A5\r\nBcc: all@uni.example", "<script>alert(1)</script>", "\"2\"", "K&R");
+        PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 1, "{subject} $1 </p><img src=x>");
+        MimeMessage mail = arrived(SampleLetters.of(notice, "en", place));
+
+        assertThat(mail.getSubject()).startsWith("Your seat A5 Bcc: all@uni.example is cancelled");
+        assertThat(mail.getHeader("Bcc")).isNull();
+        assertThat(mail.getAllRecipients()).hasSize(1);
+        assertThat(parts(mail).get(1).getContent().toString())
+                .contains("&lt;script&gt;alert(1)&lt;/script&gt; · &quot;2&quot; · K&amp;R")
+                .contains("{subject} $1 &lt;/p&gt;&lt;img src=x&gt;")
+                .doesNotContain("<script")
+                .doesNotContain("<img");
+    }
+
+    @Test
+    void aCancellationBringsOneForTheCalendar() throws Exception {
+        BodyPart calendar = parts(arrived(SampleLetters.of(PersonalNotice.Kind.CANCELLED, "en")))
+                .get(2);
+
+        assertThat(calendar.getContentType()).contains("text/calendar").contains("method=CANCEL");
+        try (InputStream file = calendar.getInputStream()) {
+            assertThat(new String(file.readAllBytes(), StandardCharsets.UTF_8)).contains("METHOD:CANCEL");
+        }
+    }
+
+    @Test
+    void whatIsNoAddressIsRefusedForGood() {
+        assertThat(sender.send(SampleLetters.offer(1), "ann@@uni..example")).isInstanceOf(Delivery.Never.class);
+        assertThat(sender.test("nobody")).isInstanceOf(Delivery.Never.class);
+    }
+
+    @Test
+    void codesComeInTheReadersLanguage() throws Exception {
+        var sent = new MailedCodes(sender)
+                .send(SampleLetters.reader("de"), "new@uni.example", "482913")
+                .join();
+
+        assertThat(sent).isInstanceOf(dlsms.service.Result.Ok.class);
+        assertThat(server.getReceivedMessages()[0].getSubject()).startsWith("482913 ist Ihr Code");
+    }
+}

@@ -1,0 +1,53 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.codec.MessageCodec;
+import dlsms.core.seat.LoanNews.Step;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.state.MessageQueue;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.MessagePriority;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Thousands of mails to applicants hold up neither the offers of places nor those of seats. */
+class MessagePriorityTest {
+
+    @Test
+    void laterMessagesWithADeadlineGoFirst() {
+        var queue = new MessageQueue();
+        Stream.of(
+                        IntStream.range(0, 5_200).mapToObj(at -> SampleLoanLetters.notice(Step.APPLICATION_LISTED, at)),
+                        Stream.of(SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 6_000, "")),
+                        IntStream.range(7_000, 7_900).mapToObj(at -> SampleLoanLetters.notice(Step.PLACE_OFFERED, at)),
+                        Stream.of(SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 8_000, "")))
+                .flatMap(notices -> notices)
+                .map(notice -> new QueuedMessage(
+                        notice.id().toString(), MessageChannel.MAIL, "", notice, MessageMaker.usefulUntil(notice)))
+                .map(message -> MessageCodec.decode(MessageCodec.encode(message)))
+                .forEach(queue::restore);
+
+        List<QueuedMessage> due = queue.due(MessageChannel.MAIL, SampleLetters.NOW, 903);
+        assertThat(due.stream().map(message -> message.notice().name()).distinct())
+                .containsExactly("SEAT_FREE", "PLACE_OFFERED", "CANCELLED", "APPLICATION_LISTED");
+        assertThat(due.get(1).notice()).isEqualTo(SampleLoanLetters.notice(Step.PLACE_OFFERED, 7_000));
+        assertThat(due.get(1).usefulUntil())
+                .isEqualTo(due.get(1).notice().until().orElseThrow());
+        assertThat(queue.size(MessageChannel.MAIL)).isEqualTo(6_102);
+    }
+
+    @Test
+    void theHourlyLimitKeepsRoomForThem() {
+        var limit = new HourlyLimit(5_000, () -> 0);
+
+        assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.URGENT)
+                        .map(priority -> IntStream.range(0, 5_200)
+                                .filter(any -> limit.take(priority).isZero())
+                                .count()))
+                .containsExactly(3_500L, 1_000L, 500L);
+    }
+}

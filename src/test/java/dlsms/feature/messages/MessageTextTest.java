@@ -1,0 +1,145 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.value.Slot;
+import dlsms.wire.v1.Notice;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** What people read. messages.md lists it for those who edit the texts. */
+class MessageTextTest {
+
+    private static final Path PAGE = Path.of("src/test/resources/messages.md");
+    private static final Path MADE = Path.of("target/messages.md");
+    private static final List<String> LANGUAGES = List.of("en", "de", "zh");
+
+    private static final String HEAD = """
+            # What people read in messages
+
+            Subject and advice of each kind, with example values. After a change of
+            `src/main/resources/dlsms/feature/messages/*.properties`, run `bin/test MessageTextTest`. It writes the new
+            version of this file to `target/messages.md` and fails until you copy it here.
+
+            | kind | English | Deutsch | 中文 |
+            |---|---|---|---|
+            """;
+
+    @Test
+    void everyKindHasATextInEveryLanguage() throws IOException {
+        Stream<String> ofSeats = Stream.of(PersonalNotice.Kind.values())
+                .filter(kind -> kind != PersonalNotice.Kind.LOAN)
+                .map(kind -> row(kind.name(), language -> SampleLetters.of(kind, language)));
+        Stream<String> ofLoans = Stream.of(LoanNews.Step.values())
+                .map(step -> row(step.name(), language -> SampleLoanLetters.of(step, language)));
+        String made = Stream.concat(ofSeats, ofLoans).collect(Collectors.joining("", HEAD, ""));
+        Files.writeString(MADE, made);
+
+        assertThat(PAGE).hasContent(made);
+    }
+
+    private static String row(String kind, Function<String, Letter> inLanguage) {
+        return LANGUAGES.stream()
+                .map(language -> cell(inLanguage.apply(language), language))
+                .collect(Collectors.joining(" | ", "| `" + kind + "` | ", " |\n"));
+    }
+
+    private static String cell(Letter letter, String language) {
+        MessageText text = MessageText.of(letter);
+        assertThat(text.language()).isEqualTo(language);
+        assertThat(text.subject())
+                .as("%s in %s", letter.notice().name(), language)
+                .doesNotContain("{")
+                .hasSizeLessThan(90)
+                .isNotEqualTo(MessageWords.in(language).texts().getProperty("other"));
+        return (text.subject() + "<br>" + text.advice()).replaceFirst("<br>$", "");
+    }
+
+    @Test
+    void theApiKnowsEachStepThatThePagesList() {
+        assertThat(Stream.of(Notice.Kind.values()).map(Enum::name))
+                .containsAll(Stream.of(LoanNews.Step.values())
+                        .filter(LoanNews.Step::isOnPages)
+                        .map(Enum::name)
+                        .toList());
+    }
+
+    @Test
+    void allLanguagesHaveTheSameTexts() {
+        var english = MessageWords.in("en").texts().stringPropertyNames();
+        assertThat(LANGUAGES)
+                .allSatisfy(
+                        language -> assertThat(MessageWords.in(language).texts().stringPropertyNames())
+                                .isEqualTo(english));
+        assertThat(MessageWords.in("de-AT").language()).isEqualTo("de");
+        assertThat(MessageWords.in("").language()).isEqualTo("en");
+        assertThat(MessageWords.in("fr").language()).isEqualTo("en");
+    }
+
+    @Test
+    void anOfferSaysTheTimeOfTheLibraryAndThePlace() {
+        PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "A seat has become available");
+        MessageText text =
+                MessageText.of(SampleLetters.of(notice.wanted(SampleLetters.TIME), "en", SampleLetters.PLACE));
+
+        assertThat(text.subject()).isEqualTo("Seat A5 is free for you until 14:10");
+        assertThat(text.advice()).isEqualTo("Take it by 14:10. Then the next in line is asked.");
+        assertThat(text.details())
+                .containsExactly(
+                        "Seat A5 · Reading room · Floor 2 · Main library", "Tuesday 8 December, 15:00 – 17:00");
+    }
+
+    @Test
+    void aCancellationSaysStaffsReasonInOneLine() {
+        PersonalNotice notice =
+                SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 1, "Water\r\nin the\u202e \"reading\" room");
+        MessageText text = MessageText.of(SampleLetters.of(notice, "de", SampleLetters.PLACE));
+
+        assertThat(text.subject()).isEqualTo("Ihr Platz A5 ist abgesagt: Dienstag, 8. Dezember, 15:00 – 17:00");
+        assertThat(text.details()).last().isEqualTo("Der Grund: Water in the \"reading\" room");
+    }
+
+    @Test
+    void anotherDayIsNamed() {
+        var tomorrow = new Slot(
+                SampleLetters.TIME.start().plus(Duration.ofDays(1)),
+                SampleLetters.TIME.end().plus(Duration.ofDays(1)));
+        PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.ENDS_SOON, 1, "");
+        var other = new PersonalNotice(
+                notice.id(),
+                notice.user(),
+                notice.kind(),
+                notice.time(),
+                notice.reservation().map(each -> each.in(tomorrow)),
+                notice.seat(),
+                notice.until(),
+                notice.since(),
+                "",
+                Optional.empty(),
+                Optional.empty());
+
+        assertThat(MessageText.of(SampleLetters.of(other, "en", SampleLetters.PLACE))
+                        .subject())
+                .isEqualTo("Your time at seat A5 ends at Wednesday 9 December, 17:00");
+    }
+
+    /** Else a Hebrew name would turn the number beside it to its other side. */
+    @Test
+    void namesFromRightToLeftStandApart() {
+        var place = new Letter.SeatLocation("אולם 5", "", "", "");
+        PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "A seat has become available");
+
+        assertThat(MessageText.of(SampleLetters.of(notice, "en", place)).subject())
+                .isEqualTo("Seat \u2068אולם 5\u2069 is free for you until 14:10");
+    }
+}

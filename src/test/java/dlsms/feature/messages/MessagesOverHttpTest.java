@@ -1,0 +1,268 @@
+package dlsms.feature.messages;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static dlsms.http.WebNode.json;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.UserId;
+import dlsms.http.OnOneNode;
+import dlsms.integration.auth.ActionLink.Action;
+import dlsms.integration.auth.ActionLinks;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What people choose, their own mail address, and the links in mails. */
+class MessagesOverHttpTest extends OnOneNode {
+
+    private static final String EMAIL = "bob@uni.example";
+
+    private JsonObject settings(String change) {
+        return json(node.send(node.by(BOB, "/v1/users/me/messageSettings")
+                .header("Content-Type", "application/json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(change))));
+    }
+
+    private static String reason(JsonObject refused) {
+        return refused.get("reason").getAsString();
+    }
+
+    private static String choice(JsonObject settings, String topic) {
+        for (JsonElement choice : settings.getAsJsonArray("choices")) {
+            if (choice.getAsJsonObject().get("topic").getAsString().equals(topic)) {
+                return choice.toString();
+            }
+        }
+        return "";
+    }
+
+    @Test
+    void peopleChooseForEachTopic() {
+        JsonObject first = json(node.send(node.by(BOB, "/v1/users/me/messageSettings")));
+        assertThat(first.getAsJsonArray("choices")).hasSize(5);
+        assertThat(choice(first, "OFFERS")).contains("\"mail\":true", "\"phone\":true");
+        settings("{\"choices\":[{\"topic\":\"OFFERS\",\"mail\":true},{\"topic\":\"REMINDERS\"}]}");
+        JsonObject next = settings("{\"language\":\"de\",\"choices\":[{\"topic\":\"REMINDERS\",\"mail\":true}]}");
+        assertThat(next.get("language").getAsString()).isEqualTo("de");
+        assertThat(choice(next, "OFFERS"))
+                .as("an earlier choice")
+                .contains("\"mail\":true")
+                .doesNotContain("phone\":true");
+        assertThat(choice(next, "REMINDERS")).contains("\"mail\":true").doesNotContain("phone\":true");
+
+        assertThat(reason(settings("{\"language\":\"German!\"}"))).isEqualTo("BAD_TEXT");
+        assertThat(reason(settings("{\"choices\":[{\"mail\":true}]}"))).isEqualTo("BAD_VALUE");
+        assertThat(reason(settings("{\"choices\":[{\"topic\":\"OFFERS\"},{\"topic\":\"OFFERS\"}]}")))
+                .isEqualTo("BAD_VALUE");
+        assertThat(reason(json(node.send(node.by(ALICE, "/v1/users/" + BOB + "/messageSettings")))))
+                .isEqualTo("NOT_ALLOWED");
+    }
+
+    private JsonObject subscribe(String endpoint) {
+        return own("/pushSubscriptions", "{'endpoint':'" + endpoint + "','p256dh':'key','auth':'secret'}");
+    }
+
+    private JsonObject own(String method, String body) {
+        return json(node.send(post(node.by(BOB, "/v1/users/me" + method), body.replace('\'', '"'))));
+    }
+
+    private List<PushSubscription> browsers() {
+        var call = Call.bySystem("", Duration.ofSeconds(20));
+        var read = node.one
+                .gateway
+                .read(call, state -> state.user(new UserId(BOB)).orElseThrow())
+                .join();
+        return ((Result.Ok<User>) read).value().standing().subscriptions();
+    }
+
+    @Test
+    void notificationsGoToTheBrowsersOfAnAccount() {
+        String phone = SentNotifications.PUSH_SERVICE + "phone";
+        assertThat(settings("{}").get("push_key").getAsString()).isEqualTo(node.one.notifications.publicKey());
+        assertThat(reason(subscribe("https://elsewhere.example/1"))).isEqualTo("BAD_VALUE");
+        assertThat(reason(subscribe(SentNotifications.PUSH_SERVICE + "x".repeat(1_000))))
+                .isEqualTo("BAD_TEXT");
+        for (int browser = 0; browser < AccountStanding.SUBSCRIPTIONS_MAX; browser++) {
+            assertThat(subscribe(SentNotifications.PUSH_SERVICE + browser)).isEqualTo(new JsonObject());
+        }
+        subscribe(phone);
+        List<PushSubscription> known = browsers();
+        assertThat(known)
+                .hasSize(AccountStanding.SUBSCRIPTIONS_MAX)
+                .noneMatch(each -> each.endpoint().equals(SentNotifications.PUSH_SERVICE + 0));
+        subscribe(phone);
+        assertThat(browsers()).as("the same browser again").isEqualTo(known);
+
+        own(":sendTestNotification", "{}");
+        assertThat(node.one.notifications.endpoints)
+                .hasSize(AccountStanding.SUBSCRIPTIONS_MAX)
+                .endsWith(phone);
+        own("/pushSubscriptions:remove", "{'endpoint':'" + phone + "'}");
+        assertThat(browsers()).hasSize(AccountStanding.SUBSCRIPTIONS_MAX - 1);
+        own(":signOut", "{}");
+        assertThat(browsers()).as("signed out everywhere").isEmpty();
+    }
+
+    private JsonObject confirm(int user, String code) {
+        String body = "{\"email\":\"" + EMAIL + "\",\"code\":\"" + code + "\"}";
+        return json(node.send(post(node.by(user, "/v1/users/me:confirmEmail"), body)));
+    }
+
+    @Test
+    void anAddressCountsWhenItsCodeWasTyped() {
+        String wanted = "{\"email\":\" " + EMAIL + "\"}";
+        assertThat(node.send(post(node.by(BOB, "/v1/users/me:sendEmailCode"), wanted))
+                        .statusCode())
+                .isEqualTo(200);
+        String code = node.one.emailCodes.get(EMAIL);
+        assertThat(json(node.send(node.by(BOB, "/v1/users/me/messageSettings")))
+                        .get("email")
+                        .getAsString())
+                .as("before the code was typed")
+                .isEmpty();
+        assertThat(reason(confirm(ALICE, code))).isEqualTo("EMAIL_CODE_WRONG");
+        assertThat(reason(confirm(BOB, code.equals("000000") ? "000001" : "000000")))
+                .isEqualTo("EMAIL_CODE_WRONG");
+        assertThat(confirm(BOB, code).get("email").getAsString()).isEqualTo(EMAIL);
+        assertThat(json(node.send(post(node.by(BOB, "/v1/users/me:confirmEmail"), "{}")))
+                        .get("email")
+                        .getAsString())
+                .as("after it was removed")
+                .isEmpty();
+    }
+
+    @Test
+    void codesAreLimited() {
+        for (int i = 0; i < 5; i++) {
+            node.send(post(node.by(BOB, "/v1/users/me:sendEmailCode"), "{\"email\":\"a" + i + "@uni.example\"}"));
+        }
+        JsonObject refused =
+                json(node.send(post(node.by(BOB, "/v1/users/me:sendEmailCode"), "{\"email\":\"a9@uni.example\"}")));
+        assertThat(refused.getAsJsonObject("details").get("limit").getAsString())
+                .isEqualTo("emailCodesMax");
+        assertThat(node.one.emailCodes).doesNotContainKey("a9@uni.example");
+        for (int i = 0; i < 10; i++) {
+            assertThat(reason(confirm(BOB, "x"))).isEqualTo("EMAIL_CODE_WRONG");
+        }
+        assertThat(reason(confirm(BOB, "x"))).isEqualTo("BUSY");
+    }
+
+    private String link(Action action, int target, Instant moment) {
+        return "/v1/actionLinks/" + node.link(BOB, action, target, moment).substring(ActionLinks.PAGE.length());
+    }
+
+    private JsonObject look(String link) {
+        return json(node.send(node.request(link)));
+    }
+
+    private JsonObject use(String link) {
+        return json(node.send(post(node.request(link + ":use"), "{}")));
+    }
+
+    private static String state(JsonObject link) {
+        return link.get("state").getAsString();
+    }
+
+    private JsonObject reserve(int user, Instant from, Instant until) {
+        String slot = "{\"seat_id\":3,\"start_time\":\"" + from + "\",\"end_time\":\"" + until + "\"}";
+        return json(node.send(post(node.by(user, "/v1/reservations"), slot)));
+    }
+
+    private int reservationsOfBob() {
+        JsonObject all = json(node.send(node.by(BOB, "/v1/users/me/reservations")));
+        return all.has("reservations") ? all.getAsJsonArray("reservations").size() : 0;
+    }
+
+    @Test
+    void anOfferedSeatIsTakenWithoutSigningIn() {
+        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        Instant until = from.plus(Duration.ofHours(2));
+        int taken = reserve(ALICE, from, until).get("id").getAsInt();
+        String wish = "{\"seat_id\":3,\"desired_time\":\"" + from + "\",\"desired_end_time\":\"" + until + "\"}";
+        JsonObject entry = json(node.send(post(node.by(BOB, "/v1/waitlist"), wish)));
+        Instant since = Instant.parse(entry.get("create_time").getAsString());
+        String take = link(Action.TAKE_SEAT, 3, since);
+        assertThat(reason(look(take))).isEqualTo("SEAT_TAKEN");
+        assertThat(state(use(take))).isEqualTo("REFUSED");
+
+        node.send(post(node.by(ALICE, "/v1/reservations/" + taken + ":cancel"), "{}"));
+        JsonObject offered = look(take);
+        assertThat(state(offered)).isEqualTo("POSSIBLE");
+        assertThat(offered.get("start_time").getAsString()).isEqualTo(from.toString());
+        assertThat(offered.get("branch").getAsString()).isEqualTo("Main Library");
+        assertThat(reservationsOfBob()).as("after looking").isZero();
+
+        assertThat(state(use(take))).isEqualTo("DONE");
+        assertThat(state(use(take))).isEqualTo("DONE");
+        assertThat(state(look(take))).isEqualTo("DONE");
+        assertThat(reservationsOfBob()).isEqualTo(1);
+    }
+
+    @Test
+    void whoWaitsCanStopByALink() {
+        JsonObject entry = json(node.send(post(node.by(BOB, "/v1/waitlist"), "{\"branch\":\"Main Library\"}")));
+        String leave = link(
+                Action.LEAVE_WAITLIST, 0, Instant.parse(entry.get("create_time").getAsString()));
+        assertThat(state(look(leave))).isEqualTo("POSSIBLE");
+        assertThat(state(use(leave))).isEqualTo("DONE");
+        assertThat(state(look(leave))).isEqualTo("DONE");
+        assertThat(node.send(node.by(BOB, "/v1/users/me/waitlist")).body()).doesNotContain("create_time");
+    }
+
+    @Test
+    void aReservationIsUsedByLinks() {
+        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS);
+        Instant until = from.plus(Duration.ofHours(1));
+        int id = reserve(BOB, from, until).get("id").getAsInt();
+        String checkIn = link(Action.CHECK_IN, id, until);
+        assertThat(state(look(checkIn))).isEqualTo("POSSIBLE");
+        assertThat(state(use(checkIn))).isEqualTo("DONE");
+
+        String longer = link(Action.STAY_LONGER, id, until);
+        String later = until.plus(Duration.ofMinutes(30)).toString();
+        assertThat(look(longer).get("end_time").getAsString()).isEqualTo(later);
+        assertThat(use(longer).get("end_time").getAsString()).isEqualTo(later);
+        assertThat(use(longer).get("end_time").getAsString())
+                .as("pressed twice")
+                .isEqualTo(later);
+
+        String back = link(Action.GIVE_BACK, id, until);
+        assertThat(state(use(back))).isEqualTo("DONE");
+        assertThat(state(use(back))).isEqualTo("DONE");
+        assertThat(reason(look(checkIn))).isEqualTo("CANNOT_CHECK_IN");
+        assertThat(reason(look(longer))).isEqualTo("CANNOT_EXTEND");
+    }
+
+    @Test
+    void aCancelledReservationSaysSo() {
+        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        int id = reserve(BOB, from, from.plusSeconds(3_600)).get("id").getAsInt();
+        String back = link(Action.GIVE_BACK, id, from.plusSeconds(3_600));
+        assertThat(state(use(back))).isEqualTo("DONE");
+        JsonObject late = look(link(Action.CHECK_IN, id, from.plusSeconds(3_600)));
+        assertThat(late.getAsJsonObject("details").get("status").getAsString()).isEqualTo("CANCELLED");
+        assertThat(state(look(back))).isEqualTo("DONE");
+    }
+
+    @Test
+    void aChangedLinkDoesNothing() {
+        Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
+        int id = reserve(BOB, from, from.plusSeconds(3_600)).get("id").getAsInt();
+        String other = link(Action.GIVE_BACK, id + 1, from).replace("-" + (id + 1) + "-", "-" + id + "-");
+        assertThat(reason(look(other))).isEqualTo("LINK_OVER");
+        assertThat(reason(use(other))).isEqualTo("LINK_OVER");
+        assertThat(reservationsOfBob()).isEqualTo(1);
+    }
+}

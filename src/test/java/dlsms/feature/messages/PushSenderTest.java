@@ -1,0 +1,224 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.User;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.MessageChannel;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.service.Call;
+import dlsms.service.OneNode;
+import dlsms.service.Result;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Notifications go to a push service on loopback and are read as a browser does it. */
+class PushSenderTest {
+
+    private static final UserId ANN = new UserId(4);
+    private static final SeatId SEAT = new SeatId(7);
+
+    @TempDir
+    Path folder;
+
+    private OneNode node;
+    private PushService service;
+    private PushSender sender;
+
+    @BeforeEach
+    void open() throws Exception {
+        node = OneNode.withSampleData(folder);
+        service = new PushService();
+        sender = sender(service.address);
+        subscribe("/ann");
+    }
+
+    private PushSender sender(String services) {
+        return new PushSender(node.gateway, PushServices.parse(services), URI.create("https://seats.uni.example"));
+    }
+
+    private void subscribe(String path) {
+        does(new SeatCommand.Subscribe(ANN, service.address + path, Optional.of(service.browser.keys)));
+    }
+
+    @AfterEach
+    void close() {
+        sender.close();
+        service.close();
+        node.close();
+    }
+
+    private Outcome does(SeatCommand command) {
+        var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(20), Call.Freshness.LINEARIZABLE);
+        return Dispatch.value(
+                node.gateway.propose(call, command, SeatAnswer::outcome).join());
+    }
+
+    private User ann() {
+        var call = Call.bySystem("", Duration.ofSeconds(20));
+        return Dispatch.value(
+                node.gateway.read(call, state -> state.user(ANN).orElseThrow()).join());
+    }
+
+    private List<PushSubscription> browsers() {
+        return ann().standing().subscriptions();
+    }
+
+    /** Sends a notification about a free seat to the first browser. */
+    private Delivery send() {
+        Instant now = node.gateway.now();
+        var notice = new PersonalNotice(
+                new NoticeId(12, 3),
+                ANN,
+                PersonalNotice.Kind.SEAT_FREE,
+                now,
+                Optional.empty(),
+                Optional.of(SEAT),
+                Optional.of(now.plusSeconds(600)),
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                Optional.empty());
+        var letter = new Letter(
+                "12-3-phone",
+                notice,
+                ann(),
+                Optional.of(new Letter.SeatLocation("A5", "Silent", "1", "Main")),
+                new Letter.Library("", "https://seats.uni.example", ZoneOffset.UTC),
+                List.of(new Letter.Link("Take it", URI.create("https://seats.uni.example/do/t4-7-1"))),
+                Optional.empty());
+        return sender.send(letter, browsers().getFirst().id());
+    }
+
+    @Test
+    void aNotificationSaysWhatMattersAndUntilWhen() throws Exception {
+        assertThat(send()).isEqualTo(new Delivery.Sent());
+        PushService.Received received = service.received.getFirst();
+        assertThat(received.path()).isEqualTo("/ann");
+        assertThat(received.message().get("title").getAsString()).contains("A5", "free");
+        assertThat(received.message().get("page").getAsString()).isEqualTo("/do/t4-7-1");
+        assertThat(received.message().get("tag").getAsString())
+                .isEqualTo(received.headers().getFirst("Topic"))
+                .isEqualTo("seat-7");
+        assertThat(Integer.parseInt(received.headers().getFirst("TTL"))).isBetween(500, 600);
+        assertThat(received.headers().getFirst("Urgency")).isEqualTo("high");
+        assertThat(received.headers().getFirst("Content-Encoding")).isEqualTo("aes128gcm");
+        String authorization = received.headers().getFirst("Authorization");
+        assertThat(authorization).endsWith(", k=" + sender.publicKey());
+        assertThat(PushIdentityTest.claims(authorization).get("aud").getAsString())
+                .isEqualTo(service.address);
+    }
+
+    @Test
+    void aBrowserThatIsGoneIsForgotten() {
+        for (int status : List.of(404, 410)) {
+            subscribe("/ann");
+            service.status = status;
+            assertThat(send()).isInstanceOf(Delivery.Never.class);
+            await().until(() -> browsers().isEmpty());
+        }
+    }
+
+    @Test
+    void refusalsAreNotRepeatedAndRedirectsAreNotFollowed() {
+        for (int status : List.of(302, 400, 403, 413)) {
+            service.status = status;
+            assertThat(send()).isEqualTo(new Delivery.Never("push service 127.0.0.1 answered " + status + " because"));
+        }
+        assertThat(service.received).hasSize(4).allMatch(each -> each.path().equals("/ann"));
+        assertThat(browsers()).hasSize(1);
+    }
+
+    private Duration pause(String retryAfter) {
+        service.retryAfter = retryAfter;
+        return ((Delivery.Later) send()).pause();
+    }
+
+    @Test
+    void aBusyPushServiceIsAskedAgainWhenItWants() {
+        service.status = 429;
+        assertThat(pause("300")).isEqualTo(Duration.ofMinutes(5));
+        Instant later = node.gateway.now().plusSeconds(1_000);
+        assertThat(pause(DateTimeFormatter.RFC_1123_DATE_TIME.format(later.atOffset(ZoneOffset.UTC))))
+                .isBetween(Duration.ofSeconds(900), Duration.ofSeconds(1_000));
+        assertThat(pause("soon")).isEqualTo(Duration.ofMinutes(1));
+        service.status = 503;
+        assertThat(pause("")).isEqualTo(Duration.ofMinutes(1));
+        service.close();
+        assertThat(send())
+                .isInstanceOfSatisfying(
+                        Delivery.Later.class,
+                        later2 -> assertThat(later2.problem()).startsWith("push service 127.0.0.1 can't be reached"));
+    }
+
+    @Test
+    void nothingIsSentToAPushServiceThatIsNotOnTheList() {
+        sender.close();
+        sender = sender(PushServices.USUAL);
+        assertThat(sender.problem(service.address + "/ann", service.browser.keys))
+                .isPresent();
+        assertThat(send())
+                .isInstanceOfSatisfying(
+                        Delivery.Never.class,
+                        never -> assertThat(never.problem()).contains("--push-services"));
+        assertThat(service.received).isEmpty();
+    }
+
+    @Test
+    void aTestGoesToAllBrowsers() {
+        subscribe("/tablet");
+        assertThat(sender.test(ann()).join()).isInstanceOf(Result.Ok.class);
+        assertThat(service.received)
+                .extracting(PushService.Received::path)
+                .containsExactlyInAnyOrder("/ann", "/tablet");
+        service.status = 403;
+        assertThat(sender.test(ann()).join()).isInstanceOf(Result.Failed.class);
+    }
+
+    /** From the reservation to the browser, with the replicated queue between them. */
+    @Test
+    void whatStaffDoIsShownOnEachDevice() {
+        subscribe("/tablet");
+        var dispatch = new Dispatch(
+                node.gateway,
+                Map.of(MessageChannel.PHONE, sender),
+                Optional.empty(),
+                (user, notice) -> List.of(),
+                (channel, delivery) -> {});
+        try (var courier = new Courier(node.gateway, node.personalNotices(), dispatch)) {
+            courier.look();
+            Instant start = node.gateway.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(2));
+            does(new SeatCommand.Reserve(ANN, SEAT, new Slot(start, start.plusSeconds(3_600))));
+            await().untilAsserted(() -> {
+                courier.look();
+                assertThat(service.received)
+                        .extracting(PushService.Received::path)
+                        .containsExactlyInAnyOrder("/ann", "/tablet");
+            });
+        }
+        assertThat(service.received)
+                .allMatch(each -> each.headers().getFirst("Topic").startsWith("reservation-")
+                        && each.message().get("page").getAsString().equals("/#mine"));
+    }
+}

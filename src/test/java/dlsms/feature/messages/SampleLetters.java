@@ -1,0 +1,116 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.AccountHistory;
+import dlsms.core.seat.AccountStanding;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.Profile;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.User;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** SampleLetters for tests: on a Tuesday at 14:00 in Berlin, about seat A5. */
+public final class SampleLetters {
+
+    static final Instant NOW = Instant.parse("2026-12-08T13:00:00Z");
+    static final Slot TIME = new Slot(NOW.plus(Duration.ofHours(1)), NOW.plus(Duration.ofHours(3)));
+    static final Letter.SeatLocation PLACE = new Letter.SeatLocation("A5", "Reading room", "2", "Main library");
+    static final Letter.Library LIBRARY =
+            new Letter.Library("University Library", "https://seats.uni.example", ZoneId.of("Europe/Berlin"));
+
+    private SampleLetters() {}
+
+    public static Letter offer(int number) {
+        return of(PersonalNotice.Kind.SEAT_FREE, "en", number);
+    }
+
+    static Letter of(PersonalNotice.Kind kind, String language) {
+        return of(kind, language, 1);
+    }
+
+    private static Letter of(PersonalNotice.Kind kind, String language, int number) {
+        return of(notice(kind, number, ""), language, PLACE);
+    }
+
+    static Letter of(PersonalNotice notice, String language, Letter.SeatLocation place) {
+        boolean isAboutSeat = notice.seat().isPresent();
+        return new Letter(
+                notice.id().index() + "-1-mail",
+                notice,
+                reader(language),
+                Optional.of(place).filter(any -> isAboutSeat),
+                LIBRARY,
+                List.of(new Letter.Link(
+                        language.equals("de") ? "Annehmen" : language.equals("zh") ? "接受" : "Take it",
+                        URI.create("https://seats.uni.example/do#x=1&y=2"))),
+                Optional.empty());
+    }
+
+    static User reader(String language) {
+        var profile = Profile.of(field -> field == ProfileField.LANGUAGE ? language : "");
+        var standing = new AccountStanding(
+                profile,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                AccountHistory.NONE,
+                List.of(),
+                List.of());
+        return new User(new UserId(7), "s7", "Ann", "", Role.STUDENT, NOW, standing);
+    }
+
+    static PersonalNotice notice(PersonalNotice.Kind kind, int number, String reason) {
+        boolean isAboutSeat = switch (kind) {
+            case PAUSED, BLOCKED, UNBLOCKED, PASSWORD_SET, ACCOUNT_ENDS, CLOSED_THEN, TAKEN_OFF_WAITLIST -> false;
+            default -> true;
+        };
+        boolean isReserved = switch (kind) {
+            case SEAT_FREE, WAITS_ON, WAIT_ENDED -> false;
+            default -> isAboutSeat;
+        };
+        var reservation = new Reservation(
+                new ReservationId(number),
+                new UserId(7),
+                new SeatId(5),
+                TIME,
+                Reservation.Status.CONFIRMED,
+                NOW.minus(Duration.ofDays(1)),
+                Optional.empty(),
+                Optional.of(TIME.start().plus(Duration.ofMinutes(15)))
+                        .filter(any -> kind == PersonalNotice.Kind.REPORTED_EMPTY),
+                ReservationDetails.USUAL);
+        Optional<Instant> until = switch (kind) {
+            case SEAT_FREE -> Optional.of(NOW.plus(Duration.ofMinutes(10)));
+            case CHECK_IN_SOON -> Optional.of(TIME.start().plus(Duration.ofMinutes(15)));
+            case PAUSED, ACCOUNT_ENDS -> Optional.of(NOW.plus(Duration.ofDays(3)));
+            default -> Optional.empty();
+        };
+        return new PersonalNotice(
+                new NoticeId(number, 1),
+                new UserId(7),
+                kind,
+                NOW,
+                Optional.of(reservation).filter(any -> isReserved),
+                Optional.of(new SeatId(5)).filter(any -> isAboutSeat),
+                until,
+                Optional.of(NOW).filter(any -> kind == PersonalNotice.Kind.SEAT_FREE),
+                reason,
+                Optional.of(TIME).filter(any -> kind == PersonalNotice.Kind.CLOSED_THEN),
+                Optional.empty());
+    }
+}

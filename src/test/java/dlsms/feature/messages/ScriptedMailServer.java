@@ -1,0 +1,172 @@
+package dlsms.feature.messages;
+
+import dlsms.net.tls.TlsFolder;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+
+/** A mail server (RFC 5321) on loopback that does to its callers what servers of universities do. */
+public final class ScriptedMailServer implements AutoCloseable {
+
+    private final ServerSocket listener;
+    private final Optional<SSLContext> tls;
+    private final AtomicInteger connections = new AtomicInteger();
+    private final List<String> commands = new CopyOnWriteArrayList<>();
+    private final List<String> mails = new CopyOnWriteArrayList<>();
+    private final List<Socket> open = new CopyOnWriteArrayList<>();
+
+    /** The answer to a command, or to a mail, whose command is {@code .}; null: as usual. */
+    private volatile Function<String, String> script = command -> null;
+
+    /** Offers no STARTTLS. */
+    public static ScriptedMailServer plain() throws IOException {
+        return new ScriptedMailServer(Optional.empty());
+    }
+
+    /** @param keys the folder of a node with its certificate */
+    public static ScriptedMailServer secured(Path keys) throws IOException, GeneralSecurityException {
+        var context = SSLContext.getInstance("TLS");
+        context.init(new TlsFolder(keys).now().node().managers().getKeyManagers(), null, null);
+        return new ScriptedMailServer(Optional.of(context));
+    }
+
+    private ScriptedMailServer(Optional<SSLContext> tls) throws IOException {
+        this.tls = tls;
+        this.listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        Thread.ofVirtual().start(this::accept);
+    }
+
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    int connections() {
+        return connections.get();
+    }
+
+    List<String> commands() {
+        return commands;
+    }
+
+    /** The accepted mails as they came, with their headers. */
+    public List<String> mails() {
+        return mails;
+    }
+
+    public void answer(Function<String, String> next) {
+        script = next;
+    }
+
+    private void accept() {
+        while (!listener.isClosed()) {
+            try {
+                Socket socket = listener.accept();
+                open.add(socket);
+                connections.incrementAndGet();
+                Thread.ofVirtual().start(() -> serve(socket));
+            } catch (IOException e) {
+                return; // closed
+            }
+        }
+    }
+
+    private void serve(Socket socket) {
+        try (socket) {
+            say(socket, "220 mail.uni.example ESMTP");
+            if (talk(socket)) {
+                SSLSocket secure = (SSLSocket)
+                        tls.orElseThrow().getSocketFactory().createSocket(socket, null, socket.getPort(), true);
+                secure.setUseClientMode(false);
+                talk(secure);
+            }
+        } catch (IOException e) {
+            // The caller has gone.
+        }
+    }
+
+    /** @return whether the rest is encrypted */
+    private boolean talk(Socket socket) throws IOException {
+        var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+        for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+            commands.add(line);
+            String answer = Optional.ofNullable(script.apply(line)).orElse(usual(line, socket));
+            say(socket, answer);
+            if (line.equals("STARTTLS") && answer.startsWith("220")) {
+                return true;
+            }
+            if (line.equals("DATA") && answer.startsWith("354")) {
+                receive(socket, lines);
+            }
+            if (line.equals("QUIT") || answer.startsWith("421")) {
+                return false;
+            }
+        }
+        return false;
+    }
+
+    private void receive(Socket socket, BufferedReader lines) throws IOException {
+        List<String> mail = new ArrayList<>();
+        for (String line = lines.readLine(); !".".equals(line); line = lines.readLine()) {
+            if (line == null) {
+                return;
+            }
+            mail.add(line);
+        }
+        String answer = Optional.ofNullable(script.apply(".")).orElse("250 2.0.0 accepted");
+        if (answer.startsWith("2")) {
+            mails.add(String.join("\r\n", mail));
+        }
+        say(socket, answer);
+    }
+
+    private String usual(String line, Socket socket) {
+        String command = line.split("[ :]")[0].toUpperCase(java.util.Locale.ROOT);
+        return switch (command) {
+            case "EHLO" ->
+                "250-mail.uni.example\r\n"
+                        + (tls.isPresent() && !(socket instanceof SSLSocket)
+                                ? "250-STARTTLS\r\n"
+                                : "250-AUTH PLAIN\r\n")
+                        + "250 ENHANCEDSTATUSCODES";
+            case "STARTTLS" -> "220 2.0.0 ready";
+            case "AUTH" -> "235 2.7.0 welcome";
+            case "DATA" -> "354 go on";
+            case "QUIT" -> "221 2.0.0 bye";
+            default -> "250 2.0.0 ok";
+        };
+    }
+
+    private static void say(Socket socket, String answer) throws IOException {
+        OutputStream out = socket.getOutputStream();
+        out.write((answer + "\r\n").getBytes(StandardCharsets.UTF_8));
+        out.flush();
+    }
+
+    /** Ends all connections, as a server does that restarts. */
+    void drop() throws IOException {
+        for (Socket socket : open) {
+            socket.close();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        drop();
+    }
+}

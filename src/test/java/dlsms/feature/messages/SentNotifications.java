@@ -1,0 +1,37 @@
+package dlsms.feature.messages;
+
+import dlsms.core.seat.PushSubscription;
+import dlsms.core.seat.User;
+import dlsms.service.Failure;
+import dlsms.service.Inputs;
+import dlsms.service.Result;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Remembers to which browsers test notifications would go. */
+public final class SentNotifications implements NotificationSender {
+
+    public static final String PUSH_SERVICE = "https://push.example/";
+
+    public final List<String> endpoints = new CopyOnWriteArrayList<>();
+
+    @Override
+    public String publicKey() {
+        return "BP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A8"; // of RFC 8291
+    }
+
+    @Override
+    public Optional<Failure> problem(String endpoint, PushSubscription.Keys keys) {
+        return endpoint.startsWith(PUSH_SERVICE)
+                ? Optional.empty()
+                : Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "endpoint", "unknown push service"));
+    }
+
+    @Override
+    public CompletableFuture<Result<Inputs.Fine>> test(User reader) {
+        reader.standing().subscriptions().forEach(each -> endpoints.add(each.endpoint()));
+        return CompletableFuture.completedFuture(Result.ok(new Inputs.Fine()));
+    }
+}

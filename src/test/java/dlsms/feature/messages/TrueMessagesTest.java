@@ -1,0 +1,154 @@
+package dlsms.feature.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.SpecialDay;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.LocalName;
+import dlsms.core.seat.MessageProgress;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.state.MessageQueue;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.service.Call;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** People get no message that is wrong or comes later than it must. */
+class TrueMessagesTest extends WithCourier {
+
+    private List<PersonalNotice.Kind> kindsFor(UserId user) {
+        awaitAllSent();
+        return mail.letters.stream()
+                .filter(letter -> letter.reader().id().equals(user))
+                .map(letter -> letter.notice().kind())
+                .toList();
+    }
+
+    private void offerToBen() {
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.OFFER_MINUTES, 15))));
+        Slot slot = new Slot(inHours(2), inHours(3));
+        var taken = (Outcome.Reserved) does(student(ANN), new SeatCommand.Reserve(ANN, SEAT, slot));
+        does(
+                student(BEN),
+                new SeatCommand.JoinWaitlist(
+                        BEN, Optional.of(SEAT), "", Optional.of(slot.start()), Optional.of(slot.end())));
+        switchOn();
+        does(student(ANN), new SeatCommand.Cancel(taken.reservation().id()));
+        awaitLetters(PersonalNotice.Kind.SEAT_FREE);
+    }
+
+    @Test
+    void placesHaveTheirNamesInTheReadersLanguage() {
+        Seat seat = Dispatch.value(node.gateway
+                .read(
+                        Call.bySystem("", Duration.ofSeconds(20)),
+                        state -> state.seat(SEAT).orElseThrow())
+                .join());
+        var names = new PlaceDetails.Change(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())
+                .with(new TreeMap<>(Map.of(LocalName.DE, "Lesesaal", LocalName.ZH, "阅览室")));
+        does(Actor.SYSTEM, new SeatCommand.ChangePlace(Scope.of(seat), names));
+        does(
+                Actor.SYSTEM,
+                new SeatCommand.ChangeUser(BEN, UserChange.NONE.with(ProfileField.LANGUAGE, Optional.of("de-AT"))));
+        offerToBen();
+        assertThat(MessageText.of(mail.letters.getFirst()).details().getFirst()).contains("Lesesaal", seat.branch());
+    }
+
+    @Test
+    void anOfferThatRunsOutIsOver() {
+        offerToBen();
+        node.clock.forward(Duration.ofMinutes(16));
+        awaitLetters(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.OFFER_OVER);
+    }
+
+    @Test
+    void nobodyIsBlamedForAnOfferThatStaffHaveEnded() {
+        offerToBen();
+        does(Actor.SYSTEM, new SeatCommand.ChangeUser(BEN, UserChange.NONE.blocked(Optional.of(true))));
+        assertThat(kindsFor(BEN)).containsExactly(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.BLOCKED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"11, CLOSES_SOON", "12, ENDS_SOON"})
+    void peopleAreInvitedToStayOnlyIfThePlaceStaysOpen(int closes, PersonalNotice.Kind expected) {
+        LocalDate day = LocalDate.ofInstant(inHours(24), ZoneOffset.UTC);
+        var hours = new TreeMap<>(Map.of(day, new SpecialDay(List.of(OpenSpan.of(8 * 60, closes * 60)), "")));
+        does(Actor.SYSTEM, new SeatCommand.SetOpeningHours(Scope.ALL, Optional.empty(), hours, new TreeSet<>(), true));
+        Instant start = day.atTime(10, 0).toInstant(ZoneOffset.UTC);
+        Reservation reserved = reserve(ANN, start);
+        node.clock.forward(Duration.between(node.gateway.now(), start).plusSeconds(5));
+        does(student(ANN), new SeatCommand.CheckIn(reserved.id()));
+        switchOn();
+        node.clock.forward(Duration.ofMinutes(50));
+        awaitLetters(expected);
+    }
+
+    /** A restored cluster is in this state: it has no position, and reservations whose time is long over. */
+    @Test
+    void nobodyHearsOfNoShowsFromBeforeMessagesWereOn() {
+        reserve(ANN, inHours(2));
+        node.clock.forward(Duration.ofDays(1));
+        await().until(() -> {
+            courier.look();
+            return read(MessageQueue::progress).isPresent();
+        });
+        await().until(() -> node.gateway.machine().nextDue().isEmpty());
+        assertThat(kindsFor(ANN)).isEmpty();
+    }
+
+    @Test
+    void afterALongOutageMailsLeaveAsSoonAsTheServerWorks() {
+        switchOn();
+        reserve(ANN, inHours(48));
+        mail.staysAway = true;
+        for (int attempt = 1; attempt <= 8; attempt++) {
+            int attempts = attempt;
+            mail.failOnce(Duration.ofMinutes(2));
+            await().until(() -> {
+                courier.look();
+                return read(queue -> queue.all().stream().anyMatch(each -> each.attempts() == attempts));
+            });
+            node.clock.forward(Duration.ofSeconds(121));
+        }
+        courier.look();
+        assertThat(mail.letters).as("none is tried while the server is away").hasSize(8);
+        mail.staysAway = false;
+        assertThat(kindsFor(ANN)).hasSize(9);
+    }
+
+    @Test
+    void theStateCountsWhatWasSentAndWhatWasNot() {
+        switchOn();
+        mail.refuseOnce();
+        for (int hour = 2; hour < 5; hour++) {
+            reserve(ANN, inHours(hour));
+            awaitAllSent();
+        }
+        MessageProgress progress = read(MessageQueue::progress).orElseThrow();
+        assertThat(List.of(progress.sent(), progress.dropped())).containsExactly(2L, 1L);
+    }
+}

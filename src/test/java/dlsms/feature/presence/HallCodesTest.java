@@ -1,0 +1,118 @@
+package dlsms.feature.presence;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.zxing.BinaryBitmap;
+import com.google.zxing.DecodeHintType;
+import com.google.zxing.NotFoundException;
+import com.google.zxing.RGBLuminanceSource;
+import com.google.zxing.ReaderException;
+import com.google.zxing.common.HybridBinarizer;
+import com.google.zxing.qrcode.QRCodeReader;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The codes for the desks are printed, and read back. */
+@NeedsBrowser
+class HallCodesTest {
+
+    private static final Path PICTURES = Path.of("target/pictures");
+
+    private static final String SIGN_IN = """
+            const headers = { 'Content-Type': 'application/json' };
+            const answer = await fetch('/v1/sessions', { method: 'POST', headers,
+              body: JSON.stringify({ student_id: 'S2021001', password: 'password123', cookie: true }) });
+            return answer.status;
+            """;
+
+    private WebNode node;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 1280, 900);
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private void looksFine(String picture) {
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(PICTURES.resolve(picture + ".png"));
+        assertThat(browser.isWiderThanWindow()).isFalse();
+    }
+
+    @Test
+    void aPrintedCodeLeadsToItsSeat() throws Exception {
+        browser.open(node.uri("/hall/codes.html?branch=Main%20Library&area=Silent%20Study%20Zone"));
+        browser.await("[role=alert]", "sign in first");
+        looksFine("codes-signed-out");
+        assertThat(browser.run(SIGN_IN)).isEqualTo(200L);
+        browser.complaints(); // the browser tells of the refused request
+
+        browser.open(node.uri("/hall/codes.html?branch=Main%20Library&area=Silent%20Study%20Zone"));
+        var code = browser.find(".codes li[data-seat='3'] img");
+        browser.await("[role=alert]", "Phones can’t open this address");
+        browser.await(".codes li", "Trial only");
+        looksFine("codes");
+        String read = read(ImageIO.read(new ByteArrayInputStream(code.picture())));
+        assertThat(URI.create(read)).isEqualTo(node.uri("/s/3"));
+        assertThat(node.send(node.request("/s/3")).statusCode()).isEqualTo(200);
+
+        browser.fill("input[name=address]", "https://seats.example.org/\n");
+        browser.awaitNo("[role=alert], .trial");
+        code = browser.find(".codes li[data-seat='4'] img");
+        assertThat(read(ImageIO.read(new ByteArrayInputStream(code.picture()))))
+                .isEqualTo("https://seats.example.org/s/4");
+        browser.print(PICTURES.resolve("codes.pdf"));
+        String pages = Files.readString(PICTURES.resolve("codes.pdf"), StandardCharsets.ISO_8859_1);
+        assertThat(pages).contains("/Count 2"); // twelve codes are on the first one, three on the second
+        browser.resize(768, 1024);
+        browser.goDark();
+        looksFine("codes-768-dark");
+        browser.resize(360, 740);
+        looksFine("codes-360");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void onlyAddressesOfSeatsHaveCodes() {
+        for (String address : List.of("", "https://a.example/", "javascript:alert(1)/s/7", "https://a.example/s/7/x")) {
+            String asked = "/code.svg?address=" + URLEncoder.encode(address, StandardCharsets.UTF_8);
+            assertThat(node.send(node.request(asked)).statusCode()).as(address).isEqualTo(400);
+        }
+    }
+
+    static String read(BufferedImage image) throws ReaderException {
+        int width = image.getWidth();
+        int height = image.getHeight();
+        int[] pixels = image.getRGB(0, 0, width, height, null, 0, width);
+        var picture = new BinaryBitmap(new HybridBinarizer(new RGBLuminanceSource(width, height, pixels)));
+        try {
+            return new QRCodeReader()
+                    .decode(picture, Map.of(DecodeHintType.CHARACTER_SET, "UTF-8"))
+                    .getText();
+        } catch (NotFoundException e) {
+            throw new AssertionError("there is no code in the picture", e);
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dlsms.feature.presence;
+
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** People check in at a form in a public place, in a real browser. */
+@NeedsBrowser
+class HallKioskTest {
+
+    private static final Path PICTURES = Path.of("target/pictures");
+
+    private static final String PAGE = "/hall?kiosk&branch=Science%20Library";
+
+    /** In this browser, with a cookie. */
+    private static final String SIGN_IN = """
+            const headers = { 'Content-Type': 'application/json' };
+            const answer = await fetch('/v1/sessions', { method: 'POST', headers,
+              body: JSON.stringify({ student_id: arguments[0], password: 'password123', cookie: true }) });
+            return answer.status;
+            """;
+
+    private static final String STATUS = "return (await fetch('/v1/sessions/current')).status";
+
+    /** All that a page can keep on a device, and what it shows. */
+    private static final String LEFT = """
+            return JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, document.body.innerHTML,
+              [...document.querySelectorAll('input')].map(each => each.value), location.href, history.length]);
+            """;
+
+    /** Nobody touches the page meanwhile. */
+    private static final String SECONDS_PASS = """
+            const now = Date.now;
+            Date.now = () => now() + 1000 * arguments[0];
+            """;
+
+    private WebNode node;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 768, 1024);
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private void comes(String password) {
+        browser.find("input[name=student_id]").sendKeys("S2021001\n"); // as a scanner does
+        browser.find("input[name=password]").sendKeys(password);
+        browser.press("form button");
+    }
+
+    private void looksFine(String picture) {
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(PICTURES.resolve(picture + ".png"));
+        assertThat(browser.isWiderThanWindow()).isFalse();
+    }
+
+    @Test
+    void somebodySitsDownAndEndsAndNothingIsLeft() {
+        browser.open(node.uri(PAGE));
+        browser.find("input[name=student_id]");
+        looksFine("kiosk-768");
+        Object before = browser.run(LEFT);
+
+        comes("password123");
+        browser.find(".free-seats button");
+        looksFine("kiosk-free");
+        browser.press(".free-seats button");
+        browser.await("[role=status]", "is yours until");
+        looksFine("kiosk-sits");
+        assertThat(node.send(node.by(WebNode.ALICE, "/v1/users/me/reservations"))
+                        .body())
+                .containsPattern("\"end_time\":\\s*\"[^\"]*:(00|15|30|45):00Z");
+        assertThat(browser.text()).doesNotContain("Alice", "S2021001");
+        browser.press("[data-action=END]");
+        browser.await("[role=status]", "is free again");
+        browser.goDark();
+        looksFine("kiosk-dark");
+        browser.press("button.done");
+        browser.find("input[name=student_id]");
+        assertThat(browser.run(LEFT)).isEqualTo(before);
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void whoHasReservedChecksInAndThePageStartsAgainByItself() {
+        String body = "{\"seat_id\":26,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(node.one.clock.now(), node.one.clock.now().plusSeconds(7_200));
+        node.send(post(node.by(WebNode.ALICE, "/v1/reservations"), body));
+        browser.open(node.uri(PAGE));
+        browser.resize(360, 740);
+        browser.find("input[name=student_id]");
+        Object before = browser.run(LEFT);
+        looksFine("kiosk-360");
+        comes("password123");
+        browser.press("[data-action=CHECK_IN]");
+        browser.await("[role=status]", "is yours until");
+        looksFine("kiosk-checked-in-360");
+        browser.run(SECONDS_PASS, 11);
+        browser.find("input[name=student_id]");
+        assertThat(browser.run(LEFT)).isEqualTo(before);
+    }
+
+    @Test
+    void itIsNoWayToThePagesOfTheStaffWhoHaveSetItUp() {
+        browser.open(node.uri("/icon.svg"));
+        assertThat(browser.run(SIGN_IN, "S2021002")).isEqualTo(200L);
+        assertThat(browser.run(STATUS)).isEqualTo(200L);
+        browser.open(node.uri(PAGE));
+        browser.find("input[name=student_id]");
+        Awaitility.await().until(() -> browser.run(STATUS).equals(401L));
+
+        comes("wrong-password");
+        browser.await("[role=alert]", "check the ID and the password");
+        looksFine("kiosk-wrong");
+        browser.fill("input[name=password]", "");
+        browser.find("input[name=password]").sendKeys("password123");
+        browser.press("form button");
+        browser.find("button.done");
+        assertThat(browser.run(STATUS)).isEqualTo(401L);
+    }
+
+    @Test
+    void theNextPersonFindsTheLanguageOfTheDevice() {
+        browser.open(node.uri(PAGE));
+        browser.press("button[lang=de]");
+        browser.await("h1", "Mein Platz");
+        browser.find("input[name=student_id]").sendKeys("S2021001");
+        browser.run(SECONDS_PASS, 15);
+        browser.await("h1", "Your seat");
+        assertThat(browser.find("input[name=student_id]").getDomProperty("value"))
+                .isEmpty();
+        assertThat(browser.complaints()).isEmpty();
+    }
+}

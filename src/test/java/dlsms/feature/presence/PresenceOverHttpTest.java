@@ -1,0 +1,209 @@
+package dlsms.feature.presence;
+
+import static dlsms.http.LaneLibrary.said;
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import dlsms.http.LaneLibrary;
+import dlsms.http.WebNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Check-in with a screen's code, from the building's network and at the desk, and reports of empty seats. */
+class PresenceOverHttpTest {
+
+    private WebNode node;
+    private LaneLibrary lane;
+    private int seat;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        node = WebNode.withSampleData(folder);
+        lane = new LaneLibrary(node);
+        seat = lane.seat("'area':'A'");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private JsonObject screen(String area) {
+        return lane.anybody("/v1/presence:code", "{'key':'%s'}".formatted(lane.key("SCREEN", area)));
+    }
+
+    private String digits(String area) {
+        return screen(area).get("digits").getAsString();
+    }
+
+    private JsonObject checkIn(int student, String reservation, String code) {
+        return lane.by(student, reservation + ":checkIn", "{'code':'%s'}".formatted(code));
+    }
+
+    private String ticket() {
+        String code = screen("A").get("scan_code").getAsString();
+        return lane.anybody("/v1/presence:scan", "{'code':'%s'}".formatted(code))
+                .get("ticket")
+                .getAsString();
+    }
+
+    @Test
+    void onlyAFreshCodeOfTheAreaChecksIn() {
+        lane.seat("'area':'B'");
+        lane.rules("'presence':'code'");
+        String mine = lane.reserve(ALICE, seat);
+        assertThat(said(checkIn(ALICE, mine, ""))).isEqualTo("CODE_NEEDED");
+        assertThat(said(checkIn(ALICE, mine, digits("B")))).isEqualTo("CODE_WRONG");
+        String old = digits("A");
+        node.one.clock.forward(Duration.ofSeconds(90));
+        assertThat(said(checkIn(ALICE, mine, old))).isEqualTo("CODE_TOO_OLD");
+        assertThat(checkIn(ALICE, mine, digits("A")).get("proof").getAsString()).isEqualTo("code");
+    }
+
+    @Test
+    void noOtherWayChecksInWithoutTheProof() {
+        lane.rules("'presence':'code'");
+        assertThat(said(lane.sitDown(ALICE, seat))).isEqualTo("CODE_NEEDED");
+        JsonObject elsewhere = lane.sitDown(BOB, 3);
+        assertThat(said(lane.by(BOB, LaneLibrary.path(elsewhere) + ":move", "{'seat_id':%d}".formatted(seat))))
+                .isEqualTo("CODE_NEEDED");
+        String mine = lane.reserve(ALICE, seat);
+        var original = node.send(WebNode.post(node.by(ALICE, mine.substring("/v1".length()) + "/checkin"), "{}"));
+        assertThat(original.statusCode()).isEqualTo(400);
+        assertThat(said(lane.get(ALICE, mine))).isEqualTo("CONFIRMED");
+        assertThat(lane.staff(mine + ":checkIn", "{}").get("proof").getAsString())
+                .isEqualTo("desk");
+    }
+
+    @Test
+    void wrongDigitsSlowOnlyTheirOwnAccount() {
+        lane.rules("'presence':'code'");
+        String hers = lane.reserve(ALICE, seat);
+        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
+        for (int attempt = 0; attempt < 5; attempt++) {
+            assertThat(said(checkIn(ALICE, hers, "12345"))).isEqualTo("CODE_WRONG");
+        }
+        assertThat(said(checkIn(ALICE, hers, digits("A")))).isEqualTo("BUSY");
+        assertThat(said(checkIn(BOB, his, digits("A")))).isEqualTo("CHECKED_IN");
+    }
+
+    @Test
+    void theTimeOfTheScanCountsWhileSigningInTakesMinutes() {
+        lane.rules("'presence':'code'");
+        String mine = lane.reserve(ALICE, seat);
+        node.one.clock.forward(Duration.ofMinutes(13));
+        String arrival = "{'ticket':'%s'}".formatted(ticket());
+        lane.after(5, mine, "NO_SHOW");
+        JsonObject again = lane.by(ALICE, "/v1/presence:arrive", arrival)
+                .getAsJsonArray("reservations")
+                .get(0)
+                .getAsJsonObject();
+        assertThat(said(again)).isEqualTo("CHECKED_IN");
+        assertThat(again.get("seat_id").getAsInt()).isEqualTo(seat);
+        assertThat(said(lane.by(BOB, "/v1/presence:arrive", arrival))).isEqualTo("NOTHING_DUE");
+        node.one.clock.forward(Duration.ofMinutes(6));
+        assertThat(said(lane.by(ALICE, "/v1/presence:arrive", arrival))).isEqualTo("CODE_TOO_OLD");
+    }
+
+    @Test
+    void aTicketIsOfNoUseAtAnotherAddress() {
+        lane.rules("'presence':'code'");
+        lane.reserve(ALICE, seat);
+        var fromHome = node.by(ALICE, "/v1/presence:arrive").header("X-Forwarded-For", "198.51.100.7");
+        assertThat(said(WebNode.json(node.send(WebNode.post(fromHome, "{\"ticket\":\"%s\"}".formatted(ticket()))))))
+                .isEqualTo("CODE_WRONG");
+    }
+
+    @Test
+    void onlyTheBuildingsNetworkProvesPresence() {
+        lane.rules("'presence':'network','networks':'192.0.2.0/24, 2001:db8:7::/48'");
+        String hers = lane.reserve(ALICE, seat);
+        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
+        assertThat(said(checkInFrom(ALICE, hers, "192.0.3.1"))).isEqualTo("NETWORK_NEEDED");
+        assertThat(said(checkInFrom(ALICE, hers, "192.0.2.1, 198.51.100.7")))
+                .as("a header that the caller wrote")
+                .isEqualTo("NETWORK_NEEDED");
+        assertThat(checkInFrom(ALICE, hers, "192.0.2.200").get("proof").getAsString())
+                .isEqualTo("network");
+        assertThat(said(checkInFrom(BOB, his, "2001:db8:7:1::5"))).isEqualTo("CHECKED_IN");
+    }
+
+    private JsonObject checkInFrom(int student, String reservation, String address) {
+        var request = node.by(student, reservation + ":checkIn").header("X-Forwarded-For", address);
+        return WebNode.json(node.send(WebNode.post(request, "{}")));
+    }
+
+    @Test
+    void whileTheScreensAreOffNoCodeIsNeededAndNoShowsDontCount() {
+        lane.rules("'presence':'code','no_shows_max':1,'pause_days':7");
+        String hers = lane.reserve(ALICE, seat);
+        String his = lane.reserve(BOB, lane.seat("'area':'A'"));
+        var watch = new ScreenWatch(node.one.gateway);
+        await("the rule is suspended")
+                .atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .until(() -> {
+                    watch.look();
+                    node.one.clock.forward(Duration.ofSeconds(3));
+                    return isSuspended();
+                });
+        assertThat(said(checkIn(ALICE, hers, ""))).isEqualTo("CHECKED_IN");
+        lane.after(16, his, "NO_SHOW");
+        digits("A");
+        await("the rule applies again")
+                .atMost(Duration.ofMinutes(1))
+                .pollInSameThread()
+                .until(() -> !isSuspended());
+        assertThat(said(checkIn(BOB, lane.reserve(BOB, lane.seat("'area':'A'")), "")))
+                .isEqualTo("CODE_NEEDED");
+    }
+
+    private boolean isSuspended() {
+        return node.send(node.byStaff("/v1/branches/Lane/presence")).body().contains("suspend_time");
+    }
+
+    @Test
+    void aSeatThatIsReportedEmptyIsReleasedUnlessItsUserProvesPresence() {
+        lane.rules("'presence':'code','away_minutes':20");
+        String hers = lane.reserve(ALICE, seat);
+        checkIn(ALICE, hers, digits("A"));
+        assertThat(report("")).isEqualTo("CODE_NEEDED");
+        assertThat(report(digits("A"))).isEqualTo("done");
+        assertThat(lane.notices(ALICE)).contains("REPORTED_EMPTY");
+        assertThat(said(checkIn(ALICE, hers, ""))).isEqualTo("CODE_NEEDED");
+        assertThat(said(checkIn(ALICE, hers, digits("A")))).isEqualTo("CHECKED_IN");
+        lane.after(30, hers, "CHECKED_IN");
+        assertThat(report(digits("A"))).isEqualTo("REPORTED_RECENTLY");
+        lane.after(31, hers, "CHECKED_IN");
+        assertThat(report(digits("A"))).isEqualTo("done");
+        lane.after(21, hers, "COMPLETED");
+    }
+
+    private String report(String code) {
+        return said(lane.by(BOB, "/v1/seats/" + seat + ":reportEmpty", "{'code':'%s'}".formatted(code)));
+    }
+
+    @Test
+    void anySiteReadsTheFreeSeatsWithoutSigningIn() {
+        lane.seat("'area':'A'");
+        lane.reserve(ALICE, seat);
+        var response = node.send(node.request("/v1/free").header("Origin", "https://www.library.example"));
+        assertThat(response.headers().firstValue("Access-Control-Allow-Origin")).contains("*");
+        assertThat(response.headers().firstValue("Cache-Control").orElseThrow()).contains("max-age=10");
+        assertThat(response.body()).doesNotContain("Alice");
+        assertThat(WebNode.json(response).getAsJsonArray("branches").asList())
+                .map(JsonElement::getAsJsonObject)
+                .filteredOn(branch -> branch.get("id").getAsString().equals("Lane"))
+                .map(branch -> branch.get("free") + " of " + branch.get("seats"))
+                .containsExactly("1 of 2");
+    }
+}

@@ -1,0 +1,353 @@
+package dlsms.feature.privacy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.core.seat.Policy;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.storage.DecodedRecords;
+import dlsms.core.storage.Restore;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.SeatStore;
+import dlsms.engine.raft.NodeId;
+import dlsms.feature.reports.ReportHistory;
+import dlsms.http.LaneLibrary;
+import dlsms.http.WebNode;
+import dlsms.integration.cache.AnswerCache;
+import dlsms.integration.cache.CacheSettings;
+import dlsms.integration.cache.RedisAddress;
+import dlsms.integration.projection.PostgresUrl;
+import dlsms.pages.StaffPagesTest;
+import dlsms.server.DataTools;
+import dlsms.servers.RealPostgres;
+import dlsms.servers.RealRedis;
+import dlsms.service.OneNode;
+import dlsms.tier.NeedsBrowser;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ThrowingRunnable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Staff set {@code keep_names_days}, and the days pass. Zora keeps her account, and Yuri's is erased. A search reads
+ * all that is stored, before and after.
+ */
+@NeedsBrowser
+class NamesGoTest {
+
+    private static final int DAYS = 30;
+    private static final Set<String> ALL_BUT_REDIS = Set.of("state", "log", "outbox", "backup", "postgres");
+    private static final List<String> NEED_NAMES =
+            List.of("people", "no_show_people", "frequent_no_show_people", "groups", "nameless_reservations");
+
+    @TempDir
+    private Path folder;
+
+    private RealPostgres postgres;
+    private RealRedis redis;
+    private WebNode node;
+    private Browser browser;
+    private LaneLibrary lane;
+    private ReportHistory history;
+
+    private record Person(int number, String name, String id, String card, String mail) {
+
+        List<String> words() {
+            return List.of(name, id, card, mail);
+        }
+
+        /**
+         * Matches the person's number in a decoded record and in a row as JSON. The command that drops names lists the
+         * accounts that it cleans as "user_ids", but it says neither where nor when.
+         */
+        String link() {
+            return "user_id\\\\?\"?: ?" + number + "\\b";
+        }
+    }
+
+    @BeforeEach
+    void start() throws IOException {
+        postgres = RealPostgres.start("names-go-test");
+        redis = RealRedis.start("names-go-test");
+        var patient = new CacheSettings(
+                Duration.ofSeconds(5), Duration.ZERO, CacheSettings.DEFAULT.ttl(), 8 << 20, 1 << 20, 128);
+        var cache = new AnswerCache.Settings(Optional.of(RedisAddress.of(redis.uri(), Optional.empty())), patient);
+        node = new WebNode(OneNode.withPostgres(folder.resolve("node"), PostgresUrl.parse(postgres.uri()), cache));
+        lane = new LaneLibrary(node);
+        browser = new Browser(folder.resolve("profile"), 1280, 820);
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+        redis.close();
+        postgres.close();
+    }
+
+    @Test
+    void namesGoAndFiguresStay() throws IOException {
+        String early = LaneLibrary.path(lane.reserve(9, 1, Duration.ofDays(200), ""));
+        history = new ReportHistory(node);
+        Person zora = person("Zora Quill", "ZQ4711", "CARD77AA", "zora.quill@example.org");
+        Person yuri = person("Yuri Pike", "YP0815", "CARD88BB", "yuri.pike@example.org");
+        visit(zora, yuri);
+        JsonObject report = report();
+        setOnThePage();
+
+        await(() -> assertThat(places(zora.link())).isEqualTo(ALL_BUT_REDIS));
+        assertThat(places("passage \\{")).contains("state", "log", "outbox", "backup");
+        Stream.concat(zora.words().stream(), yuri.words().stream())
+                .forEach(word -> assertThat(places(word)).as(word).isEqualTo(ALL_BUT_REDIS));
+        lane.staff("/v1/users/" + yuri.number() + ":erase", "{}");
+        // An erasure alone leaves the name in the history of changes.
+        assertThat(places(yuri.name())).contains("log", "outbox", "backup");
+        assertThat(filesContain(yuri.name())).isTrue();
+        pass(Duration.ofDays(1));
+        verify();
+        assertThat(report()).isEqualTo(report);
+
+        pass(Duration.ofDays(DAYS + 1));
+        await(() -> assertThat(found(zora.link() + "|" + yuri.link() + "|passage \\{"))
+                .isEmpty());
+        assertThat(found(String.join("|", yuri.words()))).isEmpty();
+        zora.words().forEach(word -> assertThat(places(word)).as(word).contains("state", "backup", "postgres"));
+        assertThat(node.send(node.byStaff(early)).statusCode()).isEqualTo(200);
+        assertSameFigures(report);
+        verify();
+        lane.staff("/v1/projection:rebuild", "{}");
+        verify();
+        await(() -> {
+            pass(Duration.ofMinutes(10));
+            assertThat(filesContain(yuri.name())).isFalse();
+        });
+        assertABackupHasTheTotals();
+        readOnThePage();
+    }
+
+    private Person person(String name, String id, String card, String mail) {
+        String account = "{'student_id':'%s','name':'%s','password':'password123'}".formatted(id, name);
+        int number = lane.staff("/v1/users", account).get("id").getAsInt();
+        history.change("/v1/users/" + number, "{'card':'%s','email':'%s'}".formatted(card, mail));
+        return new Person(number, name, id, card, mail);
+    }
+
+    /** Zora enters by the gate and sits down. Yuri waits for her seat, is told, and takes it. */
+    private void visit(Person zora, Person yuri) {
+        pass(Duration.ofHours(2));
+        lane.rules("'week_minutes_max':600");
+        int seat = lane.seat("'area':'" + ReportHistory.HALL + "'");
+        String hers = LaneLibrary.path(lane.reserve(zora.number(), seat, Duration.ZERO, ""));
+        String passage = "{'key':'%s','card':'%s','direction':'IN','time':'%s'}"
+                .formatted(lane.key("GATE", ""), zora.card(), node.one.clock.now());
+        JsonObject passed = lane.anybody("/v1/passages", passage);
+        assertThat(passed.keySet()).as("%s", passed).contains("effect");
+        lane.by(zora.number(), hers + ":checkIn", "{}");
+        lane.by(yuri.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
+        lane.after(40, hers, "CHECKED_IN");
+        // The state remembers the answer to a request that has an id.
+        node.send(WebNode.post(node.by(zora.number(), hers + ":end").header("Idempotency-Key", "hers"), "{}"));
+        String his = LaneLibrary.path(lane.sitDown(yuri.number(), seat));
+        lane.by(zora.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
+        lane.after(30, his, "CHECKED_IN");
+        lane.by(yuri.number(), his + ":end", "{}");
+        pass(Duration.ofDays(1));
+    }
+
+    private void pass(Duration time) {
+        node.one.clock.forward(time);
+    }
+
+    private static void await(ThrowingRunnable holds) {
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .pollDelay(Duration.ZERO)
+                .pollInSameThread()
+                .untilAsserted(holds);
+    }
+
+    private String reportPath(String verb) {
+        return "/v1/branches/Lane/report%s?first_day=%s&last_day=%s"
+                .formatted(verb, history.monday.minusDays(7), history.monday.plusDays(7));
+    }
+
+    private JsonObject report() {
+        return WebNode.json(node.send(node.byStaff(reportPath(""))));
+    }
+
+    private void assertSameFigures(JsonObject before) {
+        JsonObject after = report();
+        JsonObject summary = after.getAsJsonObject("summary");
+        assertThat(summary.get("used").getAsInt()).isEqualTo(20);
+        assertThat(after.get("nameless_reservations")).isEqualTo(summary.get("reservations"));
+        assertThat(after.get("people").getAsInt()).isZero();
+        assertThat(before.toString()).contains("\"waiters_told\":2");
+        NEED_NAMES.forEach(before::remove);
+        NEED_NAMES.forEach(after::remove);
+        assertThat(after).isEqualTo(before);
+        assertThat(node.send(node.byStaff(reportPath(":export") + "&format=CSV&table=MONTHS"))
+                        .body())
+                .contains("%s,%s,%s,13,"
+                        .formatted(
+                                history.monday.minusDays(7),
+                                history.monday.plusDays(7),
+                                summary.get("occupancy_percent").getAsDouble()));
+    }
+
+    private void verify() {
+        assertThat(lane.staff("/v1/projection:verify", "{}").getAsJsonArray("differences"))
+                .isEmpty();
+    }
+
+    private void assertABackupHasTheTotals() {
+        byte[] backup = DecodedRecords.backup(node.one.database());
+        Path restored = folder.resolve("restored");
+        Restore.into(new Restore.Target(restored, new NodeId("n1"), "", false), new ByteArrayInputStream(backup));
+        assertThat(DataTools.verify(restored).sound()).isTrue();
+        try (var database = new RocksDatabase(restored, new NodeId("n1"))) {
+            LocalDate first = history.monday.minusDays(7);
+            assertThat(new SeatStore(database).totals("Lane", first, first.plusDays(14)))
+                    .isNotEmpty()
+                    .isEqualTo(new SeatStore(database).totals("Lane", LocalDate.EPOCH, first.plusYears(9)));
+            assertThat(new SeatMachine(new SeatStore(database), Policy.DEFAULT)
+                            .history()
+                            .names())
+                    .isEqualTo(node.one.gateway.machine().history().names());
+        }
+    }
+
+    private Set<String> places(String pattern) {
+        return found(pattern).keySet();
+    }
+
+    /** Returns the matching records by the place that has them. */
+    private Map<String, List<String>> found(String pattern) {
+        Map<String, List<String>> places = DecodedRecords.of(node.one.database());
+        places.put("backup", DecodedRecords.of(DecodedRecords.backup(node.one.database())));
+        places.put("postgres", postgresRows());
+        places.put("redis", List.of(redisValues()));
+        places.replaceAll((place, records) ->
+                records.stream().filter(Pattern.compile(pattern).asPredicate()).toList());
+        places.values().removeIf(List::isEmpty);
+        return places;
+    }
+
+    private List<String> postgresRows() {
+        String all = postgres.value(
+                        "SELECT string_agg(format('SELECT to_jsonb(t)::text FROM projection.%I t', tablename), "
+                                + "' UNION ALL ') FROM pg_tables WHERE schemaname = 'projection'")
+                .orElse("SELECT ''");
+        return postgres.value("SELECT string_agg(line, chr(10)) FROM (" + all + ") AS lines (line)")
+                .orElse("")
+                .lines()
+                .toList();
+    }
+
+    /** Redis has only lists of seats, uncompressed, and their index. All of them expire soon. */
+    private String redisValues() {
+        await(() -> {
+            // The node doesn't store again what it has in memory, so each question is another one.
+            Instant start = node.one.clock.now().plusSeconds(3_600);
+            String when = "start_time=%s&end_time=%s".formatted(start, start.plusSeconds(3_600));
+            assertThat(node.send(node.by(1, "/v1/branches/Lane/seats?" + when)).body())
+                    .contains(ReportHistory.HALL);
+            assertThat(readRedis()).contains(ReportHistory.HALL).doesNotContain(" stays ");
+        });
+        return readRedis();
+    }
+
+    private String readRedis() {
+        return redis.command("EVAL", """
+                local all = ''
+                for _, key in ipairs(redis.call('KEYS', '*')) do
+                  local left = redis.call('PTTL', key)
+                  local lasts = (left == -1 or left > 120000) and ' stays ' or ' '
+                  local isIndex = redis.call('TYPE', key).ok == 'zset'
+                  local value = isIndex and table.concat(redis.call('ZRANGE', key, 0, -1)) or redis.call('GET', key)
+                  all = all .. key .. lasts .. (value or '')
+                end
+                return all""", "0");
+    }
+
+    /** The log and the journal are not compressed, so their files show whether a deleted text is still there. */
+    private boolean filesContain(String text) throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve("node/db"))) {
+            for (Path file : files.toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (NoSuchFileException e) {
+            return filesContain(text);
+        }
+    }
+
+    private void setOnThePage() {
+        assertThat(node.send(WebNode.patch(node.byStaff("/v1/settings"), "{\"keep_names_days\":-1}"))
+                        .body())
+                .contains("keep_names_days is 1 to 36500");
+        assertThat(node.send(WebNode.patch(node.by(1, "/v1/settings"), "{\"keep_names_days\":1}"))
+                        .statusCode())
+                .isEqualTo(403);
+        StaffPagesTest.signIn(node, browser);
+        browser.open(node.uri("/staff#cluster"));
+        browser.await(".keep-names", "keeps for ever");
+        browser.fill("input[name=keep_names_days]", Integer.toString(DAYS));
+        browser.enter();
+        browser.await("dialog", "cannot be undone");
+        looksWell("ask");
+        assertThat(node.one.gateway.machine().history().names().days()).isZero();
+        browser.enter();
+        browser.await(".keep-names", "knows for 30 days");
+        looksWell("set");
+    }
+
+    private void readOnThePage() {
+        browser.open(node.uri("/api"));
+        browser.open(node.uri("/staff#reports"));
+        browser.fill("input[name=student_id]", "L1");
+        browser.fill("input[name=password]", "password123");
+        browser.press("button.main");
+        browser.find(".all-figures");
+        browser.set(".menu select.branch", "Lane");
+        browser.await(".all-figures", ReportHistory.ATTIC);
+        for (String[] each : new String[][] {
+            {"de", "ohne Namen", "Berichte"}, {"zh", "不含姓名", "报表"}, {"en", "without names", "Reports"}
+        }) {
+            browser.set(".menu footer select", each[0]);
+            browser.await("h1", each[2]);
+            browser.set("input[name=first]", "");
+            browser.set("input[name=last]", history.monday.plusDays(7).toString());
+            browser.set("input[name=first]", history.monday.minusDays(40).toString());
+            browser.await(".nameless", each[1]);
+            browser.await("[data-question=board]", "ISO 11620");
+        }
+        assertThat(browser.text()).contains("The seat occupancy rate was").doesNotContain("People who stayed away\n");
+        browser.resize(1280, ((Number) browser.ask("return document.documentElement.scrollHeight")).intValue());
+        looksWell("report");
+    }
+
+    private void looksWell(String name) {
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-names-" + name + ".png"));
+    }
+}

@@ -1,0 +1,250 @@
+package dlsms.feature.privacy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import dlsms.core.seat.AccountFlag;
+import dlsms.core.seat.Announcement;
+import dlsms.core.seat.Application;
+import dlsms.core.seat.Loan;
+import dlsms.core.seat.LoanKey;
+import dlsms.core.seat.LoanNews;
+import dlsms.core.seat.LoanPlace;
+import dlsms.core.seat.PersonalNotice;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.QueuedMessage;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.User;
+import dlsms.core.seat.WaitlistEntry;
+import dlsms.core.seat.value.NoticeId;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.seat.value.UserSet;
+import dlsms.core.seat.value.WaitlistId;
+import dlsms.feature.audit.AuditLog;
+import dlsms.feature.loans.ApplicationView;
+import dlsms.feature.loans.Loans;
+import dlsms.feature.reservations.Reservations;
+import dlsms.feature.reservations.Waitlist;
+import dlsms.integration.projection.PersonalAudit;
+import dlsms.wire.v1.PersonalData;
+import java.io.IOException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * "My data" stays complete. The test makes records in which every field is set, and compares their file with
+ * personal-fields.txt. A new field, kind of record or table fails until that list says where the file has it, or why
+ * it doesn't.
+ */
+class PersonalDataTest {
+
+    private static final Path LIST = Path.of("src/test/resources/personal-fields.txt");
+    private static final Path MIGRATIONS = Path.of("src/main/resources/dlsms/projection");
+    private static final Instant NOW = Instant.parse("2026-11-02T08:00:00Z");
+    private static final UserId USER = new UserId(1);
+
+    /** The values of types whose own fields say nothing more about a person. */
+    private static final Map<Type, Object> VALUES = Map.ofEntries(
+            Map.entry(int.class, 1),
+            Map.entry(Integer.class, 1),
+            Map.entry(long.class, 1L),
+            Map.entry(boolean.class, true),
+            Map.entry(Boolean.class, true),
+            Map.entry(Instant.class, NOW),
+            Map.entry(LocalDate.class, LocalDate.of(2026, 11, 2)),
+            Map.entry(Slot.class, new Slot(NOW, NOW.plusSeconds(60))),
+            Map.entry(Scope.class, new Scope("Main", "Hall")),
+            Map.entry(UserId.class, USER),
+            Map.entry(UserSet.class, UserSet.of(new byte[] {1 << 1})),
+            Map.entry(SeatId.class, new SeatId(1)),
+            Map.entry(ReservationId.class, new ReservationId(1)),
+            Map.entry(WaitlistId.class, new WaitlistId(1)),
+            Map.entry(NoticeId.class, new NoticeId(1, 0)));
+
+    /** The values of fields for which any value of their type would not show in the file. */
+    private static final Map<String, Object> CHOSEN = Map.of(
+            "Profile.texts",
+            Stream.of(ProfileField.values()).map(ProfileField::name).toList(),
+            "AccountStanding.flags",
+            List.of(AccountFlag.values()),
+            "PersonalNotice.kind",
+            PersonalNotice.Kind.CANCELLED,
+            "EmptyReport.isOpen",
+            false,
+            "LoanNews.step",
+            LoanNews.Step.PLACE_LOST,
+            "LoanKey.state",
+            LoanKey.State.OUT);
+
+    private final Set<String> fields = new TreeSet<>();
+    private final SortedMap<String, String> listed = new TreeMap<>();
+    private PersonalData data;
+
+    @BeforeEach
+    void read() throws Exception {
+        Files.readAllLines(LIST).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> line.split(" +", 2))
+                .forEach(parts -> listed.put(parts[0], parts[1]));
+        User user = full(User.class);
+        var seat = new Seat(new SeatId(1), "Main", "Hall", true, true, false, "H1", SeatDetails.USUAL);
+        var own = new StoredData.Listed(
+                List.of(new Reservations.Detail(full(Reservation.class), seat, user, List.of(user))), true);
+        var found = new StoredData.Found(
+                user,
+                own,
+                own,
+                List.of(new Waitlist.Waiting(full(WaitlistEntry.class), user, 1)),
+                List.of(full(PersonalNotice.class)),
+                List.of(full(QueuedMessage.class)),
+                List.of(full(Announcement.class)),
+                lending(user),
+                new Keeping(0, 0, 0));
+        var row = new PersonalAudit(NOW, "Cancelled", PersonalAudit.By.LIBRARY, "text", "reason");
+        var audit = new AuditLog.PersonalRows(true, new PersonalAudit.Rows(List.of(row), true));
+        data = PersonalDataMessages.of(new PersonalFiles.File(found, audit), NOW);
+    }
+
+    private StoredData.Lending lending(User user) throws ReflectiveOperationException {
+        var place = new LoanPlace(1, "Main", "Hall", "L1", LoanPlace.Kind.LOCKER, Optional.empty(), false);
+        var application = new ApplicationView(
+                full(Application.class),
+                Application.Status.OFFERED,
+                List.of(place),
+                Optional.of(place),
+                new ApplicationView.Rank(1, 0),
+                Optional.of(user));
+        return new StoredData.Lending(
+                List.of(new Loans.LoanView(full(Loan.class), place, Optional.of(user), NOW)),
+                List.of(application),
+                true);
+    }
+
+    @Test
+    void theListNamesEverythingThatIsStored() throws Exception {
+        Set<String> stored = new TreeSet<>(fields);
+        stored.addAll(kinds(StateRecord.class).toList());
+        for (String name :
+                List.of("seat.ProfileField", "seat.AccountFlag", "storage.ColumnFamily", "storage.MetaKey")) {
+            Class<?> type = Class.forName("dlsms." + name);
+            Stream.of(type.getDeclaredFields())
+                    .filter(field -> field.isEnumConstant() || field.getType() == byte[].class)
+                    .forEach(field -> stored.add(type.getSimpleName() + "." + field.getName()));
+        }
+        stored.addAll(tables());
+        assertThat(stored)
+                .as("add it to the file and to %s", LIST)
+                .containsExactlyInAnyOrderElementsOf(listed.keySet());
+    }
+
+    @Test
+    void theFileHasWhatTheListPromises() {
+        listed.forEach((name, place) -> {
+            if (place.contains(":")) {
+                assertThat(place).as(name).matches("(secret|not): [A-Z].{10,}\\.");
+            } else {
+                assertThat(has(data, place)).as("%s at %s", name, place).isTrue();
+            }
+        });
+    }
+
+    @Test
+    void theFileHasNoSecret() {
+        assertThat(data.toString()).contains(text("User.name"));
+        listed.forEach((name, place) -> {
+            if (place.startsWith("secret:")) {
+                assertThat(data.toString()).doesNotContain(text(name));
+            }
+        });
+    }
+
+    private static Stream<String> kinds(Class<?> sealed) {
+        return Stream.of(sealed.getPermittedSubclasses())
+                .flatMap(kind ->
+                        kind.isSealed() ? kinds(kind) : Stream.of(sealed.getSimpleName() + "." + kind.getSimpleName()));
+    }
+
+    private static List<String> tables() throws IOException {
+        var create = Pattern.compile("(?i)CREATE TABLE (?:\\w+\\.)?(\\w+)");
+        List<String> tables = new ArrayList<>();
+        try (Stream<Path> scripts = Files.list(MIGRATIONS)) {
+            for (Path script : scripts.toList()) {
+                create.matcher(Files.readString(script))
+                        .results()
+                        .forEach(each -> tables.add("table." + each.group(1)));
+            }
+        }
+        return tables;
+    }
+
+    /** Whether the field at the path is set, in any element of the lists on the way. */
+    private static boolean has(Message message, String path) {
+        String[] parts = path.split("\\.", 2);
+        FieldDescriptor field = message.getDescriptorForType().findFieldByName(parts[0]);
+        Object value = field == null ? null : message.getAllFields().get(field);
+        if (value == null || parts.length == 1) {
+            return value != null;
+        }
+        return (value instanceof List<?> list ? list : List.of(value))
+                .stream().anyMatch(each -> has((Message) each, parts[1]));
+    }
+
+    private <R> R full(Class<R> record) throws ReflectiveOperationException {
+        List<Object> values = new ArrayList<>();
+        for (RecordComponent component : record.getRecordComponents()) {
+            String name = record.getSimpleName() + "." + component.getName();
+            fields.add(name);
+            values.add(CHOSEN.containsKey(name) ? CHOSEN.get(name) : value(component.getGenericType(), name));
+        }
+        Class<?>[] types = Stream.of(record.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        return record.getDeclaredConstructor(types).newInstance(values.toArray());
+    }
+
+    private Object value(Type type, String name) throws ReflectiveOperationException {
+        if (type instanceof ParameterizedType generic) {
+            Type[] parts = generic.getActualTypeArguments();
+            Object first = value(parts[0], name);
+            if (parts.length == 2) {
+                return new TreeMap<>(Map.of(first, value(parts[1], name)));
+            }
+            return generic.getRawType() == Optional.class ? Optional.of(first) : List.of(first);
+        }
+        if (VALUES.containsKey(type)) {
+            return VALUES.get(type);
+        }
+        Class<?> plain = (Class<?>) type;
+        return plain == String.class ? text(name) : plain.isEnum() ? plain.getEnumConstants()[0] : full(plain);
+    }
+
+    /** Each text differs from the others, and can be the address of a browser. */
+    private static String text(String field) {
+        return "https://push.example/" + field;
+    }
+}

@@ -1,0 +1,266 @@
+package dlsms.feature.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.codec.NamesCodec;
+import dlsms.core.hours.Calendar;
+import dlsms.core.hours.Hours;
+import dlsms.core.hours.OpenSpan;
+import dlsms.core.hours.ZoneOffsets;
+import dlsms.core.seat.DayTotals;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Reservation.Status;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.ReservationFigures;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.Seat;
+import dlsms.core.seat.SeatDetails;
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class ReportsTest {
+
+    /** A Monday in a place that is two hours ahead, which opens from 8 to 12. */
+    private static final Instant MIDNIGHT = Instant.parse("2026-06-28T22:00:00Z");
+
+    private static final Calendar CALENDAR = new Calendar(
+            new ZoneOffsets("Here", "", List.of(new ZoneOffsets.Change(Instant.EPOCH, 7_200)), Instant.MAX),
+            List.of(new Hours(
+                    Arrays.stream(DayOfWeek.values())
+                            .collect(Collectors.toMap(
+                                    Function.identity(),
+                                    day -> List.of(new OpenSpan(480, 720)),
+                                    (one, other) -> one,
+                                    TreeMap::new)),
+                    new TreeMap<>())));
+
+    private final BranchReport report = new BranchReport(
+            new Slot(MIDNIGHT, MIDNIGHT.plus(Duration.ofDays(1))),
+            hour(24),
+            List.of(seat(1, false), seat(2, false), seat(3, true)),
+            seat -> CALENDAR);
+
+    private static Seat seat(int id, boolean closed) {
+        return new Seat(new SeatId(id), "Main", "Silent", false, false, closed, "", SeatDetails.USUAL);
+    }
+
+    private static Instant hour(int local) {
+        return MIDNIGHT.plus(Duration.ofHours(local));
+    }
+
+    private static Reservation reservation(int id, int from, int until, Status status, int camePastMinutes) {
+        return new Reservation(
+                new ReservationId(id),
+                new UserId(1),
+                new SeatId(1),
+                new Slot(hour(from), hour(until)),
+                status,
+                MIDNIGHT,
+                status == Status.NO_SHOW || status == Status.CANCELLED
+                        ? Optional.empty()
+                        : Optional.of(hour(from).plus(Duration.ofMinutes(camePastMinutes))),
+                Optional.empty(),
+                ReservationDetails.USUAL);
+    }
+
+    private SeatMinutes at(int hour) {
+        return report.areas().getFirst().hours().get(new BranchReport.Hour(DayOfWeek.MONDAY, hour));
+    }
+
+    @Test
+    void minutesAreThoseOfOpenSeatsByLocalHour() {
+        assertThat(at(8).open()).isEqualTo(120);
+        assertThat(report.areas().getFirst().total().open()).isEqualTo(2 * 4 * 60);
+        assertThat(report.areas().getFirst().hours()).hasSize(4);
+    }
+
+    @Test
+    void aFileHasAllHoursOrAllAreas() {
+        var day = LocalDate.of(2026, 12, 7);
+        var all = new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS, false);
+        assertThat(lines(ReportTables.HOURS.file(all, false)))
+                .hasSize(5)
+                .startsWith("area,weekday,hour,open_minutes,reserved_minutes,used_minutes,lent_minutes");
+        assertThat(lines(ReportTables.AREAS.file(all, false)))
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains(",480,");
+    }
+
+    @Test
+    void lentTimeIsNotOpenAndIsCountedApart() {
+        List<Slot> twice = List.of(new Slot(hour(-100), hour(9)), new Slot(hour(11), hour(33)));
+        List<Seat> seats = List.of(
+                seat(1, false).lent(twice),
+                seat(2, false).lent(List.of(new Slot(hour(-5), hour(500)))),
+                seat(3, true).lent(twice),
+                seat(4, false).lent(List.of(new Slot(hour(-50), hour(0)))));
+        var days = new BranchReport(new Slot(MIDNIGHT, hour(48)), hour(24), seats, seat -> CALENDAR);
+        var area = days.areas().getFirst();
+        assertThat(List.of(area.seats(), area.lentSeats())).containsExactly(2, 3);
+        SeatMinutes all = area.total();
+        assertThat(List.of(all.open(), all.pastOpen(), all.lent(), all.pastLent()))
+                .containsExactly((5 + 8) * 60L, (2 + 4) * 60L, (3 + 8 + 3) * 60L, (2 + 4 + 2) * 60L);
+        var day = LocalDate.of(2026, 6, 29);
+        assertThat(UseSummary.of(days, CALENDAR, day, day).lentMinutes()).isEqualTo(all.pastLent());
+    }
+
+    private static List<String> lines(byte[] csv) {
+        String text = new String(csv, StandardCharsets.UTF_8).replace("\ufeff", ""); // Excel's mark
+        return text.lines().toList();
+    }
+
+    @Test
+    void itIsKnownHowLongPeopleHaveWaited() {
+        assertThat(report.areas().getFirst().waited()).isEmpty();
+        for (int minutes : new int[] {90, 5, 20}) {
+            report.add(new NamesCommand.Wait(new SeatId(1), hour(10), minutes));
+        }
+        assertThat(report.areas().getFirst().told()).isEqualTo(3);
+        assertThat(report.areas().getFirst().waited()).contains(Duration.ofMinutes(20));
+    }
+
+    @Test
+    void onlyOpeningHoursThatHavePassedCanHaveBeenUsed() {
+        var morning = new BranchReport(
+                new Slot(MIDNIGHT, hour(48)), hour(9).plusSeconds(1_800), List.of(seat(1, false)), seat -> CALENDAR);
+        morning.add(reservation(1, 8, 11, Status.CHECKED_IN, 0));
+        morning.add(reservation(2, 32, 33, Status.CONFIRMED, 0));
+        var area = morning.areas().getFirst();
+        assertThat(List.of(
+                        area.total().open(),
+                        area.total().pastOpen(),
+                        area.total().used()))
+                .containsExactly(480L, 90L, 90L);
+        assertThat(morning.days()).containsOnlyKeys(LocalDate.of(2026, 6, 29));
+        assertThat(area.reservedSeats().lengths()).containsExactly(Duration.ofMinutes(90));
+    }
+
+    @Test
+    void aSeatThatChangesHandsCountsOnce() {
+        var counts = new SeatCounts(new Slot(hour(8), hour(12)));
+        assertThat(counts.peak()).isEmpty();
+        take(counts, 10, 14);
+        take(counts, 6, 10);
+        take(counts, 9, 10);
+        take(counts, 13, 14);
+        assertThat(counts.peak()).contains(new SeatCounts.Peak(2, hour(9)));
+        assertThat(counts.lengths()).containsExactly(Duration.ofHours(3), Duration.ofHours(1));
+    }
+
+    private static void take(SeatCounts counts, int from, int until) {
+        counts.change(hour(from), 1);
+        counts.change(hour(until), -1);
+    }
+
+    private static Reservation of(int user, Status status) {
+        return new Reservation(
+                new ReservationId(user),
+                new UserId(user),
+                new SeatId(1),
+                new Slot(hour(8), hour(9)),
+                status,
+                MIDNIGHT,
+                Optional.empty(),
+                Optional.empty(),
+                ReservationDetails.USUAL);
+    }
+
+    @Test
+    void theTotalsOfANightGiveTheFiguresOfItsReservation() {
+        Reservation night = reservation(1, 22, 27, Status.COMPLETED, 12);
+        var sums = new DayTotals.Sums();
+        new ReservationFigures(CALENDAR, hour(99), sums.of(new Scope("Main", "Silent"))).add(night);
+        for (Slot period :
+                List.of(new Slot(hour(0), hour(24)), new Slot(hour(24), hour(48)), new Slot(hour(0), hour(48)))) {
+            var named = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
+            var nameless = new BranchReport(period, hour(99), List.of(seat(1, true)), seat -> CALENDAR);
+            named.add(night);
+            sums.all().forEach(day -> nameless.add(NamesCodec.decode(NamesCodec.encode(day)), CALENDAR));
+            assertThat(nameless.areas()).usingRecursiveComparison().isEqualTo(named.areas());
+            assertThat(nameless.inUse().peak())
+                    .isPresent()
+                    .isEqualTo(named.inUse().peak());
+            assertThat(nameless.attendance().trials())
+                    .isEqualTo(named.attendance().trials());
+        }
+    }
+
+    @Test
+    void onlyTheGroupsWithTheMostNoShowsAreListed() {
+        var attendance = new Attendance();
+        for (int user = 1; user <= Attendance.GROUPS_MAX; user++) {
+            attendance.add(of(user, Status.COMPLETED));
+        }
+        attendance.add(of(99, Status.NO_SHOW));
+        assertThat(attendance.groups(user -> "g" + user.value()))
+                .hasSize(Attendance.GROUPS_MAX)
+                .startsWith(new Attendance.Group("g99", new Attendance.Counts(0, 1)));
+    }
+
+    @Test
+    void whoCameLateUsedLess() {
+        report.add(reservation(1, 8, 10, Status.COMPLETED, 10));
+        report.add(reservation(1, 8, 10, Status.COMPLETED, 10)); // was found twice
+        assertThat(at(8).reserved()).isEqualTo(60);
+        assertThat(at(8).used()).isEqualTo(50);
+        assertThat(at(9).used()).isEqualTo(60);
+        assertThat(report.areas().getFirst().reservations()).isEqualTo(1);
+    }
+
+    @Test
+    void aSeatThatNobodyCameForWasTakenUntilItWasReleased() {
+        report.add(reservation(1, 8, 10, Status.NO_SHOW, -1));
+        report.add(reservation(2, 10, 11, Status.CANCELLED, -1));
+        report.add(reservation(3, -48, -47, Status.COMPLETED, 0)); // another day
+        var area = report.areas().getFirst();
+        assertThat(at(8).reserved()).isEqualTo(15);
+        assertThat(area.total().reserved()).isEqualTo(15);
+        assertThat(List.of(area.reservations(), area.used(), area.noShows(), area.cancelled()))
+                .containsExactly(2, 0, 1, 1);
+    }
+
+    /** Two people are never at one desk: until her own time begins, the seat is the one's who was there before. */
+    @Test
+    void aSeatIsNotUsedLongerThanItIsReserved() {
+        report.add(reservation(1, 8, 10, Status.COMPLETED, 0));
+        report.add(reservation(2, 10, 12, Status.COMPLETED, -60)); // came at nine
+        assertThat(at(9).used()).isEqualTo(60);
+        assertThat(report.areas().getFirst().total().used()).isEqualTo(240);
+        assertThat(report.areas().getFirst().total().reserved()).isEqualTo(240);
+    }
+
+    @Test
+    void whoTakesASeatThatNobodyCameForHasItFromThenOn() {
+        report.add(reservation(1, 8, 10, Status.NO_SHOW, -1)); // released at 8:15
+        var taken = hour(8).plus(Duration.ofMinutes(20));
+        report.add(new Reservation(
+                new ReservationId(2),
+                new UserId(2),
+                new SeatId(1),
+                new Slot(hour(8).plus(Duration.ofMinutes(10)), hour(9)),
+                Status.COMPLETED,
+                taken,
+                Optional.of(taken),
+                Optional.empty(),
+                ReservationDetails.USUAL));
+        assertThat(at(8).reserved()).isEqualTo(15 + 40);
+        assertThat(at(8).used()).isEqualTo(40);
+    }
+}

@@ -1,0 +1,241 @@
+package dlsms.feature.reports;
+
+import static dlsms.feature.reports.ReportHistory.ATTIC;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.tier.NeedsBrowser;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** A director reads the reports on a {@link ReportHistory}. All expected figures were computed from it by hand. */
+@NeedsBrowser
+class StaffReportsTest {
+
+    private static final String LOGO = "<svg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 10 10'>"
+            + "<circle cx='5' cy='5' r='5' fill='#0b7a5b'/></svg>";
+
+    private static WebNode node;
+    private static Browser browser;
+    private static ReportHistory history;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        history = new ReportHistory(node);
+        String logo = Base64.getEncoder().encodeToString(LOGO.getBytes(StandardCharsets.UTF_8));
+        history.change("/v1/library", "{'name':'Arts & <Letters>','logo':'data:image/svg+xml;base64," + logo + "'}");
+        browser = new Browser(folder.resolve("profile"), 1280, 820);
+        StaffPagesTest.signIn(node, browser);
+        browser.open(node.uri("/staff#reports"));
+        browser.find(".all-figures");
+        browser.set(".menu select.branch", "Lane");
+        browser.await(".all-figures", ATTIC);
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    @BeforeEach
+    void showTheSecondWeek() {
+        choose(history.monday, history.monday.plusDays(6));
+        browser.find("[data-question=where] h3");
+    }
+
+    private static void choose(LocalDate first, LocalDate last) {
+        browser.set("input[name=first]", "");
+        browser.set("input[name=last]", last.toString());
+        browser.set("input[name=first]", first.toString());
+    }
+
+    private static List<String> texts(String question, String css) {
+        Object found = browser.ask(
+                "return [...document.querySelectorAll(arguments[0])].map(each => each.innerText)",
+                "[data-question=" + question + "] " + css);
+        return ((List<?>) found)
+                .stream()
+                        .map(text -> text.toString().replaceAll("(?U)\\s+", " ").strip())
+                        .toList();
+    }
+
+    private static String answer(String question) {
+        return texts(question, ".answer").getFirst();
+    }
+
+    /** Six seats were open for 48 hours each, and were used for 67.7 hours. The week before had 24 hours of use. */
+    @Test
+    void itSaysHowFullItWas() {
+        assertThat(answer("full")).isEqualTo("The seats were in use for 24% of the opening hours.");
+        assertThat(texts("full", "dd")).containsExactly("24%", "68", "15", "6");
+        assertThat(texts("full", "tbody td")).containsExactly("24%", "68", "288", "5", "8%", "24", "288", "3");
+        assertThat(String.join(" ", texts("full", "p")))
+                .containsPattern("on Wednesday.* at (13:00|1:00 PM), people used 5 of 6 seats")
+                .contains("on only 1 of 6 open days");
+        looksWell("answers");
+        browser.resize(640, 410); // The page has this size at 200 %.
+        assertThat(browser.isWiderThanWindow()).isFalse();
+        browser.resize(1280, 820);
+    }
+
+    /** Only the open hours of the days that have passed count, so a week that lies ahead changes nothing. */
+    @Test
+    void hoursThatLieAheadDoNotMakeItEmptier() {
+        choose(history.monday, history.monday.plusDays(13));
+        browser.await("[data-question=full] tbody", "576");
+        assertThat(answer("full")).contains("24% of the opening hours");
+        choose(history.monday.plusDays(1), history.monday.plusDays(1));
+        browser.await("[data-question=full] .answer", "38% of the opening hours, up from 33%");
+        choose(history.monday.minusDays(7), history.monday.minusDays(1));
+        browser.await("[data-question=full] .small", "The period before has no figures");
+        assertThat(answer("away")).isEqualTo("Nobody missed a reservation.");
+        assertThat(answer("change")).isEqualTo("A shorter time to check in would have freed no seat.");
+    }
+
+    @Test
+    void itSaysWhenAndWhere() {
+        assertThat(answer("when"))
+                .containsPattern("on Wednesday at (13:00|1:00 PM) \\(83% in use\\), .* was Tuesday.* \\(38%\\)");
+        assertThat(texts("when", ".heat tbody tr:nth-child(3) td"))
+                .map(text -> text.replace(" ", ""))
+                .containsExactly("0%", "0%", "0%", "0%", "83%", "83%", "17%", "17%");
+        browser.find("[data-question=when] summary").sendKeys(Keys.ENTER);
+        assertThat(texts("when", "details td:nth-child(2)")).containsExactly("33%", "38%", "25%", "25%", "10%", "10%");
+        assertThat(answer("where"))
+                .isEqualTo("The fullest area was Hall (31%), and the emptiest was " + ATTIC + " (8%).");
+        assertThat(texts("where", "tbody tr")).contains("Hall 31% 4 60", "Lane 24% 6 68");
+        assertThat(texts("where", "h3 + p").getFirst()).startsWith("The fullest library was Lane (24%)");
+    }
+
+    /** Each of the four seats was kept for 15 minutes of its hour. */
+    @Test
+    void itSaysWhoStayedAway() {
+        assertThat(answer("away")).isEqualTo("Nobody came for 4 of 19 reservations (21%), which cost 1 seat hour.");
+        assertThat(texts("away", "dd")).containsExactly("2", "1", "1", "3");
+        assertThat(texts("away", "tbody tr"))
+                .containsExactly(ATTIC + " 67% 4 6 1", "Hall 0% 0 13 0", "law 27% 3 11", "Without a group 13% 1 8");
+    }
+
+    /** The hall had one seat reserved for 18 hours, two for 8, three for 6, and all four for 2. */
+    @Test
+    void itSaysWhatAChangeWouldBring() {
+        assertThat(answer("change")).contains("With 10 minutes", "0.3 seat hours more", "1 of 15 check-ins");
+        assertThat(texts("change", "tbody tr"))
+                .containsExactly(
+                        "5 minutes 0.7 2 13%", "10 minutes 0.3 1 7%", "Hall 4 / 4 0 2", ATTIC + " 2 / 2 0 0.3");
+        browser.await("#seats-effect", "no room for 2 seat hours, which is 3% of");
+        browser.find("input[name=seats]").sendKeys(Keys.ARROW_DOWN);
+        browser.await("#seats-effect", "no room for 10 seat hours, which is 17% of");
+        browser.fill("input[name=seats]", "7");
+        browser.await("#seats-effect", "for 2 h. In that time, 3 more seats would have added at most 6 seat hours.");
+        browser.fill("input[name=seats]", "-1");
+        browser.await("#seats-effect", "Type a whole number from 0 to 20,000.");
+        browser.set("select[name=area]", ATTIC);
+        browser.await("#seats-effect", "no room for 0.3 seat hours");
+    }
+
+    @Test
+    void thePictureCanBeSavedAndPrinted() throws IOException {
+        browser.ask("const make = URL.createObjectURL; URL.createObjectURL = file => make(window.saved = file);"
+                + "HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download; };");
+        String svg = new String(save("SVG", 1), StandardCharsets.UTF_8);
+        Object said = browser.ask("""
+                const picture = new DOMParser().parseFromString(arguments[0], 'image/svg+xml');
+                return [...picture.querySelectorAll('text')].map(each => each.textContent).join('|');""", svg);
+        assertThat(said.toString())
+                .startsWith("Arts & <Letters> · Lane|Use of the seats · ")
+                .contains("|24%|Use of the opening hours|68|Seat hours used|15|Check-ins|6|", "|" + ATTIC + "|8%|");
+        assertThat(svg).contains("href=\"data:image/svg+xml").doesNotContainPattern("href=\"(?!data:)");
+        var png = ImageIO.read(new ByteArrayInputStream(save("PNG", 2)));
+        assertThat(List.of(png.getWidth(), png.getHeight())).containsExactly(3508, 2480);
+        assertThat(png.getRGB(1_000, 10)).as("the line at the top").isEqualTo(0xff1d4f91);
+        assertThat(png.getRGB(3_160, 236)).as("the logo").isEqualTo(0xff0b7a5b);
+    }
+
+    private static byte[] save(String format, int button) throws IOException {
+        String ending = "." + format.toLowerCase(Locale.ROOT);
+        browser.ask("document.querySelector('[data-question=picture] button:nth-of-type(" + button + ")').focus()");
+        browser.enter();
+        browser.awaitThat("return window.savedAs === 'Lane %s %s%s'"
+                .formatted(history.monday, history.monday.plusDays(6), ending));
+        Object file = browser.run("return (await import('/staff/parts.js')).inBase64(saved)");
+        byte[] bytes = Base64.getDecoder().decode(file.toString());
+        Files.write(Files.createDirectories(StaffPagesTest.PICTURES).resolve("annual-report" + ending), bytes);
+        return bytes;
+    }
+
+    @Test
+    void aYearIsTheLongestPeriodAndAnEmptyOneIsExplained() {
+        LocalDate last = history.monday.plusDays(6);
+        choose(last.minusDays(365), last);
+        browser.await("[data-question=full] dd", "92");
+        browser.await("[data-question=full] .small", "Use is recorded on only 7 of ");
+        choose(last.minusDays(366), last);
+        browser.await(".report .alert", "at most 366 days");
+        assertThat(browser.barriers()).isEmpty();
+        browser.find(".report .chip:last-of-type").sendKeys(Keys.ENTER);
+        browser.await("[data-question=none]", "No seat was used in this period");
+        looksWell("none");
+    }
+
+    @Test
+    void itWarnsOfHistoryThatIsNotKept() {
+        history.change("/v1/settings", "{'retention_days':800}");
+        choose(history.monday.minusDays(830), history.monday.minusDays(790));
+        browser.await(".incomplete", "The figures may be too low");
+        assertThat(browser.barriers()).isEmpty();
+        showTheSecondWeek();
+        assertThat(browser.texts(".incomplete")).isEmpty();
+    }
+
+    @Test
+    void itReadsWellInEachLanguageAndOnAPhone() {
+        speak("de", "Berichte");
+        assertThat(answer("away")).startsWith("Zu 4 von 19 Reservierungen kam niemand (21 %)");
+        browser.resize(390, 820);
+        assertThat(browser.isWiderThanWindow()).isFalse();
+        looksWell("de-phone");
+        speak("zh", "报表");
+        assertThat(answer("away")).startsWith("19 次预约中有 4 次无人到场");
+        browser.goDark();
+        looksWell("zh-dark");
+        browser.tell("Emulation.setEmulatedMedia", Map.of("features", List.of()));
+        speak("en", "Reports");
+    }
+
+    private void speak(String language, String title) {
+        browser.resize(1280, 820);
+        browser.set(".menu footer select", language);
+        browser.await("h1", title);
+        showTheSecondWeek();
+    }
+
+    /** Takes a picture of the whole page. */
+    private static void looksWell(String name) {
+        assertThat(browser.barriers()).isEmpty();
+        assertThat(browser.complaints()).isEmpty();
+        int width = ((Number) browser.ask("return innerWidth")).intValue();
+        browser.resize(width, ((Number) browser.ask("return document.documentElement.scrollHeight")).intValue());
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-reports-" + name + ".png"));
+        browser.resize(width, 820);
+    }
+}

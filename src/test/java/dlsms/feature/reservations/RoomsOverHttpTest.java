@@ -1,0 +1,119 @@
+package dlsms.feature.reservations;
+
+import static dlsms.http.LaneLibrary.said;
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.http.LaneLibrary;
+import dlsms.http.WebNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Rooms with guests who confirm, and with approval by staff. */
+class RoomsOverHttpTest {
+
+    private static final int CHARLIE = 3;
+    private static final Duration TOMORROW = Duration.ofDays(1);
+    private static final String BOB_AND_CHARLIE = ",'guests':['S2021002','S2021003']";
+
+    private WebNode node;
+    private LaneLibrary lane;
+    private int seat;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        node = WebNode.withSampleData(folder);
+        lane = new LaneLibrary(node);
+        seat = lane.seat("'area':'Rooms','people':4");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void aRoomCountsWhenItsGuestsHaveConfirmed() {
+        lane.rules("'confirmations_min':2");
+        assertThat(said(lane.reserve(ALICE, seat, Duration.ZERO, ""))).isEqualTo("TOO_FEW_GUESTS");
+        assertThat(said(lane.reserve(ALICE, seat, Duration.ZERO, BOB_AND_CHARLIE + ",'people':5")))
+                .isEqualTo("TOO_MANY_PEOPLE");
+        JsonObject made = lane.reserve(ALICE, seat, Duration.ZERO, BOB_AND_CHARLIE);
+        assertThat(made.toString()).as("names before they have confirmed").doesNotContain("Bob");
+        String room = LaneLibrary.path(made);
+        assertThat(lane.notices(BOB)).contains("INVITED");
+        assertThat(lane.get(BOB, "/v1/users/me/invitations").toString())
+                .contains("Alice")
+                .doesNotContain("S2021003");
+        assertThat(said(lane.by(4, room + ":answer", "{'accept':true}"))).isEqualTo("NOT_INVITED");
+        assertThat(said(lane.by(ALICE, room + ":answer", "{'user':'2','accept':true}")))
+                .isEqualTo("NOT_ALLOWED");
+        lane.by(BOB, room + ":answer", "{'accept':true}");
+        assertThat(said(lane.by(ALICE, room + ":checkIn", "{}"))).isEqualTo("NOT_CONFIRMED_YET");
+        assertThat(lane.by(CHARLIE, room + ":answer", "{'accept':true}").toString())
+                .doesNotContain("Bob");
+        assertThat(lane.notices(ALICE)).contains("GUESTS_CONFIRMED");
+        assertThat(said(lane.by(ALICE, room + ":checkIn", "{}"))).isEqualTo("CHECKED_IN");
+    }
+
+    @Test
+    void aRoomThatIsNotConfirmedInTimeIsCancelledAndAllAreTold() {
+        lane.rules("'confirmations_min':2,'confirm_minutes':60");
+        String room = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, BOB_AND_CHARLIE));
+        lane.by(BOB, room + ":answer", "{'accept':true}");
+        lane.after(61, room, "CANCELLED");
+        assertThat(lane.notices(ALICE)).contains("NOT_CONFIRMED");
+        assertThat(lane.notices(BOB)).contains("MEETING_CANCELLED");
+    }
+
+    @Test
+    void aRoomIsNotExtendedIntoAGuestsOtherRoom() {
+        String forBob = ",'guests':['S2021002']";
+        String first = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, forBob));
+        String second = LaneLibrary.path(
+                lane.reserve(CHARLIE, lane.seat("'area':'Rooms','people':4"), TOMORROW.plusHours(4), forBob));
+        lane.by(BOB, first + ":answer", "{'accept':true}");
+        lane.by(BOB, second + ":answer", "{'accept':true}");
+        String longer = "{\"end_time\":\"%s\"}".formatted(node.one.clock.now().plus(TOMORROW.plusHours(5)));
+        var change = WebNode.patch(node.by(ALICE, first), longer);
+        assertThat(said(WebNode.json(node.send(change)))).isEqualTo("GUEST_ELSEWHERE");
+        lane.by(BOB, second + ":answer", "{'accept':false}");
+        assertThat(said(WebNode.json(node.send(change)))).isEqualTo("CONFIRMED");
+    }
+
+    @Test
+    void nobodyTriesOutWhoHasAnAccount() {
+        for (int guess = 0; guess < 20; guess++) {
+            assertThat(said(lane.reserve(ALICE, seat, TOMORROW, ",'guests':['x" + guess + "']")))
+                    .isEqualTo("GUEST_UNKNOWN");
+        }
+        assertThat(said(lane.reserve(ALICE, seat, TOMORROW, BOB_AND_CHARLIE))).isEqualTo("BUSY");
+    }
+
+    @Test
+    void staffApproveRefuseOrLetTheDeadlinePass() {
+        lane.rules("'approval_hours':4");
+        String approved = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, ""));
+        String refused = LaneLibrary.path(lane.reserve(BOB, seat, Duration.ofDays(2), ""));
+        String forgotten = LaneLibrary.path(lane.reserve(CHARLIE, seat, Duration.ofDays(3), ""));
+        assertThat(WebNode.json(node.send(node.byStaff("/v1/branches/Lane/approvals")))
+                        .getAsJsonArray("reservations"))
+                .hasSize(3);
+        assertThat(said(lane.by(ALICE, approved + ":decide", "{'approve':true}")))
+                .isEqualTo("NOT_ALLOWED");
+        lane.staff(approved + ":decide", "{'approve':true}");
+        lane.staff(refused + ":decide", "{'approve':false,'reason':'Exam'}");
+        lane.after(241, forgotten, "CANCELLED");
+        assertThat(said(lane.get(ALICE, approved))).isEqualTo("CONFIRMED");
+        assertThat(lane.notices(ALICE)).contains("APPROVED");
+        assertThat(lane.get(BOB, "/v1/users/me/notices").toString()).contains("APPROVAL_REFUSED", "Exam");
+        assertThat(lane.notices(CHARLIE)).contains("NOT_APPROVED");
+    }
+}

@@ -1,0 +1,244 @@
+package dlsms.feature.reservations;
+
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.tier.NeedsBrowser;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** A day at the desk, in a real browser. Each test has a person and a seat of its own. */
+@NeedsBrowser
+class StaffDeskTest {
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        StaffPagesTest.ask(node, post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
+        browser = new Browser(folder.resolve("profile"), 1280, 820);
+        StaffPagesTest.signIn(node, browser);
+        browser.set(".menu select.branch", "Main Library");
+        browser.find("[data-seat='1']");
+    }
+
+    /** Nothing is open that another test has left. */
+    @BeforeEach
+    void look() {
+        browser.open(node.uri("/staff"));
+        browser.find("[data-seat='1']");
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    /** For two hours from now on. @return its number */
+    private static int reserve(int user, int seat) {
+        return reserve(user, seat, Duration.ofHours(2));
+    }
+
+    private static int reserve(int user, int seat, Duration length) {
+        Instant now = node.one.clock.now().truncatedTo(ChronoUnit.MINUTES);
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(user, seat, now, now.plus(length));
+        var made = StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations"), body));
+        assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
+        int id = WebNode.json(made).get("id").getAsInt();
+        browser.find(block(id));
+        return id;
+    }
+
+    private static String block(int reservation) {
+        return ".block[data-reservation='" + reservation + "']";
+    }
+
+    private static JsonObject reservation(int id) {
+        return WebNode.json(node.send(node.byStaff("/v1/reservations/" + id)));
+    }
+
+    private static JsonObject newestOf(int user) {
+        return WebNode.json(node.send(node.byStaff("/v1/users/" + user + "/reservations?upcoming_only=true")))
+                .getAsJsonArray("reservations")
+                .get(0)
+                .getAsJsonObject();
+    }
+
+    private static void change(int user, String body) {
+        var answer = StaffPagesTest.ask(
+                node,
+                node.byStaff("/v1/users/" + user)
+                        .header("Content-Type", "application/json")
+                        .method("PATCH", HttpRequest.BodyPublishers.ofString(body)));
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    }
+
+    @Test
+    void whoIsDueIsCheckedInWithOneButton() {
+        int id = reserve(1, 1);
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-due.png"));
+        browser.press(".todo button[aria-label='Check in: Alice Johnson']");
+        browser.await(".said", "Alice Johnson is at seat 1.");
+        browser.find(block(id) + ".in");
+        StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations/" + id + ":stepAway"), "{}"));
+        browser.press(".todo button[aria-label='Is back: Alice Johnson']");
+        browser.find(block(id) + ".in");
+    }
+
+    @Test
+    void aScannedCardAndEnterCheckIn() {
+        change(2, "{\"card\":\"4711\"}");
+        int id = reserve(2, 2);
+        browser.press("#find");
+        browser.keys("4711", Keys.ENTER);
+        browser.await("dialog", "Bob Smith");
+        browser.find("dialog .seats-of button:focus");
+        assertThat(browser.barriers()).isEmpty();
+        browser.enter();
+        browser.awaitNo("dialog");
+        browser.find(block(id) + ".in");
+    }
+
+    @Test
+    void aPersonGetsAMailAddressAndALanguage() {
+        change(6, "{\"card\":\"4716\"}");
+        browser.press("#find");
+        browser.keys("4716", Keys.ENTER);
+        browser.await("dialog", "Frank Miller");
+        browser.pressText("Edit");
+        browser.fill("dialog [name=email]", "frank@uni.example");
+        browser.set("dialog [name=language]", "de");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-person.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+        assertThat(node.send(node.byStaff("/v1/users/6")).body())
+                .contains("\"email\":\"frank@uni.example\"", "\"language\":\"de\"");
+    }
+
+    @Test
+    void somebodyIsBookedForWithTheKeyboardOnly() {
+        browser.press("#find");
+        browser.keys("20", Keys.ENTER);
+        browser.find("dialog [name=who]:focus");
+        browser.keys("charlie");
+        browser.await("dialog .people", "Charlie Brown");
+        assertThat(browser.barriers()).isEmpty();
+        browser.enter();
+        browser.await("dialog .chosen", "Charlie Brown");
+        browser.find("dialog [name=reason]").sendKeys("Asked at the desk", Keys.ENTER);
+        browser.awaitNo("dialog");
+        assertThat(node.send(node.byStaff("/v1/users/3/notices")).body()).contains("Asked at the desk");
+        assertThat(newestOf(3).get("seat_id").getAsInt()).isEqualTo(20);
+    }
+
+    @Test
+    void aFreeTimeIsPressedToBookIt() {
+        // The driver presses the middle of the line, which lies behind the seats' names late in the day.
+        browser.ask("document.querySelector('.grid').scrollLeft = 0");
+        browser.press("[data-seat='22'] .track");
+        browser.find("dialog select[name=seat]");
+        assertThat(browser.ask("return document.querySelector('dialog select[name=seat]').value"))
+                .isEqualTo("22");
+        browser.pressText("Book");
+        browser.await("dialog .alert", "Say first for whom the seat is");
+    }
+
+    @Test
+    void aReservationIsMovedAndExtendedWithTheKeys() {
+        int id = reserve(4, 4);
+        browser.find(block(id)).sendKeys(Keys.ARROW_DOWN);
+        browser.find("[data-seat='5'] " + block(id) + ".moved").sendKeys(Keys.ARROW_RIGHT);
+        browser.find("[data-seat='5'] " + block(id)).sendKeys(Keys.ENTER);
+        browser.fill("dialog [name=reason]", "The lamp is broken");
+        browser.pressText("Change");
+        browser.awaitNo("dialog");
+        JsonObject now = newestOf(4);
+        assertThat(now.get("seat_id").getAsInt()).isEqualTo(5);
+        assertThat(Instant.parse(now.get("end_time").getAsString()))
+                .isAfter(node.one.clock.now().plus(Duration.ofHours(2)));
+        assertThat(node.send(node.byStaff("/v1/users/4/notices")).body()).contains("The lamp is broken");
+    }
+
+    @Test
+    void aReservationIsDraggedToAnotherSeat() {
+        int id = reserve(5, 6);
+        browser.drag(block(id), 0, 39);
+        browser.await("dialog h2", "Eve Adams");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-move.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Change");
+        browser.awaitNo("dialog");
+        assertThat(newestOf(5).get("seat_id").getAsInt()).isEqualTo(7);
+    }
+
+    /** A narrow block is moved by its middle as well, as late in the evening, when little of the day is left. */
+    @Test
+    void aShortReservationIsDraggedToo() {
+        int id = reserve(10, 14, Duration.ofMinutes(15));
+        browser.drag(block(id), 0, 39);
+        browser.await("dialog h2", "Jack Wilson");
+        browser.pressText("Change");
+        browser.awaitNo("dialog");
+        assertThat(newestOf(10).get("seat_id").getAsInt()).isEqualTo(15);
+    }
+
+    @Test
+    void whoLosesASeatIsToldWhy() {
+        int id = reserve(6, 8);
+        browser.press(block(id));
+        browser.fill("dialog [name=reason]", "Fire drill");
+        browser.pressText("Cancel the reservation");
+        browser.awaitNo(block(id));
+        assertThat(reservation(id).get("status").getAsString()).isEqualTo("CANCELLED");
+        assertThat(node.send(node.byStaff("/v1/users/6/notices")).body()).contains("Fire drill");
+    }
+
+    @Test
+    void whoWaitsIsGivenASeat() {
+        String wait = "{\"user\":\"7\",\"branch\":\"Main Library\"}";
+        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/waitlist"), wait))
+                        .statusCode())
+                .isEqualTo(200);
+        reserve(8, 9);
+        browser.press(".todo button[aria-label='Give seat: Grace Hopper']");
+        browser.await("dialog .chosen", "Grace Hopper");
+        browser.set("dialog select[name=seat]", "12");
+        browser.pressText("Book");
+        browser.await(".said", "Seat 12 is reserved for Grace Hopper until");
+    }
+
+    @Test
+    void whatPeopleTypeStaysText() {
+        String name = "<script>alert(1)</script> \\\"Ann\\\" & 'Bo' 👩‍🔬 " + "long ".repeat(28) + "end";
+        change(9, "{\"name\":\"%s\"}".formatted(name));
+        int id = reserve(9, 10);
+        assertThat(browser.find(block(id)).getDomAttribute("aria-label"))
+                .startsWith("<script>alert(1)</script> \"Ann\"");
+        browser.press(block(id));
+        browser.await("dialog h2", "<script>alert(1)</script> \"Ann\" & 'Bo' 👩‍🔬");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-long-name.png"));
+        browser.keys(Keys.ESCAPE);
+        browser.awaitNo("dialog");
+        assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))
+                .isEqualTo(true);
+        assertThat(browser.complaints()).isEmpty();
+    }
+}

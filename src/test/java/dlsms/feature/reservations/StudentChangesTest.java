@@ -1,0 +1,293 @@
+package dlsms.feature.reservations;
+
+import static dlsms.http.WebNode.ALICE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.pages.StudentAtPage;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** Students change their minds, come with friends, and never end without a next step. */
+@NeedsBrowser
+class StudentChangesTest {
+
+    private static final String HALL = "Reading hall";
+    private static final int A1 = 51;
+
+    private StudentAtPage alice;
+    private Browser browser;
+
+    /** It is still ahead if midnight passes during a test. */
+    private LocalDate soon;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        alice = new StudentAtPage(folder, 390);
+        browser = alice.browser;
+        alice.furnish(HALL);
+        alice.changeArea(HALL, "{\"floor\":\"2\"}");
+        soon = LocalDate.ofInstant(alice.node.one.clock.now(), ZoneOffset.UTC).plusDays(2);
+    }
+
+    @AfterEach
+    void stop() {
+        alice.close();
+    }
+
+    private static Instant at(LocalDate day, int hour) {
+        return day.atTime(hour, 0).toInstant(ZoneOffset.UTC);
+    }
+
+    private static String held(int seat, Instant start, Instant end) {
+        return seat + " " + start + " " + end;
+    }
+
+    private List<String> held() {
+        return alice.reservations().stream()
+                .map(each -> held(each.get("seat_id").getAsInt(), time(each, "start_time"), time(each, "end_time")))
+                .toList();
+    }
+
+    private static Instant time(JsonObject reservation, String field) {
+        return Instant.parse(reservation.get(field).getAsString());
+    }
+
+    private void choose(String list, Instant time) {
+        browser.press("[name=" + list + "] option[value='" + time.toEpochMilli() + "']");
+    }
+
+    private void pressSeat(int seat) {
+        browser.press("li[data-seat='" + seat + "'] button");
+    }
+
+    private void undo() {
+        browser.press(".undo .again");
+    }
+
+    @Test
+    void leavingAndChangingAreTakenBackUntilSomebodyElseIsAsked() {
+        alice.signIn("/");
+        alice.showArea(HALL);
+        browser.press(".sheet .main");
+        browser.await(".mine", "Reading hall · Floor 2 · Engineering Library");
+        Instant end = time(alice.reservations().getFirst(), "end_time");
+        assertThat(end.getEpochSecond() % (15 * 60)).as("the end is round").isZero();
+        browser.pressText("Check in");
+        browser.await(".mine", "Checked in");
+
+        pressSeat(A1 + 4);
+        browser.pressText("Change to this seat");
+        browser.await(".undo", "Changed to A5");
+        undo();
+        browser.await(".mine h2", "Seat A1");
+
+        browser.press(".mine .next");
+        browser.await(".undo", "A1 given back");
+        browser.press(".to-mine");
+        browser.await(".plain", "Reading hall · Floor 2");
+        alice.check("undo");
+        undo();
+        browser.await(".mine", "Checked in");
+        browser.awaitNo(".undo");
+        assertThat(time(alice.reservations().getFirst(), "end_time")).isEqualTo(end);
+
+        alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
+        alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":%d}".formatted(WebNode.BOB, A1));
+        browser.press(".mine .next");
+        browser.await(".undo", "The seat is offered to somebody who waited.");
+        browser.awaitNo(".undo .again");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    /** It lies in another branch, and beyond the two weeks that the page usually offers. */
+    @Test
+    void aFutureReservationIsShownOnThePlanAndChanged() {
+        LocalDate day = soon.plusDays(30);
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        alice.staff("/v1/reservations", body.formatted(ALICE, A1 + 20, at(day, 10), at(day, 12)));
+        alice.signIn("/");
+        browser.press("select.branch option[value='Main Library']");
+        browser.press(".to-mine");
+        browser.await(".mine", "Reading hall · Floor 2 · Engineering Library");
+        alice.check("where");
+        browser.pressText("Show on plan");
+        browser.await(".room.plan .seat.yours[aria-pressed=true]", "A21");
+
+        browser.press(".to-mine");
+        browser.pressText("Change");
+        choose("start", at(day, 11));
+        browser.await(".when", "11:00");
+        choose("end", at(day, 14));
+        browser.await(".sheet h2", "Seat A21");
+        alice.check("change");
+        browser.press(".sheet .main");
+        browser.await(".undo", "Changed to A21");
+        assertThat(held()).containsExactly(held(A1 + 20, at(day, 11), at(day, 14)));
+
+        anotherSeatAndACancellationAreTakenBack(day);
+    }
+
+    private void anotherSeatAndACancellationAreTakenBack(LocalDate day) {
+        browser.pressText("Change");
+        browser.find(".asks");
+        browser.press(".when");
+        browser.awaitNo(".asks");
+        pressSeat(A1 + 1);
+        browser.await(".sheet h2", "Seat A2");
+        browser.press(".sheet .main");
+        browser.await(".undo", "Changed to A2,");
+        undo();
+        browser.await(".mine h2", "Seat A21");
+        browser.press(".mine .options");
+        browser.pressText("Cancel");
+        browser.await(".undo", "A21 given back");
+        undo();
+        browser.await(".mine h2", "Seat A21");
+        assertThat(held()).containsExactly(held(A1 + 20, at(day, 11), at(day, 14)));
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void threeSeatsTogetherAreReservedEveryWeekButOne() {
+        alice.othersTake(A1 + 1, at(soon, 0), Duration.ofHours(20));
+        for (int seat = A1; seat < A1 + 24; seat++) {
+            alice.othersTake(seat, at(soon.plusWeeks(1), 9), Duration.ofHours(2));
+        }
+        alice.signIn("/");
+        alice.showArea(HALL);
+        browser.press(".together option[value='3']");
+        browser.press(".when");
+        browser.press("[name=day] option[value='" + soon + "']");
+        browser.press("[name=weeks] option[value='3']");
+        alice.check("weeks");
+        browser.press(".when");
+        browser.await(".sheet h2", "Seats A1, A4, A5");
+        alice.check("together");
+        browser.press(".sheet .main");
+        browser.await(".notice", "Somebody has this seat");
+        assertThat(held()).isEmpty();
+        alice.check("week-taken");
+        browser.press(".notice button");
+        browser.await(".mine h2", "Seats A1, A4, A5");
+        assertThat(browser.texts(".mine h2")).hasSize(2);
+        LocalDate last = soon.plusWeeks(2);
+        assertThat(held())
+                .hasSize(6)
+                .contains(held(A1, at(soon, 8), at(soon, 10)), held(A1 + 4, at(last, 8), at(last, 10)));
+        browser.press(".mine .options");
+        alice.check("series");
+        browser.pressText("Give back only A5");
+        browser.await(".undo", "A5 given back");
+        browser.pressText("Cancel all 5");
+        browser.awaitNo(".mine");
+        assertThat(held()).isEmpty();
+    }
+
+    @Test
+    void atNightTheMorningIsOfferedAndDraggingSetsTheTime() {
+        LocalDate day = soon.plusDays(2);
+        alice.staff(
+                "/v1/openingHours:set",
+                "{\"week\":[{\"days\":[\"%s\"],\"opens\":\"08:00\",\"closes\":\"20:00\"}]}"
+                        .formatted(day.getDayOfWeek()));
+        alice.signIn("/");
+        alice.showArea(HALL);
+        browser.await(".none .then", "from 8:00");
+        alice.check("night");
+        browser.press(".none .then");
+        pressSeat(A1 + 2);
+        int width = browser.find(".sheet .day").width();
+        browser.drag(".sheet .day", width / 4, 0); // from the middle of twelve hours
+        browser.await(".sheet .main", "5:00");
+        alice.check("dragged");
+        browser.press(".sheet .main");
+        browser.find(".mine");
+        assertThat(held()).containsExactly(held(A1 + 2, at(day, 14), at(day, 17)));
+    }
+
+    /** The library's clocks show noon, whenever this runs. */
+    @Test
+    void theKeyboardChoosesQuickTimesChangesAndUndoes() {
+        int fromNoon = alice.node.one.clock.now().atZone(ZoneOffset.UTC).getHour() - 12;
+        String hours = "{\"time_zone\":\"Etc/GMT%+d\",\"week\":[{\"days\":%s,\"opens\":\"08:00\",\"closes\":\"%s\"}]}";
+        String days = new Gson().toJson(DayOfWeek.values());
+        alice.staff("/v1/openingHours:set", hours.formatted(fromNoon, days, "11:00"));
+        alice.signIn("/");
+        browser.await(".none .then", "Tomorrow from 8:00");
+        alice.staff("/v1/openingHours:set", hours.formatted(fromNoon, days, "20:00"));
+        alice.open("/");
+        browser.await(".sheet .main", "Reserve until");
+        enter(".when");
+        enter(".asks .today");
+        browser.find(".asks .today[aria-pressed=true]");
+        enter(".asks .tomorrow");
+        browser.await(".when", "8:00 AM – 10:00 AM");
+        enter(".sheet .main");
+        browser.await(".mine .next", "Change");
+        List<String> first = held();
+        enter(".mine .next");
+        browser.find("[name=end] option:nth-child(40)");
+        alice.tabTo("[name=end]");
+        browser.keys(Keys.ARROW_DOWN);
+        browser.await(".sheet .main", "10:15");
+        enter(".sheet .main");
+        browser.await(".undo", "10:15");
+        enter(".undo .again");
+        browser.await(".undo", "10:00");
+        assertThat(held()).isEqualTo(first);
+    }
+
+    private void enter(String css) {
+        browser.awaitNo("#app[aria-busy]");
+        browser.find(css);
+        alice.tabTo(css);
+        browser.enter();
+    }
+
+    @Test
+    void whoLosesARaceOrFindsTheAreaFullIsLedOn() {
+        alice.signIn("/");
+        alice.showArea(HALL);
+        browser.ask("const ask = fetch; const held = new Promise(resolve => { window.release = resolve; });"
+                + "window.fetch = async (path, how) => { await held; return ask(path, how); }");
+        browser.press(".sheet .main");
+        alice.othersTake(A1, Duration.ofHours(3));
+        browser.ask("release()");
+        browser.await(".beside", "A2 beside it is free: reserve");
+        alice.check("race-lost");
+        browser.press(".beside");
+        browser.await(".mine h2", "Seat A2");
+
+        browser.press(".mine .options");
+        browser.pressText("Cancel");
+        browser.awaitNo(".mine");
+        Instant now = alice.node.one.clock.now();
+        Instant free = Instant.ofEpochSecond((now.getEpochSecond() / 900 + 4) * 900);
+        for (int seat = A1 + 1; seat < A1 + 24; seat++) {
+            alice.othersTake(seat, now, seat == A1 + 9 ? Duration.between(now, free) : Duration.ofHours(3));
+        }
+        Object clock = browser.run("return (await import('/times.js')).clock(new Date(arguments[0]))", free.toString());
+        browser.awaitThat("return document.querySelector('.none p')?.textContent === 'The first seat falls free at "
+                + clock + ".'");
+        alice.check("full");
+        browser.press(".none .then");
+        browser.await(".sheet h2", "Seat A10");
+        browser.press(".together option[value='2']");
+        browser.await(".none", "No 2 free seats stand together here.");
+    }
+}

@@ -1,0 +1,88 @@
+package dlsms.feature.reservations;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonParser;
+import dlsms.browser.Browser;
+import dlsms.pages.StudentAtPage;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What students can have changes while their page is open. */
+@NeedsBrowser
+class StudentOffersTest {
+
+    private StudentAtPage alice;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        alice = new StudentAtPage(folder, 390);
+        browser = alice.browser;
+    }
+
+    @AfterEach
+    void stop() {
+        alice.close();
+    }
+
+    /** The one of the time that she waits for, whichever place and time she looks at meanwhile. */
+    @Test
+    void anOfferedSeatIsTakenFromAnywhere() {
+        alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
+        Instant start = alice.node.one.clock.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.HOURS);
+        String wish = "{\"user\":\"%d\",\"seat_id\":%d,\"%s\":\"%s\",\"%s\":\"%s\"}";
+        Instant end = start.plusSeconds(3_600);
+        var taken = JsonParser.parseString(
+                alice.staff("/v1/reservations", wish.formatted(BOB, FIRST_SEAT, "start_time", start, "end_time", end)));
+        alice.staff("/v1/waitlist", wish.formatted(ALICE, FIRST_SEAT, "desired_time", start, "desired_end_time", end));
+        alice.signIn("/");
+        browser.await(".waits", "You are number 1 in line");
+        browser.press("select.branch option[value='Main Library']");
+        browser.press(".when");
+        browser.press("select[name=day] option:nth-child(4)");
+        alice.staff("/v1/reservations/" + taken.getAsJsonObject().get("id") + ":cancel", "{}");
+        browser.await(".offer", "is free for you: ");
+        browser.await(".offer", "Engineering Library");
+        browser.awaitThat(
+                "return /Seat 38.* is free for you. Take it by/.test(document.querySelector('.heard').textContent)");
+        alice.check("offer-elsewhere");
+        browser.press(".offer .main");
+        browser.await(".mine", "Begins in");
+        assertThat(alice.node
+                        .send(alice.node.byStaff("/v1/users/1/reservations"))
+                        .body())
+                .contains(start.toString(), end.toString());
+    }
+
+    @Test
+    void whoWaitsForASeatThatIsRetiredReadsWhichOneItWas() {
+        alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
+        alice.othersTake(FIRST_SEAT, Duration.ofHours(1));
+        alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":%d}".formatted(ALICE, FIRST_SEAT));
+        alice.signIn("/");
+        browser.await(".waits", "You are number 1 in line");
+        alice.changeSeat(FIRST_SEAT, "{\"retired\":true,\"cancel_reservations\":true}");
+        browser.await(".told", "no longer on the waitlist for seat 38");
+    }
+
+    @Test
+    void aPageThatWasOpenBeforeLearnsThatTheLibraryIsClosed() {
+        alice.signIn("/");
+        browser.find(".sheet .main");
+        alice.staff("/v1/openingHours:set", "{\"branch\":\"Engineering Library\",\"closed_all_week\":true}");
+        browser.press(".sheet .main");
+        browser.await(".notice", "closed");
+        browser.await(".legend", "Closed. No opening hours are planned yet.");
+    }
+}

@@ -1,0 +1,237 @@
+package dlsms.feature.reservations;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.ActionLink;
+import dlsms.pages.StudentAtPage;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Students reserve rooms with guests, choose among the times that the rules allow, and read those rules. */
+@NeedsBrowser
+class StudentRoomsTest {
+
+    private static final int ROOM = FIRST_SEAT + 1;
+    private static final String STARTS = "return [...document.querySelectorAll('[name=start] option')].length === %d";
+
+    private StudentAtPage alice;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        alice = new StudentAtPage(folder, 390);
+        browser = alice.browser;
+        alice.changeSeat(FIRST_SEAT, "{\"label\":\"G2\",\"people\":4,\"group_room\":true}");
+        alice.changeSeat(ROOM, "{\"label\":\"G3\",\"people\":8,\"group_room\":true}");
+    }
+
+    @AfterEach
+    void stop() {
+        alice.close();
+    }
+
+    @Test
+    void aRoomIsReservedWithAGuestWhoConfirms() {
+        setRules("{\"people_min\":3,\"confirmations_min\":1}");
+        alice.signIn("/");
+        browser.press(".size option[value='8']");
+        browser.await(".sheet h2", "Room G3, for 8");
+        browser.await(".legend", "1 free");
+        browser.pressText("Say who comes");
+        browser.await(".people", "One guest must confirm");
+        browser.fill("[name=people]", "5");
+        browser.fill("[name=guests]", "S2021002");
+        alice.check("room");
+        browser.press(".sheet .main");
+        browser.await(".mine", "1 more guest must confirm by");
+        browser.await(".mine", "S2021002: no answer yet");
+        browser.await(".mine", "People: 5");
+        alice.check("room-waits");
+
+        changeUser("S2021002");
+        browser.await(".invitation", "Invitation from Alice");
+        browser.await(".plain", "invites you to room G3");
+        alice.check("room-invitation");
+        browser.press(".invitation .main");
+        browser.await(".invitation", "You have confirmed.");
+
+        changeUser("S2021001");
+        browser.await(".mine", ": confirmed");
+        browser.pressText("Check in");
+        browser.await(".mine", "Checked in");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void theCodeOnTheDoorOfARoomLeadsToItsReservation() {
+        setRules("{\"approval_hours\":24}");
+        alice.signIn("/s/" + ROOM);
+        browser.await(".desk .main", "Reserve G3");
+        alice.check("room-door");
+        browser.press(".desk .main");
+        browser.await(".sheet h2", "Room G3, for 8");
+        browser.press(".sheet .main");
+        browser.await(".mine", "The library must approve by");
+    }
+
+    @Test
+    void somebodyWithASeatCanMoveToOneThatMustBeReserved() {
+        setRules("{\"reservation_needed\":true}");
+        alice.signIn("/s/" + ROOM);
+        browser.pressText("Reserve G3");
+        browser.press(".sheet .main");
+        browser.find(".mine");
+        alice.open("/s/" + FIRST_SEAT);
+        browser.await(".desk .main", "Change to this seat");
+        browser.press(".desk .main");
+        browser.await(".desk .mine", "G2");
+    }
+
+    private void changeUser(String studentId) {
+        browser.press(".to-me");
+        browser.press(".sign-out");
+        alice.signIn(studentId, "password123");
+        browser.press(".to-mine");
+    }
+
+    @Test
+    void theHostChangesTheGuestsOfARoomThatNeedsApproval() {
+        setRules("{\"approval_hours\":24}");
+        alice.signIn("/");
+        browser.press("li[data-seat='" + ROOM + "'] button");
+        browser.await(".sheet", "The library must approve this reservation.");
+        browser.press(".sheet .main");
+        browser.await(".mine", "The library must approve by");
+        browser.pressText("Change guests");
+        browser.fill("[name=guests]", "S2021002, <b>nobody</b>");
+        browser.pressText("Save guests");
+        browser.await("[role=alert]", "Nobody else has the ID or mail address “<b>nobody</b>”.");
+        alice.check("room-guests");
+        browser.fill("[name=guests]", "S2021002");
+        browser.pressText("Save guests");
+        browser.await(".mine", "S2021002: no answer yet");
+
+        int id = reservation().get("id").getAsInt();
+        alice.staff("/v1/reservations/" + id + ":decide", "{\"approve\":true}");
+        browser.await(".mine", "The library has approved it.");
+        alice.open(alice.node.link(BOB, ActionLink.Action.DECLINE_INVITATION, id, now().plusSeconds(3_600)));
+        browser.await(".state", "You are invited");
+        browser.pressText("Decline");
+        browser.await(".state", "You have declined.");
+        alice.open("/#mine");
+        browser.await(".mine", "S2021002: declined");
+    }
+
+    @Test
+    void aFixedSlotOfTheChosenDayIsReserved() {
+        LocalDate day = LocalDate.ofInstant(now(), zone()).plusDays(3);
+        setRules("{\"slots\":\"08:00-13:00, 13:00-18:00\",\"reserve_before_minutes\":60}");
+        setRules("{\"first_day\":\"%s\",\"last_day\":\"%s\",\"slots\":\"%s\"}"
+                .formatted(day, day, "09:10-12:00, 12:00-15:00, 16:00-24:00"));
+        alice.signIn("/");
+        browser.press(".when");
+        browser.find(".asks .chip:first-child:disabled");
+        browser.press("[name=day] option[value='" + day.minusDays(1) + "']");
+        browser.awaitThat(STARTS.formatted(2));
+        browser.press("[name=day] option[value='" + day + "']");
+        browser.awaitThat(STARTS.formatted(3));
+        browser.press("[name=start] option:first-child");
+        browser.press(".when");
+        browser.awaitNo(".asks");
+        browser.press("li[data-seat='41'] button");
+        browser.press(".sheet .lengths button:nth-child(2):last-child");
+        alice.check("slots");
+        browser.press(".sheet .main");
+        browser.await(".mine", "Seat 41");
+        assertThat(reserved("start_time"))
+                .isEqualTo(day.atTime(9, 10).atZone(zone()).toInstant());
+        assertThat(reserved("end_time"))
+                .isEqualTo(day.atTime(15, 0).atZone(zone()).toInstant());
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void seatsThatAreOnlyForNowAreReservedAndExtendedInSteps() {
+        setRules("{\"only_for_now\":true,\"length_step_minutes\":45}");
+        alice.signIn("/");
+        browser.press(".when");
+        browser.find(".asks .tomorrow:disabled");
+        browser.awaitThat("const ends = document.querySelector('[name=end]').options;"
+                + "return ends[1].value - ends[0].value === 45 * 60_000");
+        browser.press("[name=end] option:nth-child(2)");
+        Instant end =
+                Instant.ofEpochMilli(Long.parseLong(browser.find("[name=end]").getDomProperty("value")));
+        browser.press(".when");
+        browser.awaitNo(".asks");
+        browser.press("li[data-seat='41'] button");
+        browser.press(".sheet .main");
+        browser.press(".options");
+        browser.pressText("Stay 45 min longer");
+        browser.awaitThat("return !document.querySelector('#app[aria-busy], .alert')");
+        assertThat(reserved("end_time")).isEqualTo(end.plus(Duration.ofMinutes(45)));
+        assertThat(end.atZone(zone()).toLocalTime().toSecondOfDay() % (45 * 60)).isZero();
+    }
+
+    @Test
+    void theRulesAreReadWithTheirDaysAndTheirReason() {
+        LocalDate today = LocalDate.ofInstant(now(), zone());
+        setRules("""
+                {"explanation":"Rooms are <scarce>.","people_min":3,"confirmations_min":2,"approval_hours":48,
+                 "term_reservations_max":30,"term_starts":"04-01, 10-01","presence":"code","no_shows_max":3,
+                 "further_pause_days":"14, 30","groups_excluded":"guest"}""");
+        setRules("{\"first_day\":\"%s\",\"last_day\":\"%s\",\"slots\":\"08:00-13:00\",\"explanation\":\"Exams\"}"
+                .formatted(today.minusDays(1), today.plusDays(9)));
+        alice.signIn("/#me");
+        browser.await(".me", "You can reserve only these periods: 08:00–13:00.");
+        assertThat(browser.texts(".rules"))
+                .anySatisfy(list -> assertThat(list).contains("these periods", "In effect from", "The reason: Exams"))
+                .anySatisfy(list -> assertThat(list)
+                        .contains("2 guests must confirm", "30 reservations a term", "the code on the screen")
+                        .contains("for 14, then 30 days", "In effect since", "The reason: Rooms are <scarce>."))
+                .noneMatch(list -> list.contains("Your group"));
+        alice.check("rules");
+    }
+
+    private void setRules(String rules) {
+        alice.staff("/v1/bookingRules:set", rules);
+    }
+
+    private Instant now() {
+        return alice.node.one.clock.now();
+    }
+
+    private ZoneId zone() {
+        return ZoneId.of(read("/v1/branches/" + StudentAtPage.BRANCH + "/openDays")
+                .get("time_zone")
+                .getAsString());
+    }
+
+    private Instant reserved(String field) {
+        return Instant.parse(reservation().get(field).getAsString());
+    }
+
+    private JsonObject reservation() {
+        return read("/v1/users/" + ALICE + "/reservations")
+                .getAsJsonArray("reservations")
+                .get(0)
+                .getAsJsonObject();
+    }
+
+    private JsonObject read(String path) {
+        return WebNode.json(alice.node.send(alice.node.byStaff(path)));
+    }
+}

@@ -1,0 +1,92 @@
+package dlsms.feature.reservations;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static dlsms.http.WebNode.json;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.http.OnOneNode;
+import java.net.http.HttpRequest;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.Test;
+
+class WaitlistOverHttpTest extends OnOneNode {
+
+    private JsonObject waits(String wish) {
+        return json(node.send(post(node.by(BOB, "/v1/waitlist"), "{" + wish + "}")));
+    }
+
+    private String notices() {
+        return node.send(node.by(BOB, "/v1/users/me/notices")).body();
+    }
+
+    private static String span(Instant start) {
+        return "\"desired_time\":\"" + start + "\",\"desired_end_time\":\"" + start.plus(Duration.ofHours(2)) + "\"";
+    }
+
+    @Test
+    void whoWaitsForADayThatIsClosedHearsItOnceAndWhy() {
+        LocalDate day =
+                LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC).plusDays(3);
+        Instant start = day.atTime(10, 0).toInstant(ZoneOffset.UTC);
+        String slot = span(start).replace("desired_time", "start_time").replace("desired_end_time", "end_time");
+        node.send(post(node.by(ALICE, "/v1/reservations"), "{\"seat_id\":3," + slot + "}"));
+        assertThat(waits("\"seat_id\":3," + span(start)).get("place").getAsInt())
+                .isEqualTo(1);
+
+        String closed = "{\"special_days\":[{\"date\":\"" + day
+                + "\",\"reason\":\"No heating\"}],\"cancel_reservations\":true}";
+        node.send(post(node.byStaff("/v1/openingHours:setSpecialDays"), closed));
+        node.send(post(node.byStaff("/v1/openingHours:setSpecialDays"), closed));
+        assertThat(notices()).containsOnlyOnce("CLOSED_THEN").contains("No heating", start.toString());
+    }
+
+    @Test
+    void whoWaitsForASeatThatIsRetiredWaitsNoLonger() {
+        waits("\"seat_id\":3");
+        String retired = "{\"retired\":true,\"cancel_reservations\":true,\"reason\":\"Broken\"}";
+        node.send(node.byStaff("/v1/seats/3")
+                .header("Content-Type", "application/json")
+                .method("PATCH", HttpRequest.BodyPublishers.ofString(retired)));
+        assertThat(notices()).containsOnlyOnce("WAIT_ENDED").contains("Broken");
+        assertThat(node.send(node.by(BOB, "/v1/users/me/waitlist")).body()).doesNotContain("\"seat_id\":3");
+    }
+
+    @Test
+    void whoIsTakenOffTheListHearsIt() {
+        int entry = waits("\"seat_id\":3").get("id").getAsInt();
+        node.send(node.byStaff("/v1/waitlist/" + entry).DELETE());
+        assertThat(notices()).containsOnlyOnce("TAKEN_OFF_WAITLIST");
+
+        int own = waits("\"seat_id\":3").get("id").getAsInt();
+        node.send(node.by(BOB, "/v1/waitlist/" + own).DELETE());
+        assertThat(notices()).containsOnlyOnce("TAKEN_OFF_WAITLIST");
+    }
+
+    @Test
+    void nobodyWaitsForATimeThatIsOver() {
+        Instant over = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(600);
+        assertThat(waits("\"seat_id\":3,\"desired_time\":\"" + over + "\"")
+                        .get("reason")
+                        .getAsString())
+                .isEqualTo("ALREADY_OVER");
+        assertThat(waits("\"seat_id\":3," + span(over.minus(Duration.ofDays(1))))
+                        .get("reason")
+                        .getAsString())
+                .isEqualTo("ALREADY_OVER");
+    }
+
+    @Test
+    void anAreaIsWaitedForByItself() {
+        JsonObject seat = json(node.send(node.by(BOB, "/v1/seats/3")));
+        String place = "\"branch\":" + seat.get("branch") + ",\"area\":";
+        assertThat(waits(place + seat.get("area")).get("area")).isEqualTo(seat.get("area"));
+        assertThat(waits(place + "\"Cellar\"").get("reason").getAsString()).isEqualTo("AREA_UNKNOWN");
+    }
+}

@@ -1,0 +1,240 @@
+package dlsms.feature.seats;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dlsms.core.seat.Actor;
+import dlsms.http.OnOneNode;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import java.io.BufferedReader;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.net.http.HttpRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(30)
+class LiveSeatsTest extends OnOneNode {
+
+    private static final String LIVE = "/v1/branches/Main%20Library/live";
+
+    /** One event: its id, and its data. */
+    private record Event(String id, JsonObject data) {
+
+        int seats() {
+            return data.getAsJsonArray("seats").size();
+        }
+
+        boolean isComplete() {
+            return data.get("complete").getAsBoolean();
+        }
+    }
+
+    private BufferedReader watch(HttpRequest.Builder request) throws IOException {
+        var response = node.open(request);
+        assertThat(response.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+        boolean zip = response.headers().firstValue("Content-Encoding").isPresent();
+        var body = zip ? unzipped(response.body()) : response.body();
+        return new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
+    }
+
+    /** Java's own says that there is more wherever the end is not reached, and a reader would wait for it. */
+    private static InputStream unzipped(InputStream body) throws IOException {
+        return new FilterInputStream(new GZIPInputStream(body)) {
+            @Override
+            public int available() {
+                return 0;
+            }
+        };
+    }
+
+    private static Event next(BufferedReader events) throws IOException {
+        String id = "";
+        for (String line = events.readLine(); ; line = events.readLine()) {
+            if (line.startsWith("id: ")) {
+                id = line.substring(4);
+            } else if (line.startsWith("data: ")) {
+                return new Event(id, JsonParser.parseString(line.substring(6)).getAsJsonObject());
+            }
+        }
+    }
+
+    private void reserve(int seat) {
+        String body = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(
+                        seat,
+                        node.one.clock.now().plusSeconds(60),
+                        node.one.clock.now().plusSeconds(3_600));
+        assertThat(node.send(post(node.by(ALICE, "/v1/reservations"), body)).statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void firstAllSeatsThenThoseThatChange() throws Exception {
+        try (var events = watch(node.by(ALICE, LIVE))) {
+            Event all = next(events);
+            assertThat(all.isComplete()).isTrue();
+            assertThat(all.seats()).isEqualTo(25);
+
+            reserve(3);
+            Event change = next(events);
+            assertThat(change.isComplete()).isFalse();
+            assertThat(change.seats()).isEqualTo(1);
+            assertThat(change.data().toString()).contains("\"id\":3,").contains("\"checked_in\":false");
+            assertThat(Long.parseLong(change.id())).isGreaterThan(Long.parseLong(all.id()));
+        }
+    }
+
+    @Test
+    void aReservationBehindThoseThatAreShownIsNotTold() throws Exception {
+        for (int hour = 1; hour <= 9; hour++) {
+            reserveByStaff(3, hour);
+        }
+        try (var events = watch(node.by(BOB, LIVE))) {
+            next(events);
+            reserveByStaff(3, 10);
+            reserveByStaff(4, 1);
+            assertThat(next(events).data().toString()).contains("\"id\":4,").doesNotContain("\"id\":3,");
+        }
+    }
+
+    private void reserveByStaff(int seat, int hour) {
+        var start = node.one.clock.now().plusSeconds(3_600L * hour);
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(ALICE, seat, start, start.plusSeconds(3_600));
+        assertThat(node.send(post(node.byStaff("/v1/reservations"), body)).statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void whatConcernsOneAloneIsToldToThatOne() throws Exception {
+        try (var alice = watch(node.by(ALICE, LIVE));
+                var bob = watch(node.by(BOB, LIVE))) {
+            Event all = next(alice);
+            next(bob);
+            reserveByStaff(3, 1);
+
+            var events = List.of(next(alice), next(alice));
+            assertThat(events)
+                    .allSatisfy(event ->
+                            assertThat(Long.parseLong(event.id())).isGreaterThanOrEqualTo(Long.parseLong(all.id())));
+            assertThat(events)
+                    .filteredOn(event -> event.seats() == 0)
+                    .singleElement()
+                    .satisfies(told -> assertThat(told.data().toString()).contains("\"RESERVED\"", "\"seat_id\":3"));
+
+            assertThat(next(bob).seats()).isEqualTo(1);
+            reserveByStaff(4, 1);
+            assertThat(next(bob).seats()).isEqualTo(1); // nothing in between
+        }
+    }
+
+    /** Reads one change whenever it has room. */
+    private static final class SlowWatcher implements SeatFeed.Watcher {
+
+        private final List<SeatFeed.Change> told = new CopyOnWriteArrayList<>();
+        private volatile int room = 1;
+
+        @Override
+        public boolean isReady() {
+            return told.size() < room;
+        }
+
+        @Override
+        public void tell(SeatFeed.Change change) {
+            told.add(change);
+        }
+    }
+
+    @Test
+    void whoReadsSlowlyIsToldAllTogetherLater() throws Exception {
+        var slow = new SlowWatcher();
+        var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
+        var begun = node.feed.watch(call, "Main Library", 0, slow).join();
+        try (var watch = ((Result.Ok<SeatFeed.Watch>) begun).value();
+                var quick = watch(node.by(BOB, LIVE))) {
+            next(quick);
+            for (int seat = 3; seat <= 5; seat++) {
+                reserve(seat);
+                next(quick);
+            }
+            assertThat(slow.told).hasSize(1);
+            slow.room = 2;
+            watch.ready();
+            await().until(() -> slow.told.size() == 2);
+            assertThat(slow.told.getLast().seats())
+                    .extracting(view -> view.seat().id().value())
+                    .containsExactly(3, 4, 5);
+        }
+    }
+
+    @Test
+    void compressedEventsCanBeReadAsTheyCome() throws Exception {
+        try (var events = watch(node.by(ALICE, LIVE).header("Accept-Encoding", "gzip"))) {
+            assertThat(next(events).seats()).isEqualTo(25);
+            reserve(3);
+            assertThat(next(events).seats()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void whoComesBackIsToldWhatTheyHaveMissed() throws Exception {
+        String last;
+        try (var events = watch(node.by(ALICE, LIVE))) {
+            next(events);
+            reserve(3);
+            last = next(events).id();
+        }
+        reserve(4);
+        reserve(5);
+        try (var events = watch(node.by(ALICE, LIVE).header("Last-Event-ID", last))) {
+            Event missed = next(events);
+            assertThat(missed.isComplete()).isFalse();
+            assertThat(missed.data().toString()).contains("\"id\":4,").contains("\"id\":5,");
+        }
+    }
+
+    @Test
+    void whoHasMissedNothingIsToldSo() throws Exception {
+        String last;
+        try (var events = watch(node.by(ALICE, LIVE))) {
+            last = next(events).id();
+        }
+        try (var events = watch(node.by(ALICE, LIVE).header("Last-Event-ID", last))) {
+            Event nothing = next(events);
+            assertThat(nothing.isComplete()).isFalse();
+            assertThat(nothing.seats()).isZero();
+            reserve(3);
+            assertThat(next(events).seats()).isEqualTo(1);
+        }
+    }
+
+    @Test
+    void anIdOfBeforeARestoreBeginsAnew() throws Exception {
+        try (var events = watch(node.by(ALICE, LIVE).header("Last-Event-ID", "999999999"))) {
+            assertThat(next(events).isComplete()).isTrue();
+        }
+    }
+
+    @Test
+    void whoLeavesIsForgotten() throws Exception {
+        try (var events = watch(node.by(ALICE, LIVE))) {
+            next(events);
+            assertThat(node.feed.watchers()).isEqualTo(1);
+        }
+        org.awaitility.Awaitility.await().until(() -> node.feed.watchers() == 0);
+    }
+}

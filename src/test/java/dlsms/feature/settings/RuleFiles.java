@@ -1,0 +1,36 @@
+package dlsms.feature.settings;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.service.Result;
+import dlsms.wire.v1.BookingRules;
+import java.util.List;
+
+/** Turns a file of rules for booking into commands, with the conversion and the checks of the API. */
+public final class RuleFiles {
+
+    private RuleFiles() {}
+
+    /** Reads one object or a list of them. Names need no quotes, and texts can have single ones. */
+    public static List<SeatCommand.SetBookingRules> commands(String json) {
+        JsonElement file = JsonParser.parseString(json);
+        List<JsonElement> places = file.isJsonArray() ? file.getAsJsonArray().asList() : List.of(file);
+        return places.stream().map(RuleFiles::command).toList();
+    }
+
+    private static SeatCommand.SetBookingRules command(JsonElement place) {
+        var message = BookingRules.newBuilder();
+        try {
+            JsonFormat.parser().merge(place.toString(), message);
+        } catch (InvalidProtocolBufferException e) {
+            throw new AssertionError(place.toString(), e);
+        }
+        return switch (BookingRulesApi.command(message.build()).flatMap(CheckedRules::of)) {
+            case Result.Ok<SeatCommand.SetBookingRules> fine -> fine.value();
+            case Result.Failed<SeatCommand.SetBookingRules> wrong -> throw new AssertionError(wrong.failure());
+        };
+    }
+}

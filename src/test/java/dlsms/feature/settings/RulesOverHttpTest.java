@@ -1,0 +1,110 @@
+package dlsms.feature.settings;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.BOB;
+import static dlsms.http.WebNode.json;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.http.WebNode;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tries the rules for booking as people whose clock or time zone differs from the server's. */
+class RulesOverHttpTest {
+
+    private WebNode node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void whoseClockIsSlowIsToldTheEarliestStart() {
+        Instant now = node.one.clock.now();
+        String wanted = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(now.minusSeconds(1_200), now.plusSeconds(3_600));
+        JsonObject refused = json(node.send(post(node.by(ALICE, "/v1/reservations"), wanted)));
+        assertThat(refused.get("reason").getAsString()).isEqualTo("STARTED_TOO_LONG_AGO");
+        JsonObject details = refused.getAsJsonObject("details");
+        assertThat(details.get("check_in_late_minutes").getAsString()).isEqualTo("15");
+        Instant earliest = Instant.parse(details.get("possible_from_time").getAsString());
+        assertThat(earliest).isBetween(now.minusSeconds(1), node.one.clock.now().plusSeconds(1));
+
+        assertThat(node.send(post(node.by(ALICE, "/reservations"), wanted)).statusCode())
+                .as("as clients of the original system know it")
+                .isEqualTo(201);
+    }
+
+    private JsonObject staff(String path, String body) {
+        return json(node.send(post(node.byStaff(path), body)));
+    }
+
+    /** In a library of its own, where nothing else is set. */
+    private int seat(String area) {
+        return staff("/v1/branches/Lane/seats", "{\"area\":\"%s\"}".formatted(area))
+                .get("id")
+                .getAsInt();
+    }
+
+    private void lies(String zone) {
+        staff("/v1/openingHours:set", "{\"branch\":\"Lane\",\"time_zone\":\"%s\"}".formatted(zone));
+    }
+
+    /** Times say no zone, so they are those of the library. Answers the reason of a refusal, else the status. */
+    private String reserve(int student, int seat, String start, String end) {
+        String wanted = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}".formatted(seat, start, end);
+        JsonObject answer = json(node.send(post(node.by(student, "/v1/reservations"), wanted)));
+        return answer.get(answer.has("reason") ? "reason" : "status").getAsString();
+    }
+
+    private LocalDate inDays(int days) {
+        return LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC).plusDays(days);
+    }
+
+    @Test
+    void whereClocksAreHalfAnHourOffFullHoursArePossible() {
+        int seat = seat("A");
+        lies("Asia/Kolkata");
+        staff("/v1/bookingRules:set", "{\"branch\":\"Lane\",\"start_step_minutes\":60}");
+        assertThat(reserve(ALICE, seat, inDays(2) + "T10:00", inDays(2) + "T11:00"))
+                .isEqualTo("CONFIRMED");
+        assertThat(reserve(ALICE, seat, inDays(2) + "T12:30", inDays(2) + "T13:30"))
+                .isEqualTo("START_BETWEEN_STEPS");
+    }
+
+    @Test
+    void nobodyHasTomorrowByBeginningBeforeMidnight() {
+        int seat = seat("A");
+        lies("UTC");
+        staff("/v1/bookingRules:set", "{\"branch\":\"Lane\",\"ahead_days_max\":0}");
+        assertThat(reserve(ALICE, seat, inDays(0) + "T23:59", inDays(1) + "T23:00"))
+                .isEqualTo("DAY_NOT_OPEN_YET");
+    }
+
+    @Test
+    void whoHadADeskMayHaveARoomInWhateverOrder() {
+        int room = seat("Rooms");
+        int desk = seat("Desks");
+        staff("/v1/bookingRules:set", "{\"branch\":\"Lane\",\"area\":\"Rooms\",\"day_minutes_max\":120}");
+        String day = inDays(2) + "T";
+        assertThat(reserve(ALICE, desk, day + "09:00", day + "12:00")).isEqualTo("CONFIRMED");
+        assertThat(reserve(ALICE, room, day + "14:00", day + "16:00")).isEqualTo("CONFIRMED");
+        assertThat(reserve(BOB, room, day + "16:00", day + "18:00")).isEqualTo("CONFIRMED");
+        assertThat(reserve(BOB, desk, day + "12:00", day + "15:00")).isEqualTo("CONFIRMED");
+        assertThat(reserve(BOB, room, day + "18:00", day + "19:00")).isEqualTo("DAY_TOO_LONG");
+    }
+}

@@ -1,0 +1,255 @@
+package dlsms.feature.settings;
+
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.DoubleTaps;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nobody closes or opens a whole library by mistake. */
+@NeedsBrowser
+class StaffHoursTest {
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 768, 1024);
+        StaffPagesTest.signIn(node, browser);
+        browser.set(".menu select.branch", "Main Library");
+        browser.find("[data-seat='1']");
+    }
+
+    @AfterEach
+    void restoreTheWindow() {
+        browser.resize(768, 1024);
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private static void open() {
+        browser.open(node.uri("/staff"));
+        browser.open(node.uri("/staff#hours"));
+        browser.find(".calendar .day");
+    }
+
+    private static LocalDate inDays(int days) {
+        return node.one.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(days);
+    }
+
+    private static String day(LocalDate date) {
+        String path = "/v1/branches/Main%20Library/openDays?day_count=1&from_date=" + date;
+        return node.send(node.byStaff(path)).body();
+    }
+
+    private static void set(String method, String body) {
+        assertThat(node.send(post(node.byStaff("/v1/openingHours:" + method), body))
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void staffSayWhatAWeekWithoutTimesMeans() {
+        set(
+                "set",
+                "{\"branch\":\"Main Library\",\"week\":"
+                        + "[{\"days\":[\"MONDAY\"],\"opens\":\"8:00\",\"closes\":\"9:00\"}]}");
+        open();
+        browser.pressText("Change");
+        browser.press("button[aria-label='Monday: Remove this time']");
+        browser.pressText("Save");
+        assertThat(browser.ask("return document.querySelector('dialog form').checkValidity()"))
+                .isEqualTo(false);
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-week-without-times.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.press("dialog [value=closed]");
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+        browser.await(".week dd", "Closed");
+        assertThat(day(inDays(2))).doesNotContain("open_periods\":[{");
+
+        browser.pressText("Change");
+        browser.press("dialog [value=wider]");
+        browser.pressText("Save");
+        browser.await(".week p", "always open");
+        assertThat(day(inDays(2))).contains("open_periods\":[{");
+    }
+
+    /** The browser's own may be another one. */
+    @Test
+    void aLibraryKeepsTheTimeZoneOfAllLibraries() {
+        set("set", "{\"time_zone\":\"Asia/Tokyo\"}");
+        set("set", "{\"branch\":\"Main Library\"}");
+        open();
+        browser.pressText("Change");
+        browser.press("button[aria-label='Monday: Add a time']");
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+        String saved = day(inDays(2));
+        set("set", "{}");
+        set("set", "{\"branch\":\"Main Library\"}");
+        assertThat(saved).contains("Asia/Tokyo");
+    }
+
+    @Test
+    void theFormForADayNamesTheArea() {
+        open();
+        browser.set("select[name=area]", "Group Study Zone");
+        browser.press(".calendar .day");
+        browser.await("dialog h2", "Group Study Zone");
+    }
+
+    /** The next time of opening takes the place of the one that was removed, with the same button. */
+    @Test
+    void aDoubleTapRemovesOneTimeOfOpening() {
+        set(
+                "set",
+                "{\"branch\":\"Main Library\",\"week\":["
+                        + "{\"days\":[\"MONDAY\"],\"opens\":\"8:00\",\"closes\":\"12:00\"},"
+                        + "{\"days\":[\"MONDAY\"],\"opens\":\"14:00\",\"closes\":\"18:00\"},"
+                        + "{\"days\":[\"MONDAY\"],\"opens\":\"19:00\",\"closes\":\"22:00\"}]}");
+        browser.resize(768, 400); // the dialog fills this height, so it doesn't move when it loses a line
+        open();
+        browser.pressText("Change");
+        browser.ask("window.tapped = [];"
+                + "addEventListener('pointerdown', event => tapped.push(event.target.value), true)");
+
+        DoubleTaps.tap(browser, "button[aria-label='Monday: Remove this time']", 80);
+
+        assertThat(browser.ask("return tapped")).isEqualTo(List.of("08:00-12:00", "14:00-18:00"));
+        assertThat(browser.ask("return document.querySelectorAll('.week-form .span').length"))
+                .isEqualTo(2L);
+    }
+
+    @Test
+    void thePageAsksWhichColumnIsWhich() throws IOException {
+        Path table = folder.resolve("hours.csv");
+        Files.writeString(table, "branch;day;Auf;Zu\nMain Library;%s;8:00;12:00\n".formatted(inDays(5)));
+        open();
+        browser.pressText("Import");
+        browser.find("#table").sendKeys(table.toString());
+        browser.await("dialog .hit", "no column has a title for times");
+        browser.await("dialog .alert b", "Choose above which column is which");
+        choose("Auf", "opens");
+        browser.await("dialog .hit", "has no end");
+        browser.await("dialog .alert b", "Choose above which column is which");
+        choose("Zu", "closes");
+        browser.await("dialog .preview", "08:00-12:00");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-columns.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Import");
+        browser.awaitNo("dialog");
+        assertThat(day(inDays(5))).contains("T08:00:00Z", "T12:00:00Z");
+    }
+
+    @Test
+    void thePreviewSaysThatATableWithoutLibrariesIsForAll() throws IOException {
+        Path table = folder.resolve("all.csv");
+        Files.writeString(table, "day,opens,closes\nMonday,8:00,12:00\n");
+        open();
+        browser.pressText("Import");
+        browser.find("#table").sendKeys(table.toString());
+        browser.await("dialog .preview b", "All libraries");
+        browser.await("dialog .preview", "Mon 08:00-12:00, Tue closed");
+    }
+
+    @Test
+    void staffCancelReservationsThatAnImportedTableCloses() throws IOException {
+        set("set", "{\"branch\":\"Main Library\",\"week\":[]}");
+        LocalDate day = inDays(3);
+        String reservation = reserve(day);
+        Path table = folder.resolve("closed.csv");
+        Files.writeString(table, "branch;Wann;opens;closes\nMain Library;%s;closed;\n".formatted(day));
+        String cancels = "dialog [name=cancel_reservations]";
+        open();
+        browser.pressText("Import");
+        browser.find("#table").sendKeys(table.toString());
+        browser.press(cancels);
+        choose("Wann", "day");
+        browser.await("dialog .preview", day + " closed");
+        browser.press(cancels);
+        browser.await("dialog .hit", "1 reservations would fall into closed times");
+        browser.awaitNo("dialog footer .main");
+        browser.press(cancels);
+        browser.await("dialog .preview", day + " closed");
+        browser.press("dialog footer .main");
+        browser.awaitNo("dialog");
+        assertThat(day(day)).doesNotContain("open_periods\":[{");
+        assertThat(node.send(node.byStaff("/v1/reservations/" + reservation)).body())
+                .contains("CANCELLED");
+    }
+
+    /** @return its number */
+    private static String reserve(LocalDate day) {
+        Instant start = day.atTime(10, 0).toInstant(ZoneOffset.UTC);
+        String body = "{\"user\":\"1\",\"seat_id\":1,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(start, start.plusSeconds(3_600));
+        var made = StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations"), body));
+        assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
+        return WebNode.json(made).get("id").getAsString();
+    }
+
+    private static void choose(String title, String name) {
+        browser.await(".columns label", title);
+        browser.ask(
+                "const select = [...document.querySelectorAll('.columns label')]"
+                        + ".find((each) => each.innerText.trim().startsWith(arguments[0])).querySelector('select');"
+                        + "select.focus(); select.value = arguments[1]; select.dispatchEvent(new Event('change'));",
+                title,
+                name);
+    }
+
+    @Test
+    void onlyDaysThatAreTickedAreClosed() throws IOException {
+        Path calendar = folder.resolve("holidays.ics");
+        Files.writeString(calendar, """
+                BEGIN:VCALENDAR
+                BEGIN:VEVENT
+                DTSTART;VALUE=DATE:%s
+                SUMMARY:Founders' Day
+                END:VEVENT
+                BEGIN:VEVENT
+                DTSTART;VALUE=DATE:%s
+                SUMMARY:Valentine's Day
+                DESCRIPTION:Observance
+                END:VEVENT
+                END:VCALENDAR
+                """.formatted(
+                inDays(7).toString().replace("-", ""), inDays(8).toString().replace("-", "")));
+        open();
+        browser.pressText("Holidays");
+        browser.find("#ics").sendKeys(calendar.toString());
+        browser.await(".holidays li", "Founders' Day");
+        browser.await(".holidays li:last-child", "Not a public holiday");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-holidays-ticked.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Import");
+        browser.awaitNo("dialog");
+        assertThat(day(inDays(7))).contains("Founders");
+        assertThat(day(inDays(8))).contains("open_periods\":[{");
+    }
+}

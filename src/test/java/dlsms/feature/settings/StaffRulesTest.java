@@ -1,0 +1,301 @@
+package dlsms.feature.settings;
+
+import static dlsms.http.WebNode.json;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.core.seat.BookingRule;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.PresenceCommand;
+import dlsms.http.WebNode;
+import dlsms.pages.StaffPagesTest;
+import dlsms.service.Call;
+import dlsms.tier.NeedsBrowser;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Staff set rules, make a screen's key and decide on reservations. Each test has an area or a group of its own. */
+@NeedsBrowser
+class StaffRulesTest {
+
+    private static final String MAIN = "/v1/branches/Main%20Library";
+    private static final String SILENT = "Silent Study Zone";
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 1280, 900);
+        StaffPagesTest.signIn(node, browser);
+        browser.set(".menu select.branch", "Main Library");
+        browser.find("[data-seat='1']");
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    @Test
+    void rulesWithDaysAreMadeMovedAndRemoved() {
+        openRulesOf("exams");
+        browser.pressText("Add rules for certain days");
+        browser.set("dialog [name=first_day]", "2031-01-18");
+        browser.set("dialog [name=last_day]", "2031-01-02");
+        browser.pressText("Add");
+        browser.await("dialog .alert", "The last day lies before the first.");
+        browser.set("dialog [name=last_day]", "2031-02-06");
+        browser.pressText("Add");
+        browser.find(".period");
+        browser.fill("[name=minutes_max]", "120");
+        browser.fill("[name=explanation]", "Exam <b>weeks</b>");
+        save();
+        assertThat(rules("group=exams&day=2031-02-06").toString()).contains("\"minutes_max\":120", "Exam <b>weeks");
+        assertThat(rules("group=exams&day=2031-02-07").has("minutes_max")).isFalse();
+        browser.run("scrollTo(0, 0)");
+        looksWell("rules-days");
+
+        browser.set(".period [name=first_day]", "2031-01-25");
+        save();
+        assertThat(rules("group=exams&day=2031-01-18").has("minutes_max")).isFalse();
+        assertThat(rules("group=exams&day=2031-01-25").has("minutes_max")).isTrue();
+
+        browser.pressText("Remove these rules");
+        browser.pressText("Remove");
+        browser.await(".said", "The rules for these days are removed.");
+        assertThat(get("/v1/bookingRules").toString()).doesNotContain("exams");
+    }
+
+    @Test
+    void slotsAreAddedInheritedAndSwitchedOff() {
+        openRulesOf("guest");
+        assertThat(browser.texts(".rules [name=slots]")).isEmpty();
+        add("slots");
+        browser.fill("[name=slots]", "mornings");
+        browser.pressText("Save");
+        browser.await(".alert", "write it as in this example: 08:00-13:00");
+        browser.fill("[name=slots]", "13:00-18:00; 8:00-13:00");
+        add("only_for_now");
+        browser.set("[name=only_for_now]", "false");
+        call(node.byStaff("/v1/bookingRules:set"), "{'branch':'Main Library','group':'guest','extra_minutes':30}");
+        save();
+        assertThat(rules("group=guest").toString())
+                .contains("08:00-13:00, 13:00-18:00", "\"only_for_now\":false", "\"extra_minutes\":30");
+
+        browser.set("[name=place]", "#" + SILENT);
+        browser.await(".source", "In effect: 08:00-13:00, 13:00-18:00. Set for: Main Library · group guest.");
+        looksWell("rules-inherited");
+        browser.press("[name=slots-off]");
+        save();
+        browser.fill("[name=minutes_min]", "30");
+        save();
+        assertThat(rules("group=guest&area=Silent%20Study%20Zone").toString())
+                .contains("\"slots\":\"\"", "\"minutes_min\":30");
+    }
+
+    @Test
+    void presenceIsSetAndAScreenGetsItsKey() {
+        open("rules");
+        browser.set("[name=place]", "#" + SILENT);
+        add("presence");
+        browser.set("[name=presence]", "network");
+        browser.fill("[name=networks]", "127.0.0.0/8");
+        save();
+        browser.await(".presence", "at the address 127.0.0.1");
+        browser.await(".presence", "Your address is in the networks.");
+        browser.set("[name=presence]", "code");
+        save();
+        browser.await(".presence", "No screen has fetched a code yet.");
+        browser.run("document.querySelector('.presence').scrollIntoView({ block: 'center' })");
+        looksWell("rules-presence");
+        String key = makeScreenKey();
+
+        var suspend = new PresenceCommand.SuspendPresence(new Scope("Main Library", SILENT));
+        node.one
+                .gateway
+                .propose(Call.bySystem("", Duration.ofSeconds(20)), suspend, answer -> true)
+                .join();
+        open("today");
+        browser.await(".screens-off", SILENT + ": the screens have been off since");
+        looksWell("today-screens-off");
+        JsonObject code = call(node.request("/v1/presence:code"), "{'key':'%s'}".formatted(key));
+        assertThat(code.get("area").getAsString()).isEqualTo(SILENT);
+        browser.awaitNo(".screens-off");
+        checkInAtTheDesk();
+        withdraw(key);
+    }
+
+    private static void checkInAtTheDesk() {
+        int id = reserve(3, 2, node.one.clock.now(), "");
+        browser.press(".todo button.name");
+        browser.pressText("Check in");
+        browser.await(".said", "is at seat");
+        assertThat(get("/v1/reservations/" + id).get("proof").getAsString()).isEqualTo("desk");
+        open("reports");
+        browser.await(".proven tbody tr", SILENT + " 1 0 0 1 0");
+        looksWell("reports-proven");
+    }
+
+    private static void withdraw(String key) {
+        open("people");
+        browser.fill(".search", "api:Door 1");
+        browser.pressText("Door 1");
+        browser.pressText("Edit");
+        browser.pressText("Sign out everywhere");
+        browser.await(".said", "is signed out");
+        var request = post(node.request("/v1/presence:code"), "{\"key\":\"%s\"}".formatted(key));
+        assertThat(StaffPagesTest.ask(node, request).body()).contains("DEVICE_KEY_INVALID");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"de", "zh"})
+    void everyRuleOfTheApiHasASentenceThatFitsOnAPhone(String language) {
+        browser.ask("localStorage.setItem('dlsms.language', arguments[0])", language);
+        try {
+            openRulesOf("phone");
+            browser.resize(390, 844); // opening a page resets the size
+            for (BookingRule rule : BookingRule.values()) {
+                if (browser.texts(".rules [name=" + rule.field() + "]").isEmpty()) {
+                    browser.press(".adding button");
+                    browser.press("dialog [data-rule=" + rule.field() + "]");
+                }
+            }
+            assertThat(browser.texts(".rules li > label:first-child"))
+                    .hasSize(BookingRule.values().length)
+                    .noneMatch(sentence -> sentence.contains("staff."));
+            browser.press("[name=networks]");
+            looksWell("rules-" + language);
+        } finally {
+            browser.ask("localStorage.removeItem('dlsms.language')");
+            browser.resize(1280, 900);
+        }
+    }
+
+    private static String makeScreenKey() {
+        browser.pressText("Make a key for a screen or a gate");
+        browser.fill("dialog [name=name]", "Door 1");
+        looksWell("key-form");
+        browser.pressText("Make the key");
+        browser.await("dialog", "api:Door 1");
+        looksWell("key");
+        String address = browser.find(".device-key").getText();
+        assertThat(address).startsWith(node.uri("/hall/here.html#key=").toString());
+        return address.substring(address.indexOf('=') + 1);
+    }
+
+    @Test
+    void oneReservationIsApprovedAndAnotherRefused() {
+        open("today");
+        assertThat(browser.texts("nav a[href='#approvals']")).isEmpty();
+        call(
+                node.byStaff("/v1/bookingRules:set"),
+                "{'branch':'Main Library','area':'Group Study Zone','approval_hours':24}");
+        call(node.byStaff("/v1/users"), "{'student_id':'G1','password':'password123','name':'Gus Guest'}");
+        open("seats");
+        makeGroupRoom(20);
+        Instant start = node.one.clock.now().plus(Duration.ofHours(3));
+        int first = reserve(WebNode.ALICE, 20, start, ",'people':3,'guests':['G1']");
+        int second = reserve(WebNode.BOB, 21, start.plusSeconds(3_600), "");
+        open("today");
+        browser.await("nav a[href='#approvals']", "2");
+        browser.press("nav a[href='#approvals']");
+        browser.await(".approvals tbody", "G1 has not answered");
+        looksWell("approvals");
+        browser.press(".approvals button.name");
+        browser.await("dialog", "waits for approval until");
+        browser.await("dialog", "3 people");
+        looksWell("reservation-party");
+        browser.pressText("Approve");
+        browser.await(".said", "is approved.");
+        browser.await("nav a[href='#approvals']", "1");
+        browser.pressText("Refuse");
+        browser.fill("dialog [name=reason]", "The room is needed for a course.");
+        browser.pressText("Refuse");
+        browser.await("#content", "No reservation waits for approval.");
+        assertThat(get("/v1/reservations/" + first).toString()).contains("\"approved\":true", "CONFIRMED");
+        assertThat(get("/v1/reservations/" + second).toString()).contains("CANCELLED");
+        assertThat(get("/v1/users/2/notices").toString()).contains("The room is needed for a course.");
+    }
+
+    private static void makeGroupRoom(int seat) {
+        browser.press(".seat-chip[aria-label^='Seat " + seat + ",']");
+        browser.pressText("Edit");
+        browser.press("dialog [name=group_room]");
+        browser.fill("dialog [name=people]", "4");
+        looksWell("seat-group-room");
+        browser.press("dialog button.main");
+        browser.await(".said", "The seats are changed.");
+        assertThat(get("/v1/seats/" + seat).toString()).contains("group_room");
+    }
+
+    private static int reserve(int user, int seat, Instant start, String more) {
+        String body = "{'seat_id':%d,'start_time':'%s','end_time':'%s'%s}"
+                .formatted(seat, start, start.plusSeconds(3_600), more);
+        return call(node.by(user, "/v1/reservations"), body).get("id").getAsInt();
+    }
+
+    private static JsonObject call(HttpRequest.Builder request, String body) {
+        return accepted(StaffPagesTest.ask(node, post(request, body.replace('\'', '"'))));
+    }
+
+    private static JsonObject get(String path) {
+        return accepted(StaffPagesTest.ask(node, node.byStaff(path)));
+    }
+
+    private static JsonObject accepted(HttpResponse<String> answer) {
+        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+        return json(answer);
+    }
+
+    private static JsonObject rules(String query) {
+        return get(MAIN + "/bookingRules?" + query);
+    }
+
+    private static void open(String page) {
+        browser.open(node.uri("/staff"));
+        browser.open(node.uri("/staff#" + page));
+        browser.find("nav a[aria-current][href='#" + page + "']");
+    }
+
+    private static void openRulesOf(String group) {
+        open("rules");
+        browser.find("form.rules");
+        browser.set("[name=group]", group);
+    }
+
+    private static void add(String rule) {
+        browser.pressText("Add a rule");
+        browser.find("dialog [data-rule]");
+        looksWell("rules-add");
+        browser.press("dialog [data-rule=" + rule + "]");
+        browser.awaitThat("return document.activeElement.name === '" + rule + "'");
+    }
+
+    /** The message of an earlier save may still be shown, so this waits for the end of the action itself. */
+    private static void save() {
+        browser.pressText("Save");
+        browser.awaitThat("return import('/staff/desk.js').then(({ desk }) => !desk.isBusy)");
+        assertThat(browser.texts(".alert")).isEmpty();
+    }
+
+    private static void looksWell(String picture) {
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-" + picture + ".png"));
+        assertThat(browser.barriers()).isEqualTo(List.of());
+        assertThat(browser.isWiderThanWindow()).isFalse();
+    }
+}

@@ -1,0 +1,50 @@
+package dlsms.integration.auth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.value.UserId;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class CasSessionsTest {
+
+    private static final UserId ADA = new UserId(17);
+
+    private Instant now = Instant.parse("2026-03-02T08:00:00Z");
+    private List<byte[]> secrets = List.of(new byte[32]);
+    private final CasSessions sessions = new CasSessions(() -> secrets, () -> now);
+
+    @Test
+    void aNameIsValidAsLongAsASession() {
+        String name = sessions.name(ADA).orElseThrow();
+        assertThat(sessions.user(name)).contains(ADA);
+        now = now.plus(Tokens.LIFETIME);
+        assertThat(sessions.user(name)).contains(ADA);
+        now = now.plus(Duration.ofSeconds(1));
+        assertThat(sessions.user(name)).isEmpty();
+    }
+
+    @Test
+    void nobodyCanMakeANameForSomebodyElse() {
+        String name = sessions.name(ADA).orElseThrow();
+        String key = name.substring(name.lastIndexOf('-'));
+        for (String wrong : List.of(
+                "", "17", name + "0", name.replaceFirst("17", "18"), "17-99999999999" + key, name.substring(1))) {
+            assertThat(sessions.user(wrong)).as(wrong).isEmpty();
+        }
+    }
+
+    @Test
+    void secretsCanChange() {
+        String name = sessions.name(ADA).orElseThrow();
+        secrets = List.of("another secret with its 32 bytes".getBytes(StandardCharsets.US_ASCII), new byte[32]);
+        assertThat(sessions.user(name)).contains(ADA);
+        secrets = secrets.subList(0, 1);
+        assertThat(sessions.user(name)).isEmpty();
+        secrets = List.of();
+        assertThat(sessions.name(ADA)).isEmpty();
+    }
+}

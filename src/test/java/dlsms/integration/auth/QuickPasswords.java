@@ -1,0 +1,16 @@
+package dlsms.integration.auth;
+
+/** Real bcrypt at its lowest work factor. The usual one would take a quarter of the tests' processor time. */
+public final class QuickPasswords {
+
+    /** The hash of password123. */
+    public static final String SAMPLE_HASH = "$2b$04$NIkh8usY9iSqyv/vCdJcLeHs9A2tnyTrpMn94.W7KGDc0Vz.kxq/O";
+
+    private static final int COST = 4;
+
+    private QuickPasswords() {}
+
+    public static Passwords pool() {
+        return new Passwords(1, COST);
+    }
+}

@@ -1,0 +1,50 @@
+package dlsms.integration.cache;
+
+import static dlsms.integration.cache.TestCache.key;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+
+class StableScopesTest {
+
+    private static final Duration AFTER = Duration.ofMillis(50);
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final StableScopes stableScopes = new StableScopes(AFTER, nanos::get);
+
+    @Test
+    void whatIsSeenForTheFirstTimeMayBeOld() {
+        assertThat(stableScopes.is(key("Main", 7, "q"))).isTrue();
+    }
+
+    @Test
+    void aNewVersionIsSettledAfterAWhile() {
+        stableScopes.is(key("Main", 7, "q"));
+        assertThat(stableScopes.is(key("Main", 8, "q"))).isFalse();
+        nanos.addAndGet(AFTER.toNanos() - 1);
+        assertThat(stableScopes.is(key("Main", 8, "p"))).isFalse();
+        nanos.addAndGet(1);
+        assertThat(stableScopes.is(key("Main", 8, "p"))).isTrue();
+        assertThat(stableScopes.is(key("Main", 9, "p"))).isFalse();
+    }
+
+    @Test
+    void anOlderVersionIsNot() {
+        stableScopes.is(key("Main", 8, "q"));
+        assertThat(stableScopes.is(key("Main", 7, "q"))).isFalse();
+        assertThat(stableScopes.is(key("Main", 8, "q"))).isTrue();
+        assertThat(stableScopes.is(key("Science", 7, "q"))).isTrue();
+    }
+
+    @Test
+    void itRemembersNoMoreScopesThanItMay() {
+        stableScopes.is(key("Main", 7, "q"));
+        stableScopes.is(key("Main", 8, "q"));
+        for (int i = 0; i < StableScopes.SCOPES_MAX; i++) {
+            stableScopes.is(key("Branch " + i, 7, "q"));
+        }
+        assertThat(stableScopes.is(key("Main", 8, "q"))).isTrue();
+    }
+}

@@ -1,0 +1,71 @@
+package dlsms.integration.ldap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.unboundid.ldap.sdk.LDAPException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** An administrator reads which setting is wrong. */
+class DirectoryCheckTest {
+
+    private CampusDirectory campus;
+    private int port;
+
+    @BeforeEach
+    void start() throws LDAPException {
+        campus = new CampusDirectory(DirectoryProduct.OPENLDAP);
+        port = campus.server().getListenPort();
+    }
+
+    @AfterEach
+    void stop() {
+        campus.close();
+    }
+
+    private List<String> faults(String base, DirectorySettings.SearchAccount account, String staff) {
+        String url = "ldap://127.0.0.1:" + port + "/" + base;
+        return new DirectoryCheck(new DirectorySettings(
+                        DirectorySettings.Servers.of(url, Optional.empty(), false),
+                        new DirectorySettings.BySearch(Optional.of(account), "(uid={})"),
+                        new DirectorySettings.Details(
+                                Optional.empty(), Optional.empty(), Optional.of(staff), Optional.empty(), false),
+                        CampusDirectory.BUDGET))
+                .run()
+                .problems();
+    }
+
+    @Test
+    void eachWrongSettingHasItsSentence() throws LDAPException {
+        String staff = campus.addGroup("staff");
+        var unknown = new DirectorySettings.SearchAccount("cn=nobody", "guessed");
+        assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, staff))
+                .singleElement()
+                .asString()
+                .startsWith("no name can be found")
+                .contains("(uid={})");
+        campus.add("s77", "Ada");
+        assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, staff))
+                .isEmpty();
+        assertThat(faults(CampusDirectory.BASE, unknown, staff))
+                .singleElement()
+                .asString()
+                .startsWith("the search account cn=nobody can't sign in");
+        assertThat(faults("dc=other", CampusDirectory.SEARCHER, "cn=missing," + CampusDirectory.BASE))
+                .satisfiesExactly(
+                        base -> assertThat(base).contains("'dc=other' doesn't exist", "has dc=example,dc=org"),
+                        group -> assertThat(group).startsWith("the group 'cn=missing"));
+    }
+
+    @Test
+    void aServerThatIsAwayIsNamed() {
+        campus.close();
+        assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, "cn=x"))
+                .singleElement()
+                .asString()
+                .isEqualTo("there is no connection: nobody listens there");
+    }
+}

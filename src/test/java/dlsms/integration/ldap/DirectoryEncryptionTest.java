@@ -1,0 +1,172 @@
+package dlsms.integration.ldap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.unboundid.ldap.listener.InMemoryListenerConfig;
+import com.unboundid.util.ssl.PEMFileKeyManager;
+import com.unboundid.util.ssl.SSLUtil;
+import com.unboundid.util.ssl.TrustAllTrustManager;
+import dlsms.browser.Browser;
+import dlsms.feature.account.Access;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.AccountFault;
+import dlsms.integration.auth.PasswordUse;
+import dlsms.net.tls.Authority;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The directory's certificate is of the university's own authority. */
+class DirectoryEncryptionTest {
+
+    private static final InetAddress HERE = InetAddress.getLoopbackAddress();
+
+    @TempDir
+    private Path folder;
+
+    private SSLUtil keys;
+    private Path authority;
+
+    @BeforeEach
+    void issue() throws Exception {
+        keys = keys("127.0.0.1");
+    }
+
+    private SSLUtil keys(String host) throws Exception {
+        Path issued = Authority.in(folder, Instant.now()).issue(host.replace('.', '-'), List.of(host), Instant.now());
+        authority = issued.resolve("ca.crt");
+        return new SSLUtil(
+                new PEMFileKeyManager(
+                        issued.resolve("node.crt").toFile(),
+                        issued.resolve("node.key").toFile()),
+                new TrustAllTrustManager());
+    }
+
+    private static DirectorySettings settings(
+            CampusDirectory campus, String scheme, Optional<Path> authority, boolean encrypted) {
+        String url = scheme + "://127.0.0.1:" + campus.server().getListenPort() + "/" + CampusDirectory.BASE;
+        return new DirectorySettings(
+                DirectorySettings.Servers.of(url, authority, encrypted),
+                campus.settings().people(),
+                CampusDirectory.NO_DETAILS,
+                CampusDirectory.BUDGET);
+    }
+
+    private static DirectoryAnswer ask(DirectorySettings settings) {
+        return new UniversityDirectory(settings, new LocalCounts())
+                .ask(new UniversityDirectory.Attempt("s77", CampusDirectory.PASSWORD, true))
+                .join();
+    }
+
+    private static CampusDirectory campus(InMemoryListenerConfig listener) throws Exception {
+        var campus = new CampusDirectory(DirectoryProduct.OPENLDAP, listener);
+        campus.add("s77", "Ada");
+        return campus;
+    }
+
+    private static void assertSilent(DirectorySettings settings) {
+        assertThat(ask(settings)).isInstanceOf(DirectoryAnswer.Silent.class);
+    }
+
+    @Test
+    void aCertificateOfTheUniversityNeedsItsAuthority() throws Exception {
+        var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
+        try (var campus = campus(secure)) {
+            assertThat(ask(settings(campus, "ldaps", Optional.of(authority), false)))
+                    .isInstanceOf(DirectoryAnswer.Confirmed.class);
+            var unknown = settings(campus, "ldaps", Optional.empty(), false);
+            assertSilent(unknown);
+            assertThat(new DirectoryCheck(unknown).run().problems())
+                    .singleElement()
+                    .asString()
+                    .contains("--ldap-ca");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ACTIVE_DIRECTORY", "FREEIPA", "DS_389"})
+    @NeedsBrowser
+    void aBrowserSignsInOrReadsThatTheAccountIsLocked(DirectoryProduct product) throws Exception {
+        var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
+        try (var campus = new CampusDirectory(product, secure);
+                var node = library(settings(campus, "ldaps", Optional.of(authority), false));
+                var browser = new Browser(folder.resolve("profile"), 390, 800)) {
+            campus.add("s77", "Ada");
+            campus.add("s66", "Eve");
+            campus.close(campus.entry("s66", "Eve"), AccountFault.LOCKED);
+            browser.open(node.uri("/"));
+            signIn(browser, "s66");
+            browser.await("[role=alert]", "Your university account is locked");
+            signIn(browser, "s77");
+            browser.press("nav a.to-me");
+            browser.await("main", "Ada");
+        }
+    }
+
+    private WebNode library(DirectorySettings settings) throws IOException {
+        var directory = Optional.of(new UniversityDirectory(settings, new LocalCounts()));
+        return WebNode.of(folder.resolve("node"), 0, new Access.SignIn(Optional.empty(), directory, PasswordUse.STAFF));
+    }
+
+    private static void signIn(Browser browser, String studentId) {
+        browser.fill("input[name=student_id]", studentId);
+        browser.fill("input[name=password]", CampusDirectory.PASSWORD);
+        browser.press("button.main");
+    }
+
+    /** The library for LDAP doesn't compare numeric addresses of loopback, so this names the host. */
+    @Test
+    void aCertificateForAnotherHostIsRefused() throws Exception {
+        for (String named : new String[] {"localhost", "ldap.example.org"}) {
+            var secure = InMemoryListenerConfig.createLDAPSConfig(
+                    "s", HERE, 0, keys(named).createSSLServerSocketFactory(), null);
+            try (var campus = campus(secure)) {
+                String url = "ldaps://localhost:" + campus.server().getListenPort() + "/" + CampusDirectory.BASE;
+                var servers = DirectorySettings.Servers.of(url, Optional.of(authority), false);
+                var settings = new DirectorySettings(
+                        servers, campus.settings().people(), CampusDirectory.NO_DETAILS, CampusDirectory.BUDGET);
+                assertThat(ask(settings))
+                        .isInstanceOf(
+                                named.equals("localhost")
+                                        ? DirectoryAnswer.Confirmed.class
+                                        : DirectoryAnswer.Silent.class);
+            }
+        }
+    }
+
+    @Test
+    void startTlsIsUsedWhereItWorksAndCanBeDemanded() throws Exception {
+        var both = InMemoryListenerConfig.createLDAPConfig("b", HERE, 0, keys.createSSLSocketFactory());
+        try (var campus = campus(both)) {
+            var servers =
+                    settings(campus, "ldap", Optional.of(authority), false).servers();
+            try (var opened = new DirectoryConnections(servers).open()) {
+                assertThat(opened.plainWhy()).isEmpty();
+                assertThat(opened.connection().getSSLSession()).isNotNull();
+            }
+            // Its certificate can't be checked.
+            assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
+                    .isInstanceOf(DirectoryAnswer.Confirmed.class);
+            assertSilent(settings(campus, "ldap", Optional.empty(), true));
+        }
+    }
+
+    @Test
+    void aDirectoryWithoutStartTlsIsUsedUnlessItIsDemanded() throws Exception {
+        try (var campus = campus(InMemoryListenerConfig.createLDAPConfig("p", HERE, 0, null))) {
+            assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
+                    .isInstanceOf(DirectoryAnswer.Confirmed.class);
+            assertSilent(settings(campus, "ldap", Optional.empty(), true));
+            assertSilent(settings(campus, "ldap", Optional.of(authority), false));
+        }
+    }
+}

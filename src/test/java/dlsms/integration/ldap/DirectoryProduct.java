@@ -1,0 +1,90 @@
+package dlsms.integration.ldap;
+
+import static dlsms.integration.ldap.CampusDirectory.BASE;
+
+import com.unboundid.ldap.sdk.BindResult;
+import com.unboundid.ldap.sdk.Control;
+import com.unboundid.ldap.sdk.ResultCode;
+import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyErrorType;
+import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyResponseControl;
+import dlsms.integration.auth.AccountFault;
+
+/** Products that universities use as directories, and what differs between them. */
+public enum DirectoryProduct {
+    /** Signs people in by their principal name too, and answers "Who am I?" with {@code u:EXAMPLE\name}. */
+    ACTIVE_DIRECTORY("{}@example.org", "cn=%s,cn=Users," + BASE, "sAMAccountName"),
+    OPENLDAP("uid={},ou=people," + BASE, "uid=%s,ou=people," + BASE, "uid"),
+    /** Doesn't know "Who am I?" unless its plug-in is on. */
+    FREEIPA("uid={},cn=users,cn=accounts," + BASE, "uid=%s,cn=users,cn=accounts," + BASE, "uid"),
+    /** Writes a blank between {@code dn:} and the name. */
+    DS_389("uid={},ou=People," + BASE, "uid=%s,ou=People," + BASE, "uid");
+
+    /** For {@code --ldap-login}. */
+    public final String login;
+
+    /** The attribute with people's account names. */
+    final String id;
+
+    private final String entry;
+
+    DirectoryProduct(String login, String entry, String id) {
+        this.login = login;
+        this.entry = entry;
+        this.id = id;
+    }
+
+    String entry(String name) {
+        return String.format(entry, name);
+    }
+
+    /** The answer to somebody whose account can't be used. */
+    BindResult refusal(int message, AccountFault fault) {
+        return switch (this) {
+            case ACTIVE_DIRECTORY ->
+                refusal(
+                        message,
+                        ResultCode.INVALID_CREDENTIALS,
+                        windows(
+                                switch (fault) {
+                                    case LOCKED -> "775";
+                                    case CLOSED -> "533";
+                                    case PASSWORD_EXPIRED -> "773";
+                                }));
+            case OPENLDAP -> // which has one sign for locked and closed accounts
+                refusal(
+                        message,
+                        ResultCode.INVALID_CREDENTIALS,
+                        null,
+                        new PasswordPolicyResponseControl(
+                                null,
+                                -1,
+                                fault == AccountFault.PASSWORD_EXPIRED
+                                        ? PasswordPolicyErrorType.PASSWORD_EXPIRED
+                                        : PasswordPolicyErrorType.ACCOUNT_LOCKED));
+            case FREEIPA, DS_389 -> refusal389(message, fault);
+        };
+    }
+
+    private BindResult refusal389(int message, AccountFault fault) {
+        return switch (fault) {
+            case LOCKED ->
+                this == FREEIPA
+                        ? refusal(message, ResultCode.UNWILLING_TO_PERFORM, "Too many failed logins.\n")
+                        : refusal(
+                                message,
+                                ResultCode.CONSTRAINT_VIOLATION,
+                                "Exceed password retry limit. Please try later.");
+            case CLOSED ->
+                refusal(message, ResultCode.UNWILLING_TO_PERFORM, "Account inactivated. Contact system administrator.");
+            case PASSWORD_EXPIRED -> refusal(message, ResultCode.INVALID_CREDENTIALS, "password expired!");
+        };
+    }
+
+    private static BindResult refusal(int message, ResultCode code, String text, Control... controls) {
+        return new BindResult(message, code, text, null, null, controls);
+    }
+
+    static String windows(String number) {
+        return "80090308: LdapErr: DSID-0C090447, comment: AcceptSecurityContext error, data " + number + ", v3839";
+    }
+}

@@ -1,0 +1,67 @@
+package dlsms.integration.ldap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.unboundid.ldap.sdk.LDAPException;
+import dlsms.core.seat.value.Role;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Groups of the directory give roles, and silence takes none away. */
+class LibraryRolesTest {
+
+    private CampusDirectory campus;
+
+    @BeforeEach
+    void start() throws LDAPException {
+        campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY);
+        campus.add("s77", "Ada", "department: Physics", "uid: ada");
+    }
+
+    @AfterEach
+    void stop() {
+        campus.close();
+    }
+
+    private Optional<Role> role(String staff, String operator, boolean nested) {
+        var details = new DirectorySettings.Details(
+                Optional.empty(), Optional.of("department"), Optional.of(staff), Optional.of(operator), nested);
+        var settings = campus.settings(new DirectorySettings.ByLogin("{}@example.org"), details);
+        var answer = new UniversityDirectory(settings, new LocalCounts())
+                .ask(new UniversityDirectory.Attempt("s77", CampusDirectory.PASSWORD, true))
+                .join();
+        assertThat(answer).isInstanceOf(DirectoryAnswer.Confirmed.class);
+        var person = ((DirectoryAnswer.Confirmed) answer).person();
+        assertThat(person.group()).contains("Physics");
+        return person.role();
+    }
+
+    @Test
+    void membersHaveTheRoleAndOthersAreStudents() throws LDAPException {
+        String ada = "member: " + campus.entry("s77", "Ada");
+        String others = campus.addGroup("others", "member: cn=Bob," + CampusDirectory.BASE);
+        assertThat(role(campus.addGroup("byEntry", ada), others, false)).contains(Role.STAFF);
+        assertThat(role(others, campus.addGroup("byName", "memberUid: ada"), false))
+                .contains(Role.OPERATOR);
+        assertThat(role(others, others, false)).contains(Role.STUDENT);
+    }
+
+    @Test
+    void groupsInGroupsCountIfThatIsSet() throws LDAPException {
+        String inner = campus.addGroup("inner", "member: " + campus.entry("s77", "Ada"));
+        String outer = campus.addGroup("outer", "member: " + inner);
+        String others = campus.addGroup("others", "member: cn=Bob," + CampusDirectory.BASE);
+        assertThat(role(outer, others, true)).contains(Role.STAFF);
+        assertThat(role(outer, others, false)).contains(Role.STUDENT);
+    }
+
+    @Test
+    void aGroupThatSaysNothingChangesNoRole() throws LDAPException {
+        String others = campus.addGroup("others", "member: cn=Bob," + CampusDirectory.BASE);
+        assertThat(role("cn=missing," + CampusDirectory.BASE, others, false)).isEmpty();
+        assertThat(role(others, campus.addGroup("hidden"), false)).isEmpty();
+        assertThat(role("no DN", others, false)).isEmpty();
+    }
+}

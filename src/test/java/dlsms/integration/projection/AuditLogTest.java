@@ -1,0 +1,135 @@
+package dlsms.integration.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.UserId;
+import dlsms.tier.Tier;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What was done can be found, and nobody changes it unnoticed. */
+@Tier.All
+class AuditLogTest {
+
+    private static final Instant LATER = Library.START.plus(Duration.ofDays(1));
+
+    private Site site;
+    private Projection projection;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        site = new Site(folder);
+        site.library.furnished(3, 3);
+        site.library.reserve(1, 1, 0, 2);
+        site.library.reserve(2, 2, 0, 2);
+        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)), "100 % sure_ly ill");
+        projection = site.start("n1");
+        site.caughtUp();
+        site.isRight();
+    }
+
+    @AfterEach
+    void stop() {
+        site.close();
+    }
+
+    private List<String> differences() {
+        return projection.verify(Duration.ofSeconds(30), true).differences();
+    }
+
+    private void sql(String change) {
+        site.database.run(change);
+    }
+
+    @Test
+    void aChangedRowIsNoticed() {
+        sql("UPDATE projection.audit_log SET reason = 'nobody asked' WHERE event = 'Cancelled'");
+        assertThat(differences()).singleElement().asString().contains("audit_log", "changed since it was written");
+    }
+
+    @Test
+    void aChangeWithinARecordIsNoticed() {
+        sql("UPDATE projection.audit_log SET after = jsonb_set(after, '{seat_id}', '3') WHERE event = 'Cancelled'");
+        assertThat(differences()).singleElement().asString().contains("changed since it was written");
+    }
+
+    /** Beyond what the outbox still knows, too: here it is gone from both. */
+    @Test
+    void aDeletedRowIsNoticed() {
+        sql("DELETE FROM projection.audit_log WHERE event = 'Reserved'");
+        assertThat(differences()).anyMatch(each -> each.contains("missing before it: 2"));
+    }
+
+    @Test
+    void anAddedRowIsNoticed() {
+        sql("INSERT INTO projection.audit_log SELECT cluster, log_index, ordinal + 7, term, at, actor_user_id,"
+                + " actor_staff, 'somebody else', event, before, after FROM projection.audit_log"
+                + " WHERE event = 'Cancelled'");
+        assertThat(differences()).anyMatch(each -> each.contains("not written by the cluster"));
+    }
+
+    /** What an erasure takes out is no change by others, and it makes none of theirs good. */
+    @Test
+    void anErasureKeepsTheSealsAsTheyAre() {
+        site.library.apply(new SeatCommand.EraseUser(new UserId(1)));
+        site.caughtUp();
+        site.isRight();
+        sql("UPDATE projection.audit_log SET actor = 'somebody else'"
+                + " WHERE event = 'Reserved' AND (after->>'user_id')::integer = 2");
+        site.library.apply(new SeatCommand.EraseUser(new UserId(2)));
+        site.caughtUp();
+        assertThat(differences()).singleElement().asString().contains("changed since it was written");
+    }
+
+    private List<String> found(Optional<Integer> user, String... words) {
+        var query = new AuditQuery(Library.START, LATER, user, Optional.empty(), List.of(words), Optional.empty(), 100);
+        return projection.audit(query).stream()
+                .map(each -> each.event() + ": " + each.text())
+                .toList();
+    }
+
+    @Test
+    void whatHappenedIsFoundByWordsAndPeople() {
+        assertThat(found(Optional.empty(), "cancelled", "ILL"))
+                .containsExactly("Cancelled: id 1, status: CONFIRMED → CANCELLED");
+        assertThat(found(Optional.of(2)))
+                .hasSize(2)
+                .first()
+                .asString()
+                .contains("Reserved: id 2, ", "user_id: 2", "seat_id: 2", "starts_at: 2026-11-02T08:00:00Z");
+        assertThat(found(Optional.of(7), "UserRegistered")).hasSize(3);
+    }
+
+    /** What means something to a database means itself here. */
+    @Test
+    void wordsStayText() {
+        assertThat(found(Optional.empty(), "100", "%", "e_l")).hasSize(1);
+        assertThat(found(Optional.empty(), "i%l")).isEmpty();
+        assertThat(found(Optional.empty(), "' OR 1 = 1 --", "\\", "{\"")).isEmpty();
+    }
+
+    @Test
+    void pagesFollowEachOther() {
+        var all = projection.audit(new AuditQuery(
+                Library.START, LATER, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), 100));
+        Optional<AuditQuery.LogPosition> at = Optional.empty();
+        for (AuditEntry each : all) {
+            var next = projection.audit(
+                    new AuditQuery(Library.START, LATER, Optional.empty(), Optional.empty(), List.of(), at, 1));
+            assertThat(next).containsExactly(each);
+            at = AuditQuery.LogPosition.parse(each.place().toString());
+        }
+        assertThat(projection.audit(new AuditQuery(
+                        LATER, LATER.plusSeconds(1), Optional.empty(), Optional.empty(), List.of(), at, 1)))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,132 @@
+package dlsms.integration.projection;
+
+import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.Request;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cluster;
+import dlsms.core.seat.Outcome;
+import dlsms.core.seat.Policy;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.value.Micros;
+import dlsms.core.seat.value.Role;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.statemachine.SeatAnswer;
+import dlsms.core.statemachine.SeatMachine;
+import dlsms.core.storage.ConsistentView;
+import dlsms.core.storage.Outbox;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.SeatStore;
+import dlsms.core.storage.SmallOutbox;
+import dlsms.engine.node.AppliedProposal;
+import dlsms.engine.raft.LogEntry;
+import dlsms.engine.raft.LogPosition;
+import dlsms.engine.raft.NodeId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+
+/** The state of one node as its committed entries make it: a real state machine over a real RocksDB, without Raft. */
+public final class Library implements AutoCloseable {
+
+    static final Instant START = Instant.parse("2026-11-02T08:00:00Z");
+
+    final RocksDatabase database;
+    final SeatMachine machine;
+    volatile boolean leads = true;
+    private Instant clock = START;
+    private LogPosition last;
+
+    Library(Path folder) {
+        this(folder, SeatStore.OUTBOX_ENTRIES_MAX);
+    }
+
+    Library(Path folder, long outboxEntriesMax) {
+        database = new RocksDatabase(folder, new NodeId("n1"));
+        machine = new SeatMachine(SmallOutbox.of(database, outboxEntriesMax), Policy.DEFAULT);
+        last = new LogPosition(1, machine.appliedIndex());
+    }
+
+    /** With an identity, {@code users} users and {@code seats} seats of two branches in turn. */
+    Library furnished(int users, int seats) {
+        if (machine.cluster().isEmpty()) {
+            found("cluster-1");
+        }
+        for (int i = 1; i <= users; i++) {
+            apply(new SeatCommand.Register("S" + i, "User " + i, "$2b$hash", Role.STUDENT));
+        }
+        for (int i = 1; i <= seats; i++) {
+            apply(new SeatCommand.AddSeat(i % 2 == 0 ? "Main" : "Science", "Zone", i % 3 == 0, false, false));
+        }
+        return this;
+    }
+
+    Library found(String cluster) {
+        apply(new SeatCommand.InitializeCluster(new Cluster(cluster, new byte[32])));
+        return this;
+    }
+
+    /** The next entries are stamped that much later. */
+    public synchronized Library later(Duration time) {
+        clock = clock.plus(time);
+        return this;
+    }
+
+    private static final Actor DESK = new Actor(new UserId(7), Role.STAFF, "desk");
+
+    synchronized Instant clock() {
+        return clock;
+    }
+
+    Outcome apply(SeatCommand command) {
+        return apply(command, "");
+    }
+
+    synchronized Outcome apply(SeatCommand command, String reason) {
+        byte[] bytes = CommandCodec.encode(new Request("", DESK.because(reason), command));
+        return SeatAnswer.of(apply(LogEntry.Kind.COMMAND, bytes).answer()).outcome();
+    }
+
+    /** An entry that does nothing. */
+    synchronized void noop() {
+        apply(LogEntry.Kind.NOOP, new byte[0]);
+    }
+
+    private AppliedProposal apply(LogEntry.Kind kind, byte[] command) {
+        last = new LogPosition(1, last.index() + 1);
+        long micros = Micros.of(clock);
+        return machine.apply(List.of(LogEntry.chained(0, last, kind, micros, command)))
+                .getFirst();
+    }
+
+    /** Hours from the start of the test. */
+    Outcome reserve(int user, int seat, int fromHour, int toHour) {
+        return apply(new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot(fromHour, toHour)));
+    }
+
+    static Slot slot(int fromHour, int toHour) {
+        return new Slot(START.plus(Duration.ofHours(fromHour)), START.plus(Duration.ofHours(toHour)));
+    }
+
+    long applied() {
+        return machine.appliedIndex();
+    }
+
+    Source source(String node) {
+        return new Source(
+                node,
+                () -> machine.cluster().map(Cluster::id),
+                () -> leads,
+                machine::appliedIndex,
+                new Outbox(database),
+                () -> ConsistentView.open(database),
+                () -> machine.cluster().map(Cluster::tokenSecret));
+    }
+
+    @Override
+    public void close() {
+        database.close();
+    }
+}

@@ -1,0 +1,106 @@
+package dlsms.integration.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.seat.command.NamesCommand;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.feature.cluster.Projections;
+import dlsms.feature.loans.LoanStory;
+import dlsms.feature.loans.TermLibrary;
+import dlsms.http.WebNode;
+import dlsms.service.Call;
+import dlsms.service.Result;
+import dlsms.tier.Tier;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** PostgreSQL follows a draw and its loans until their names and then the records are gone. */
+@Tier.All
+class LoanTablesTest {
+
+    private final Databases.Fresh database = Databases.fresh();
+    private WebNode node;
+
+    @Test
+    void rowsAgreeWithTheStateAndWithARebuild(@TempDir Path folder) throws Exception {
+        try (WebNode started = WebNode.withPostgres(folder, database.url())) {
+            node = started;
+            var story = new LoanStory(node, () -> {});
+            story.untilFrozen();
+            isRight();
+            assertThat(database.rows("SELECT count(*), count(ticket), count(wishes) FROM applications"))
+                    .containsExactly("4|0|0");
+            story.drawAndMoveUp();
+            story.lendDirectly();
+            survivesARebuild();
+            assertThat(database.rows("SELECT left_because FROM applications ORDER BY user_id"))
+                    .containsExactly("LAPSED", "GAVE_BACK", "REMOVED", "DECLINED");
+            assertThat(database.rows("SELECT user_id, key_state FROM loans ORDER BY id"))
+                    .containsExactly("2|RETURNED", "2|NOT_GIVEN", "4|LOST");
+            assertThat(story.term
+                            .staffReads("/v1/users/2/personalData")
+                            .get("audit_entries")
+                            .toString())
+                    .contains("PlaceOffered", "KeyGiven", "Flooded")
+                    .doesNotContain("Not enrolled");
+            forgets(story.term);
+        }
+    }
+
+    private void forgets(TermLibrary term) {
+        propose(new NamesCommand.KeepNames(30));
+        term.later(Duration.ofDays(200));
+        Instant old = node.one.gateway.now().minus(Duration.ofDays(31));
+        propose(new NamesCommand.DropNames(old, List.of(), List.of(), List.of(), List.of()));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(database.rows("SELECT event FROM audit_log"
+                                + " WHERE coalesce(after, before)->>'user_id' IS NOT NULL OR reason <> ''"))
+                        .isEmpty());
+        survivesARebuild();
+        String people = "SELECT count(*), count(user_id)"
+                + " FROM (SELECT user_id FROM loans UNION ALL SELECT user_id FROM applications) kept";
+        assertThat(database.rows(people)).containsExactly("7|0");
+        term.later(Duration.ofDays(400));
+        survivesARebuild();
+        assertThat(database.rows(people)).containsExactly("0|0");
+        assertThat(database.rows("SELECT archived FROM allocations")).containsExactly("t");
+    }
+
+    private void propose(SeatCommand command) {
+        assertThat(node.one
+                        .gateway
+                        .propose(Call.bySystem("", Duration.ofSeconds(20)), command, answer -> true)
+                        .join())
+                .isInstanceOf(Result.Ok.class);
+    }
+
+    private void survivesARebuild() {
+        isRight();
+        int epoch = epoch();
+        assertThat(projections().rebuild(false).join()).isInstanceOf(Result.Ok.class);
+        await().atMost(Duration.ofMinutes(1)).until(() -> epoch() > epoch);
+        isRight();
+    }
+
+    private int epoch() {
+        return Integer.parseInt(
+                database.rows("SELECT epoch FROM projection.position").getFirst());
+    }
+
+    /** The verification is refused until PostgreSQL has its first rows. */
+    private void isRight() {
+        Result<VerificationReport> result = await().atMost(Duration.ofMinutes(1))
+                .until(() -> projections().verify(true).join(), Result.Ok.class::isInstance);
+        assertThat(((Result.Ok<VerificationReport>) result).value().differences())
+                .isEmpty();
+    }
+
+    private Projections projections() {
+        return node.one.upkeep.projections();
+    }
+}

@@ -1,0 +1,48 @@
+package dlsms.integration.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.codec.RecordCodec;
+import dlsms.core.seat.Actor;
+import dlsms.core.seat.Cause;
+import dlsms.core.seat.SeatEvent;
+import dlsms.core.seat.StateRecord;
+import dlsms.core.seat.state.PinnedState;
+import dlsms.engine.raft.LogPosition;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Records are written exactly as release b6fc068 wrote them, whatever their classes and fields are called today. */
+class PinnedRecordsTest {
+
+    /** Nodes compare a hash of the encoded events, and a node with another one stops. */
+    @Test
+    void recordsHaveTheReleasedEncoding() throws IOException {
+        assertPinned(
+                "encoded-records.txt",
+                record -> HexFormat.of().formatHex(RecordCodec.encodeAny(record).toByteArray()));
+    }
+
+    /** A new column adds a key to these texts and so changes their seals. The existing keys and values must stay. */
+    @Test
+    void auditRowsHaveTheReleasedTextsAndSeals() throws IOException {
+        var seal = new AuditSeal(new byte[] {1, 2, 3});
+        assertPinned("audit-rows.txt", record -> {
+            EventText event = EventText.of(SeatEvent.Changed.added(Cause.NO_SHOW, record));
+            List<String> texts =
+                    AuditSeal.texts(new AuditRow(new LogPosition(1, 2), 0, Instant.EPOCH, Actor.SYSTEM, event));
+            return HexFormat.of().formatHex(seal.of(1, texts)) + " " + texts;
+        });
+    }
+
+    private static void assertPinned(String file, Function<StateRecord, String> line) throws IOException {
+        assertThat(PinnedState.records().stream().map(line))
+                .containsExactlyElementsOf(Files.readAllLines(Path.of("src/test/resources/pinned", file)));
+    }
+}

@@ -1,0 +1,304 @@
+package dlsms.integration.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.core.rules.SeatChanges;
+import dlsms.core.seat.LocalName;
+import dlsms.core.seat.PlaceDetails;
+import dlsms.core.seat.PlanShape;
+import dlsms.core.seat.ProfileField;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.Scope;
+import dlsms.core.seat.command.AccountCommand;
+import dlsms.core.seat.command.ImportReservations;
+import dlsms.core.seat.command.SeatCommand;
+import dlsms.core.seat.command.UserChange;
+import dlsms.core.seat.value.Level;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import dlsms.core.storage.Outbox;
+import dlsms.core.storage.SeatStore;
+import dlsms.tier.Tier;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What happens in the library comes to stand in a real PostgreSQL. */
+@Tier.All
+class ProjectorTest {
+
+    @TempDir
+    Path folder;
+
+    private Site site;
+
+    @BeforeEach
+    void open() {
+        site = new Site(folder);
+    }
+
+    @AfterEach
+    void close() {
+        site.close();
+    }
+
+    /** In one transaction: the seat was another one's for the added time, and the row with the lower number grows. */
+    @Test
+    void aReservationGrowsIntoTimeThatWasGivenBackInTheSameBatch() {
+        site.library.furnished(2, 1);
+        site.library.reserve(1, 1, 0, 2);
+        site.library.reserve(2, 1, 2, 4);
+        Projection first = site.start("n1");
+        site.caughtUp();
+        first.close();
+
+        site.library.apply(new SeatCommand.Cancel(new ReservationId(2)));
+        site.library.apply(new SeatCommand.ChangeEnd(new ReservationId(1), Library.START.plus(Duration.ofHours(3))));
+        site.library.reserve(2, 1, 3, 4);
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT id, status, ends_at AT TIME ZONE 'UTC' FROM reservations ORDER BY id"))
+                .containsExactly(
+                        "1|CONFIRMED|2026-11-02 11:00:00",
+                        "2|CANCELLED|2026-11-02 12:00:00",
+                        "3|CONFIRMED|2026-11-02 12:00:00");
+        assertThat(site.rows("SELECT event, before->>'ends_at', after->>'ends_at' FROM audit_log"
+                        + " WHERE event = 'Extended'"))
+                .containsExactly("Extended|2026-11-02T10:00:00Z|2026-11-02T11:00:00Z");
+    }
+
+    @Test
+    void whoIsErasedIsGoneFromTheHistoryToo() {
+        site.library.furnished(2, 1);
+        site.library.reserve(1, 1, 0, 2);
+        site.start("n1");
+        site.caughtUp();
+        String who = site.rows("SELECT name FROM users WHERE id = 1").getFirst();
+        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)), who + " is ill");
+        site.caughtUp();
+        assertThat(site.rows("SELECT event, reason FROM audit_log WHERE reason <> ''"))
+                .containsExactly("Cancelled|" + who + " is ill");
+        String named = "SELECT count(*) FROM audit_log WHERE concat(actor, before, after, reason) LIKE '%" + who + "%'";
+        assertThat(site.rows(named)).doesNotContain("0");
+
+        site.library.apply(new SeatCommand.EraseUser(new UserId(1)));
+        site.caughtUp();
+        assertThat(site.rows(named)).containsExactly("0");
+        assertThat(site.rows("SELECT student_id FROM users WHERE id = 1")).containsExactly("erased-1");
+        assertThat(site.rows("SELECT event FROM audit_log WHERE (after->>'user_id')::integer = 1"))
+                .contains("Reserved", "Cancelled");
+    }
+
+    @Test
+    void anAccountThatEndsLeavesItsReservationsAndNoAddress() {
+        site.library.furnished(2, 1);
+        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, Long.MAX_VALUE));
+        site.library.reserve(1, 1, 0, 2);
+        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)));
+        var ann = new UserId(1);
+        site.library.apply(new SeatCommand.ChangeUser(
+                ann, UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"))));
+        site.library.apply(new AccountCommand.EndAccounts(List.of(ann), 0));
+        site.start("n1");
+        site.caughtUp();
+        String named = "SELECT count(*) FROM audit_log WHERE concat(before, after) LIKE '%ann@uni.example%'";
+        assertThat(site.rows(named)).doesNotContain("0");
+        assertThat(site.rows("SELECT id FROM users WHERE ends_at IS NOT NULL")).containsExactly("1");
+
+        site.library.apply(new AccountCommand.ReviewAccounts(List.of(ann)));
+        site.caughtUp();
+
+        assertThat(site.rows(named)).containsExactly("0");
+        assertThat(site.rows("SELECT id FROM users")).containsExactly("2");
+        assertThat(site.rows("SELECT student_id FROM report_user_history")).containsExactly("erased-1");
+        site.isRight();
+    }
+
+    @Test
+    void whatHappensBecomesRows() {
+        site.library.furnished(2, 3);
+        site.library.reserve(1, 2, 0, 2);
+        site.library.reserve(2, 1, 1, 3);
+        site.library.apply(new SeatCommand.CheckIn(new ReservationId(1)));
+        site.library.apply(new SeatCommand.Cancel(new ReservationId(2)));
+        site.library.apply(new SeatCommand.JoinWaitlist(
+                new UserId(2), Optional.of(new SeatId(2)), "", Optional.of(Library.START.plus(Duration.ofHours(1)))));
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT id, student_id, name, staff FROM users ORDER BY id"))
+                .containsExactly("1|S1|User 1|f", "2|S2|User 2|f");
+        assertThat(site.rows("SELECT id, branch, area, has_power FROM seats ORDER BY id"))
+                .containsExactly("1|Science|Zone|f", "2|Main|Zone|f", "3|Science|Zone|t");
+        assertThat(site.rows("SELECT branch FROM branches ORDER BY branch")).containsExactly("Main", "Science");
+        assertThat(site.rows("""
+                SELECT id, user_id, seat_id, status, starts_at AT TIME ZONE 'UTC', checked_in_at IS NOT NULL
+                FROM reservations ORDER BY id"""))
+                .containsExactly("1|1|2|CHECKED_IN|2026-11-02 08:00:00|t", "2|2|1|CANCELLED|2026-11-02 09:00:00|f");
+        assertThat(site.rows("SELECT id, user_id, seat_id, branch, notified_at FROM waitlist"))
+                .containsExactly("1|2|2|Main|null");
+    }
+
+    @Test
+    void importedReservationsAreRowsLikeOthers() {
+        site.library.furnished(2, 2);
+        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
+        site.start("n1");
+        site.caughtUp();
+        var slot = new Slot(Library.START.minus(Duration.ofHours(50)), Library.START.minus(Duration.ofHours(48)));
+        var rows = Stream.of(Reservation.Status.NO_SHOW, Reservation.Status.COMPLETED)
+                .map(status -> new ImportReservations.Row(
+                        new UserId(1), new SeatId(2), slot, status, slot.start(), Optional.empty()));
+        site.library.apply(new ImportReservations(rows.toList(), 0));
+        site.library.reserve(1, 1, 0, 2);
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT id, seat_id, status, uncounted FROM reservations ORDER BY id"))
+                .containsExactly("1|2|NO_SHOW|t", "2|2|COMPLETED|t", "3|1|CONFIRMED|f");
+        assertThat(site.rows("SELECT after->>'id' FROM audit_log WHERE event = 'ReservationImported' ORDER BY 1"))
+                .containsExactly("1", "2");
+    }
+
+    @Test
+    void whatIsClosedOrWantedForATimeIsComparedRight() {
+        site.library.furnished(2, 2);
+        site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
+        site.library.reserve(1, 1, 0, 2);
+        var slot = new Slot(Library.START, Library.START.plus(Duration.ofHours(1)));
+        site.library.apply(new SeatCommand.JoinWaitlist(
+                new UserId(2), Optional.of(new SeatId(1)), "", Optional.of(slot.start()), Optional.of(slot.end())));
+        site.library.apply(new SeatCommand.JoinWaitlist(
+                new UserId(2), Optional.empty(), "Main", Optional.empty(), Optional.empty(), "Zone"));
+        site.library.apply(new SeatCommand.ImportSeats(List.of(new SeatCommand.SeatRow(
+                Optional.of(new SeatId(2)), "Main", "Zone", SeatChanges.closed(slot, "Painters")))));
+        var table = new PlanShape(PlanShape.Kind.TABLE, 1, 2, 3, 4, "T");
+        site.library.apply(new SeatCommand.ChangePlace(
+                new Scope("Main", "Zone"),
+                new PlaceDetails.Change(
+                                Optional.empty(), Optional.empty(), Optional.empty(), Optional.of(List.of(table)))
+                        .with(new TreeMap<>(Map.of(LocalName.ZH, "静区")))));
+        site.start("n1");
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT closed_reason FROM seats WHERE closed_from IS NOT NULL"))
+                .containsExactly("Painters");
+        assertThat(site.rows("SELECT id FROM waitlist WHERE desired_until IS NOT NULL"))
+                .containsExactly("1");
+        assertThat(site.rows("SELECT id FROM waitlist WHERE area = 'Zone'")).containsExactly("2");
+        assertThat(site.rows("SELECT area, plan, name_zh FROM places")).containsExactly("Zone|TABLE 1,2 3x4 T|静区");
+        site.isRight();
+    }
+
+    @Test
+    void eachEventStandsInTheAuditLogOnceWithWhatItChanged() {
+        site.library.furnished(1, 1);
+        site.start("n1");
+        site.library.reserve(1, 1, 0, 2);
+        site.library.apply(new SeatCommand.Cancel(new ReservationId(1)));
+        site.caughtUp();
+
+        assertThat(site.rows(
+                        "SELECT log_index, ordinal, actor, event, before->>'status', after->>'status' FROM audit_log"
+                                + " ORDER BY log_index, ordinal"))
+                .containsExactly(
+                        "1|0|desk|Founded|null|null",
+                        "2|0|desk|UserRegistered|null|null",
+                        "3|0|desk|SeatAdded|null|null",
+                        "4|0|desk|Reserved|null|CONFIRMED",
+                        "5|0|desk|Cancelled|CONFIRMED|CANCELLED");
+        assertThat(site.rows("SELECT after::text FROM audit_log WHERE event = 'Founded'"))
+                .containsExactly("{\"cluster_id\": \"cluster-1\"}");
+    }
+
+    @Test
+    void theAuditLogSaysHowLongHistoryWasKeptAndHowLongItIs() {
+        site.library.furnished(1, 1);
+        site.start("n1");
+        site.library.apply(new SeatCommand.SetRetention(7));
+        site.library.apply(new SeatCommand.SetRetention(30));
+        site.library.apply(new SeatCommand.SetRetention(0));
+        site.caughtUp();
+
+        assertThat(site.rows("SELECT before->>'days', after->>'days' FROM audit_log WHERE event = 'RetentionSet'"
+                        + " ORDER BY log_index"))
+                .containsExactly("0|7", "7|30", "30|0");
+    }
+
+    @Test
+    void whoIsToldOfCommitsHearsWhichBranchesTheyTouch() {
+        site.library.furnished(1, 2);
+        site.start("n1");
+        site.caughtUp();
+        // They are told after the commit that ends the wait.
+        await().untilAsserted(() ->
+                assertThat(site.told()).containsEntry("Science", 3L).containsEntry("Main", 4L));
+
+        site.library.reserve(1, 2, 0, 2);
+        site.caughtUp();
+        await().untilAsserted(() ->
+                assertThat(site.told()).containsEntry("Science", 3L).containsEntry("Main", 5L));
+    }
+
+    @Test
+    void entriesThatDoNothingMoveThePositionToo() {
+        site.library.furnished(1, 1);
+        site.start("n1");
+        site.caughtUp();
+        site.library.noop();
+        site.library.noop();
+        site.caughtUp();
+
+        assertThat(site.number("SELECT applied_index FROM projection")).isEqualTo(site.library.applied());
+    }
+
+    @Test
+    void nothingHasWaitedWhereOnlyEntriesWithoutEventsWait() {
+        site.library.furnished(1, 1);
+        var seldom = new ProjectionLimits(
+                2_000, 4 << 20, 5_000, Duration.ofMillis(1), Duration.ofMinutes(1), Duration.ofSeconds(1));
+        Projection projection = site.start("n1", seldom);
+        site.until(() -> projection.status(site.clock()).index().equals(Optional.of(site.library.applied())));
+        site.library.later(Duration.ofHours(5)).noop();
+
+        ProjectionStatus status = projection.status(site.clock());
+        assertThat(status.lagEntries()).isEqualTo(1);
+        assertThat(status.lag()).isZero();
+    }
+
+    @Test
+    void aMinuteOfElevenThousandReservationsASecondFitsIntoTheOutbox() {
+        site.library.furnished(1, 1);
+        var outbox = new Outbox(site.library.database);
+        long before = outbox.size().bytes();
+        site.library.reserve(1, 1, 0, 2);
+        long bytes = outbox.size().bytes() - before;
+
+        assertThat(60 * 11_000L).isLessThan(SeatStore.OUTBOX_ENTRIES_MAX);
+        assertThat(60 * 11_000 * bytes).isPositive().isLessThan(SeatStore.OUTBOX_BYTES_MAX);
+    }
+
+    @Test
+    void aNodeThatDoesNotLeadWritesNothing() {
+        site.library.furnished(1, 1);
+        site.library.leads = false;
+        Projection standby = site.start("n1");
+        site.until(() -> standby.status(site.clock()).state() == ProjectionState.STANDBY);
+        assertThat(site.rows("SELECT 1 FROM pg_namespace WHERE nspname = 'projection'"))
+                .isEmpty();
+
+        site.library.leads = true;
+        site.caughtUp();
+    }
+}

@@ -1,0 +1,79 @@
+package dlsms.integration.projection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.codec.ReservationCodec;
+import dlsms.core.seat.Guest;
+import dlsms.core.seat.Party;
+import dlsms.core.seat.Reservation;
+import dlsms.core.seat.ReservationDetails;
+import dlsms.core.seat.value.Proof;
+import dlsms.core.seat.value.ReservationId;
+import dlsms.core.seat.value.SeatId;
+import dlsms.core.seat.value.Slot;
+import dlsms.core.seat.value.UserId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Names each place that lacks a new field of a reservation. */
+class ReservationFieldsTest {
+
+    private static final Instant NOW = Instant.parse("2026-03-02T08:00:00Z");
+    private static final Reservation USUAL = new Reservation(
+            new ReservationId(1),
+            new UserId(1),
+            new SeatId(1),
+            new Slot(NOW, NOW.plusSeconds(3_600)),
+            Reservation.Status.CONFIRMED,
+            NOW,
+            Optional.empty(),
+            Optional.empty(),
+            ReservationDetails.USUAL);
+
+    /** Each example sets one field. Its key is the field's name in the API and in PostgreSQL. */
+    private static final Map<String, ReservationDetails> EXAMPLES = Map.of(
+            "first_id",
+            ReservationDetails.movedFrom(USUAL),
+            "proof",
+            ReservationDetails.USUAL.withProof(Optional.of(Proof.GATE)),
+            "uncounted",
+            ReservationDetails.USUAL.withUncounted(true),
+            "reported_at",
+            ReservationDetails.USUAL.with(new ReservationDetails.EmptyReport(NOW, true)),
+            "party",
+            ReservationDetails.USUAL.with(new Party(
+                    3,
+                    List.of(Guest.invited(new UserId(2), true).answering(false)),
+                    2,
+                    Optional.of(NOW),
+                    Optional.of(NOW.plusSeconds(60)),
+                    false)));
+
+    /** The API says only whether a report is open. */
+    private static final Map<String, String> OTHER_NAMES_IN_API = Map.of("reported_at", "reported_empty");
+
+    @Test
+    void eachFieldHasAnExample() {
+        assertThat(EXAMPLES).hasSize(ReservationDetails.class.getRecordComponents().length);
+    }
+
+    @Test
+    void diskPostgresAndTheApiHaveEachField() {
+        EXAMPLES.forEach((field, details) -> {
+            Reservation example = USUAL.with(details);
+            assertThat(ReservationCodec.decode(ReservationCodec.encode(example)))
+                    .as("%s in ReservationCodec", field)
+                    .isEqualTo(example);
+            assertThat(RecordTable.json(example).get(field))
+                    .as("%s in RecordTable", field)
+                    .isNotEqualTo(RecordTable.json(USUAL).get(field));
+            assertThat(dlsms.wire.v1.Reservation.getDescriptor()
+                            .findFieldByName(OTHER_NAMES_IN_API.getOrDefault(field, field)))
+                    .as("%s in reservations.proto", field)
+                    .isNotNull();
+        });
+    }
+}

@@ -1,0 +1,201 @@
+package dlsms.integration.sheet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.hours.ZoneOffsets;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HolidayFileTest {
+
+    private static final ZoneOffsets BERLIN = new ZoneOffsets(
+            "Europe/Berlin",
+            "",
+            List.of(
+                    new ZoneOffsets.Change(Instant.EPOCH, 3_600),
+                    new ZoneOffsets.Change(Instant.parse("2027-03-28T01:00:00Z"), 7_200),
+                    new ZoneOffsets.Change(Instant.parse("2027-10-31T01:00:00Z"), 3_600)),
+            Instant.MAX);
+
+    private static final HolidayFile.Window WINDOW =
+            new HolidayFile.Window(LocalDate.parse("2026-12-01"), LocalDate.parse("2028-12-31"), BERLIN);
+
+    private static String event(String... lines) {
+        return "BEGIN:VEVENT\r\n" + String.join("\r\n", lines) + "\r\nEND:VEVENT\r\n";
+    }
+
+    private static String calendar(String... events) {
+        return "BEGIN:VCALENDAR\r\nVERSION:2.0\r\n" + String.join("", events) + "END:VCALENDAR\r\n";
+    }
+
+    private static HolidayFile.Found found(byte[] file) {
+        return (HolidayFile.Found) HolidayFile.read(file, WINDOW);
+    }
+
+    private static HolidayFile.Found found(String file) {
+        return found(file.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Dates on which a calendar of these events closes the library. */
+    private static List<String> closed(String... events) {
+        return found(calendar(events)).days().stream()
+                .filter(day -> day.guess().closes())
+                .map(day -> day.date().toString())
+                .toList();
+    }
+
+    @Test
+    void wholeDaysAreHolidaysAndTheEndIsNotIncluded() {
+        HolidayFile.Found found = found(calendar(
+                event("DTSTART;VALUE=DATE:20261224", "DTEND;VALUE=DATE:20261227", "SUMMARY:Weihnachten\\, frei"),
+                event("DTSTART;VALUE=DATE:20250101", "SUMMARY:Long ago"),
+                event("DTSTART:20261210T100000Z", "DTEND:20261210T120000Z", "SUMMARY:A guided tour")));
+        assertThat(found.days())
+                .extracting(day -> day.date().toString())
+                .containsExactly("2026-12-24", "2026-12-25", "2026-12-26");
+        assertThat(found.days()).extracting(HolidayFile.Day::reason).containsOnly("Weihnachten, frei");
+        assertThat(found.leftOut()).isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DTSTART;VALUE=DATE:20261224|DURATION:P3D",
+                "DTSTART;VALUE=DATE:20261224|DTEND;VALUE=DATE:20261227",
+                "DTSTART;TZID=Europe/Berlin:20261224T000000|DTEND;TZID=Europe/Berlin:20261227T000000",
+                "DTSTART;TZID=W. Europe Standard Time:20261224T000000|DURATION:P3D",
+                "DTSTART:20261224T000000|DTEND:20261226T235900",
+                "DTSTART:20261224T000000|DTEND:20261226T235959",
+                "DTSTART:20261224T000000|DURATION:P3D",
+                "DTSTART:20261223T230000Z|DTEND:20261226T230000Z",
+                "DTSTART:20261224T000000Z|DTEND:20261227T000000Z",
+                "DTSTART:20261224T050000Z|DTEND:20261227T050000Z|X-MICROSOFT-CDO-ALLDAYEVENT:TRUE",
+                "DTSTART;VALUE=DATE:20261224|RDATE;VALUE=DATE:20261225,20261226",
+                "DTSTART:20261224|DTEND:20261227",
+                "DTSTART;VALUE=DATE:20261224 |RRULE:FREQ=DAILY;COUNT=3 |SUMMARY:Blanks ",
+                "DTSTART;VALUE=DATE:20261224|RRULE:FREQ=DAILY;COUNT=3",
+                "DTSTART;VALUE=DATE:20261224|RRULE:FREQ=DAILY;UNTIL=20261226",
+                "DTSTART:20261224T000000|DURATION:P1D|RRULE:FREQ=DAILY;UNTIL=20261225T230000Z",
+                "DTSTART;VALUE=DATE:20261224|RRULE:FREQ=DAILY;COUNT=4|EXDATE;VALUE=DATE:20261227",
+                "DTSTART;VALUE=DATE:20261223|RRULE:FREQ=DAILY;COUNT=4|EXDATE:20261222T230000Z",
+                "DTSTART;VALUE=DATE:20261223|RRULE:FREQ=DAILY;COUNT=4|EXDATE;TZID=Europe/Berlin:20261223T000000"
+            })
+    void threeDaysHoweverCalendarsWriteThem(String lines) {
+        assertThat(closed(event(lines.split("\\|")))).containsExactly("2026-12-24", "2026-12-25", "2026-12-26");
+    }
+
+    @Test
+    void whatComesBackEachYearIsThereEachYear() {
+        assertThat(closed(event("DTSTART;VALUE=DATE:20200501", "RRULE:FREQ=YEARLY", "SUMMARY:May Day")))
+                .containsExactly("2027-05-01", "2028-05-01");
+        assertThat(closed(event(
+                        "DTSTART;TZID=Europe/Berlin:20200501T000000",
+                        "DTEND;TZID=Europe/Berlin:20200502T000000",
+                        "RRULE:FREQ=YEARLY;UNTIL=20270430T220000Z")))
+                .containsExactly("2027-05-01");
+        assertThat(closed(event("DTSTART;VALUE=DATE:20201126", "RRULE:FREQ=YEARLY;BYMONTH=11;BYDAY=4TH")))
+                .containsExactly("2027-11-25", "2028-11-23");
+    }
+
+    @Test
+    void whatWasCalledOffClosesNothing() {
+        String strike = "DTSTART;VALUE=DATE:20270105";
+        assertThat(closed(event("UID:1", strike, "STATUS:CANCELLED"))).isEmpty();
+        assertThat(closed(event("UID:1", strike), event("UID:1", strike, "STATUS:CANCELLED")))
+                .isEmpty();
+        assertThat(closed(
+                        event("UID:1", strike, "SEQUENCE:1"), event("UID:1", strike, "SEQUENCE:2", "STATUS:CANCELLED")))
+                .isEmpty();
+        assertThat(closed(event("UID:1", strike, "SUMMARY:Canceled: Strike"))).isEmpty();
+        assertThat(closed("METHOD:CANCEL\r\n" + event("UID:1", strike))).isEmpty();
+    }
+
+    @Test
+    void whatWasMovedClosesItsNewDay() {
+        String yearly = event("UID:1", "DTSTART;VALUE=DATE:20250501", "RRULE:FREQ=YEARLY");
+        String moved = event("UID:1", "RECURRENCE-ID;VALUE=DATE:20270501", "DTSTART;VALUE=DATE:20270503");
+        assertThat(closed(yearly, moved)).containsExactly("2027-05-03", "2028-05-01");
+        assertThat(found(calendar(yearly) + calendar(moved)).days()).hasSize(2);
+        String calledOff =
+                event("UID:1", "RECURRENCE-ID;VALUE=DATE:20270501", "DTSTART;VALUE=DATE:20270501", "STATUS:CANCELLED");
+        assertThat(closed(yearly, calledOff)).containsExactly("2028-05-01");
+        assertThat(closed(
+                        event("UID:1", "SEQUENCE:0", "DTSTART;VALUE=DATE:20270105"),
+                        event("UID:1", "SEQUENCE:1", "DTSTART;VALUE=DATE:20270107")))
+                .containsExactly("2027-01-07");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "HOLIDAY | New Year's Day | DESCRIPTION:Public holiday",
+                "HOLIDAY | Tag der Arbeit | DESCRIPTION:Gesetzlicher Feiertag",
+                "HOLIDAY | Thanksgiving Day | CATEGORIES:Holiday",
+                "HOLIDAY | Betriebsferien | DURATION:P30D",
+                "HOLIDAY | 国庆节（休） | X-APPLE-SPECIAL-DAY:WORK-HOLIDAY",
+                "REGIONAL | Heilige Drei Könige (regionaler Feiertag) | TRANSP:TRANSPARENT",
+                "REGIONAL | Epiphany | DESCRIPTION:Public holiday in Baden-Württemberg\\, Bavaria",
+                "OBSERVANCE | Valentine's Day | DESCRIPTION:Observance\\nTo hide observances\\, go to",
+                "OBSERVANCE | Muttertag | TRANSP:TRANSPARENT",
+                "OBSERVANCE | 立春 | TRANSP:TRANSPARENT",
+                "WORKDAY | 国庆节（班） | TRANSP:TRANSPARENT",
+                "WORKDAY | 国庆节 | X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY",
+                "WORKDAY | Special Working Day | DESCRIPTION:Public holiday",
+                "WORKDAY | 国庆节上班 | TRANSP:TRANSPARENT",
+                "HOLIDAY | 春节放假，2月14日上班 | TRANSP:TRANSPARENT",
+                "TERM | Vorlesungsbeginn | TRANSP:TRANSPARENT",
+                "TERM | Semesterbeginn | TRANSP:TRANSPARENT",
+                "TERM | Library open 10-14 | TRANSP:TRANSPARENT",
+                "HOLIDAY | No classes: library closed | TRANSP:TRANSPARENT",
+                "LONG | Sommerferien | DURATION:P44D"
+            })
+    void eachDayHasAGuess(HolidayGuess guess, String title, String line) {
+        assertThat(found(calendar(event("DTSTART;VALUE=DATE:20270110", "SUMMARY:" + title, line)))
+                        .days())
+                .extracting(HolidayFile.Day::guess)
+                .containsOnly(guess);
+    }
+
+    @Test
+    void aCalendarThatMarksHolidaysHasNoOthers() {
+        assertThat(closed(
+                        event("DTSTART;VALUE=DATE:20270217", "SUMMARY:春节（休）", "X-APPLE-SPECIAL-DAY:WORK-HOLIDAY"),
+                        event("DTSTART;VALUE=DATE:20270220", "SUMMARY:春节（班）", "X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY"),
+                        event("DTSTART;VALUE=DATE:20270308", "SUMMARY:妇女节")))
+                .containsExactly("2027-02-17");
+    }
+
+    @Test
+    void filesAreReadAsProgramsSaveThem() {
+        String file = calendar(event("DTSTART;VALUE=DATE:20270106", "SUMMARY:Heilige Drei K", " önige"));
+        for (String text : new String[] {
+            "\ufeff" + file, file + "\r\nthe end\r\n", "\r\n\r\n" + file, file.replace("\r\n", "\n"), file + file
+        }) {
+            assertThat(found(text).days()).extracting(HolidayFile.Day::reason).containsExactly("Heilige Drei Könige");
+        }
+        assertThat(found(file.getBytes(Charset.forName("windows-1252"))).days())
+                .extracting(HolidayFile.Day::reason)
+                .containsExactly("Heilige Drei Könige");
+    }
+
+    @Test
+    void anotherFileSaysWhatItIs() {
+        assertThat(HolidayFile.read("id,name".getBytes(StandardCharsets.UTF_8), WINDOW)
+                        .toString())
+                .contains("no calendar file");
+        assertThat(HolidayFile.read(new byte[] {'P', 'K', 3, 4}, WINDOW).toString())
+                .contains("unpack it");
+        String half = calendar(event("DTSTART;VALUE=DATE:20270106")).replace("END:VCALENDAR", "");
+        assertThat(HolidayFile.read(half.getBytes(StandardCharsets.UTF_8), WINDOW)
+                        .toString())
+                .contains("breaks off");
+    }
+}

@@ -1,0 +1,169 @@
+package dlsms.integration.sheet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.dhatim.fastexcel.Workbook;
+import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A table is read as it is meant, however people have saved it. */
+class SheetReaderTest {
+
+    private static final Column ID = Column.of("id", "Matrikel-Nr.", "学号");
+    private static final Column NAME = Column.of("name", "姓名");
+    private static final SheetReader READER = new SheetReader(List.of(ID, NAME), ID);
+
+    private static final String PLAIN = "ID,Name,Note\n007,Jörg Müller,\"a, b\"\n008,Zoë,\n";
+
+    private static SheetFile.Table table(byte[] file) {
+        return (SheetFile.Table) READER.read(file, Optional.empty());
+    }
+
+    private static List<Map<String, String>> cells(byte[] file) {
+        return table(file).lines().stream().map(SheetFile.Line::cells).toList();
+    }
+
+    private static String why(byte[] file) {
+        return ((SheetFile.Unreadable) READER.read(file, Optional.empty())).why();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static final List<Map<String, String>> PEOPLE =
+            List.of(Map.of("id", "007", "name", "Jörg Müller"), Map.of("id", "008", "name", "Zoë"));
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252"})
+    void anyEncoding(String charset) {
+        assertThat(cells(PLAIN.getBytes(Charset.forName(charset)))).isEqualTo(PEOPLE);
+        assertThat(cells(("\ufeff" + PLAIN).getBytes(StandardCharsets.UTF_8))).isEqualTo(PEOPLE);
+    }
+
+    @Test
+    void chineseAsExcelSavesItThere() {
+        byte[] file = "学号,姓名\n2026001,王小明\n2026002,李娜\n".getBytes(Charset.forName("GB18030"));
+        assertThat(cells(file))
+                .containsExactly(Map.of("id", "2026001", "name", "王小明"), Map.of("id", "2026002", "name", "李娜"));
+    }
+
+    /** Excel's "CSV (Macintosh)" and "CSV (MS-DOS)". */
+    @ParameterizedTest
+    @CsvSource({"x-MacRoman, '\r'", "x-MacRoman, '\n'", "IBM850, '\r\n'", "windows-1252, '\r\n'"})
+    void oldEncodingsOfExcel(String charset, String end) {
+        String text = (PLAIN + "009,Änne Größ,\n010,André Groß,\n").replace("\n", end);
+        assertThat(cells(text.getBytes(Charset.forName(charset))))
+                .extracting(each -> each.get("name"))
+                .containsExactly("Jörg Müller", "Zoë", "Änne Größ", "André Groß");
+    }
+
+    @Test
+    void lettersOfOtherLanguagesStayInWindowsEncoding() {
+        assertThat(cells("id,name\r\n1,Aleš Žák\r\n2,Œuvre – 5 €\r\n".getBytes(Charset.forName("windows-1252"))))
+                .extracting(each -> each.get("name"))
+                .containsExactly("Aleš Žák", "Œuvre – 5 €");
+    }
+
+    @Test
+    void traditionalChineseAsExcelSavesItThere() {
+        byte[] file = "id,name\r\n1,陳大文\r\n2,黃美玲\r\n3,李國強\r\n".getBytes(Charset.forName("Big5"));
+        assertThat(cells(file)).extracting(each -> each.get("name")).containsExactly("陳大文", "黃美玲", "李國強");
+    }
+
+    @Test
+    void ofSeveralSheetsNobodyKnowsWhichIsMeant() throws IOException {
+        var file = new ByteArrayOutputStream();
+        try (var workbook = new Workbook(file, "test", "1.0")) {
+            for (String year : List.of("2025", "2026", "Notes")) {
+                Worksheet sheet = workbook.newWorksheet(year);
+                sheet.value(0, 0, year.equals("Notes") ? "Made by hand" : "id");
+                sheet.value(1, 0, "A" + year);
+            }
+        }
+        assertThat(why(file.toByteArray()))
+                .contains("several sheets", "'2025'", "'2026'")
+                .doesNotContain("Notes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {";", "\t", "|"})
+    void anySeparator(String separator) {
+        String text = PLAIN.replace("\"a, b\"", "a").replace(",", separator);
+        assertThat(cells(bytes(text))).isEqualTo(PEOPLE);
+        assertThat(cells(bytes("sep=" + separator + "\r\n" + text))).isEqualTo(PEOPLE);
+    }
+
+    @Test
+    void titlesAboveTheHeaderAndRowsAreCountedAsInASpreadsheet() {
+        var table = table(bytes("List of people, winter\n\nname,Room,MATRIKEL-NR\n\nAnn,5,1\n,,\nBen,6,2\n"));
+        assertThat(table.ignored()).containsExactly("Room");
+        assertThat(table.lines()).extracting(SheetFile.Line::row).containsExactly(5, 7);
+        assertThat(table.lines().getLast().cell(ID)).isEqualTo("2");
+    }
+
+    @Test
+    void textsThatWereKeptFromBeingNumbersOrFormulas() {
+        assertThat(cells(bytes("id,name\n=\"0012\",'=1+1\n 13\u00a0,'t Hooft\n")))
+                .containsExactly(Map.of("id", "0012", "name", "=1+1"), Map.of("id", "13", "name", "'t Hooft"));
+    }
+
+    @Test
+    void aLetterThatWasBrokenOnTheWayIsSeen() {
+        byte[] file = bytes("id,name\n1,Jörg Müller\n2,Zoë?\n");
+        file[file.length - 2] = (byte) 0xFC;
+        assertThat(table(file).lines().getLast().cell(NAME)).isEqualTo("Zoë\ufffd");
+    }
+
+    @Test
+    void theEncodingCanBeSaid() {
+        byte[] file = "id,name\n1,Łukasz\n".getBytes(Charset.forName("windows-1250"));
+        var table = (SheetFile.Table) READER.read(file, Optional.of(Charset.forName("windows-1250")));
+        assertThat(table.lines().getFirst().cell(NAME)).isEqualTo("Łukasz");
+    }
+
+    @Test
+    void whatIsWrittenIsReadAgainAndIsNoFormula() {
+        var rows = List.of(
+                List.of("id", "name"), List.of("0012", "=HYPERLINK(\"x\")"), List.of("-1", "\"Ann\", the\n2nd"));
+        var expected = List.of(
+                Map.of("id", "0012", "name", "=HYPERLINK(\"x\")"), Map.of("id", "-1", "name", "\"Ann\", the 2nd"));
+        assertThat(cells(SheetWriter.csv(rows))).isEqualTo(expected);
+        assertThat(cells(SheetWriter.xlsx("People", rows))).isEqualTo(expected);
+        assertThat(new String(SheetWriter.csv(rows), StandardCharsets.UTF_8)).contains("'=HYPERLINK", "'-1");
+    }
+
+    /** In a German Excel semicolons separate cells, whatever the file says. */
+    @Test
+    void noPartOfATextIsAFormulaEither() {
+        var rows = List.of(List.of("id", "name"), List.of("1", "Ann;=1+1"), List.of("2", "Ben; -x"));
+        String text = new String(SheetWriter.csv(rows), StandardCharsets.UTF_8);
+        assertThat(text.lines().flatMap(line -> Stream.of(line.split(";"))))
+                .noneMatch(cell -> cell.strip().matches("[=+@-].*"));
+        assertThat(cells(SheetWriter.csv(rows)))
+                .extracting(each -> each.get("name"))
+                .containsExactly("Ann;=1+1", "Ben; -x");
+    }
+
+    @Test
+    void whatIsNoTableSaysWhatItIs() {
+        assertThat(why(bytes("a,b\n1,2\n"))).contains("title of a column 'id'", "id, name");
+        assertThat(why(new byte[0])).contains("title of a column 'id'");
+        assertThat(why(new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11})).contains("old Excel");
+        assertThat(why(new byte[] {'P', 'K', 3, 4, 9, 9})).contains("damaged");
+        assertThat(why(bytes("id,id\n1,2\n"))).contains("two columns");
+        assertThat(why(bytes("id,name\n1,\"Ann\"x\n2,b\n"))).contains("row 2", "quotation mark");
+        assertThat(why(bytes("id\n" + "1\n".repeat(40_001)))).contains("more than 40000 rows");
+    }
+}

@@ -1,0 +1,77 @@
+package dlsms.integration.sheet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.core.hours.ClockTime;
+import java.time.DayOfWeek;
+import java.time.LocalDateTime;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class TimeCellsTest {
+
+    @ParameterizedTest
+    @CsvSource({
+        "8:00, 08:00",
+        "08:30:00, 08:30",
+        "8.30 Uhr, 08:30",
+        "8, 08:00",
+        "8 pm, 20:00",
+        "12:15 a.m., 00:15",
+        "24:00, 24:00",
+        "0.34375, 08:15",
+        "1, 24:00"
+    })
+    void aTimeOfDayIsReadHoweverItIsWritten(String cell, String time) {
+        assertThat(TimeCells.minutes(cell)).hasValue(ClockTime.minutes(time).orElseThrow());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"25:00", "8:75", "noon", "13 pm", ""})
+    void whatIsNoTimeOfDayIsNone(String cell) {
+        assertThat(TimeCells.minutes(cell)).isEmpty();
+    }
+
+    @Test
+    void weekdaysAreReadAloneAndInARow() {
+        assertThat(TimeCells.weekdays("Monday")).containsExactly(DayOfWeek.MONDAY);
+        assertThat(TimeCells.weekdays("Mo.")).containsExactly(DayOfWeek.MONDAY);
+        assertThat(TimeCells.weekdays("星期一")).containsExactly(DayOfWeek.MONDAY);
+        assertThat(TimeCells.weekdays("周一至周三"))
+                .isEqualTo(List.of(DayOfWeek.MONDAY, DayOfWeek.TUESDAY, DayOfWeek.WEDNESDAY));
+        assertThat(TimeCells.weekdays("Tue, Thurs")).containsExactly(DayOfWeek.TUESDAY, DayOfWeek.THURSDAY);
+        assertThat(TimeCells.weekdays("Mo-Di, So"))
+                .containsExactly(DayOfWeek.MONDAY, DayOfWeek.TUESDAY, DayOfWeek.SUNDAY);
+        assertThat(TimeCells.weekdays("täglich")).hasSize(7);
+        assertThat(TimeCells.weekdays("Mo-Fr und Feiertage")).isEmpty();
+        assertThat(TimeCells.weekdays("Mo–Mi"))
+                .isEqualTo(List.of(DayOfWeek.MONDAY, DayOfWeek.TUESDAY, DayOfWeek.WEDNESDAY));
+        assertThat(TimeCells.weekdays("Sat - Sun")).containsExactly(DayOfWeek.SATURDAY, DayOfWeek.SUNDAY);
+        assertThat(TimeCells.weekdays("Montag bis gestern")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2026-12-24 08:30",
+                "2026-12-24T08:30",
+                "24.12.2026 8:30",
+                "24.12.2026, 8.30 Uhr",
+                "12/24/2026 8:30 am",
+                "46380.354166667"
+            })
+    void aTimeOnADateIsRead(String cell) {
+        assertThat(TimeCells.dateTime(cell, false)).contains(LocalDateTime.of(2026, 12, 24, 8, 30));
+    }
+
+    @Test
+    void aDateAloneIsTheWholeDay() {
+        assertThat(TimeCells.dateTime("24.12.2026", false)).contains(LocalDateTime.of(2026, 12, 24, 0, 0));
+        assertThat(TimeCells.dateTime("24.12.2026", true)).contains(LocalDateTime.of(2026, 12, 25, 0, 0));
+        assertThat(TimeCells.dateTime("tomorrow 8:30", false)).isEmpty();
+        assertThat(TimeCells.dateTime("24.12.2026 noon", false)).isEmpty();
+    }
+}

@@ -1,0 +1,228 @@
+package dlsms.pages;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.http.WebNode.json;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import dlsms.browser.Browser;
+import dlsms.browser.DoubleTaps;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
+
+/** Taps every button of the pages twice. It finds them by itself, so it tries new ones too. */
+@NeedsBrowser
+class DoubleTapTest {
+
+    /** Keeps what the page changes in the library, and when it was tapped last. */
+    private static final String WATCH = """
+            window.writes = [];
+            const ask = window.fetch;
+            window.fetch = (path, how) => {
+              if (!['GET', 'HEAD'].includes(how?.method ?? 'GET')) {
+                writes.push({ what: `${how.method} ${path}`, at: performance.now() });
+              }
+              return ask(path, how);
+            };
+            addEventListener('click', event => {
+              if (event.isTrusted) {
+                window.tapAt = performance.now();
+                window.gap = event.timeStamp - (window.lastTap ?? -1e6);
+                window.lastTap = event.timeStamp;
+              }
+            }, true);
+            """;
+
+    /** Of buttons that differ only in a number or a day, one is enough. */
+    private static final String BUTTONS = """
+            const open = document.querySelector('dialog[open]') ?? document;
+            const kind = each => `${each.className}:${each.ariaLabel ?? ''}:${each.innerText}`
+              .replace(/\\d+/g, '0').replace(/\\w+day, \\w+/g, 'a day');
+            const all = new Map([...open.querySelectorAll('button, summary, nav a')]
+              .filter(each => !each.disabled && each.checkVisibility()).map(each => [kind(each), each]));
+            """;
+
+    /** In this browser, with a cookie, as the pages do it. */
+    private static final String SIGN_IN = """
+            localStorage.setItem('dlsms.signed-in', 'yes');
+            localStorage.removeItem('dlsms.language');
+            await fetch('/v1/sessions', { method: 'POST', headers: { 'Content-Type': 'application/json' },
+              body: JSON.stringify({ student_id: arguments[0], password: 'password123', cookie: true }) });
+            """;
+
+    /** Buttons that were tried where they were first seen: menus and footers are the same on several pages. */
+    private static final Set<String> TRIED = new HashSet<>();
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        String rules = "{\"away_minutes\":30,\"check_in_early_minutes\":30}";
+        StaffPagesTest.ask(node, post(node.byStaff("/v1/bookingRules:set"), rules));
+        browser = new Browser(folder.resolve("profile"), 390, 900);
+        StaffPagesTest.signIn(node, browser);
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", WATCH));
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    /** Alice has a seat from now on, and another one later: what follows a button is never the end of the page. */
+    private static void reserve(boolean sits) {
+        String mine = "/v1/users/" + ALICE + "/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN";
+        for (JsonElement each : json(node.send(node.byStaff(mine))).getAsJsonArray("reservations")) {
+            int id = each.getAsJsonObject().get("id").getAsInt();
+            node.send(post(node.byStaff("/v1/reservations/" + id + ":cancel"), "{}"));
+        }
+        Instant now = node.one.clock.now();
+        for (int hours : new int[] {0, 3, 6}) {
+            Instant start = now.plus(hours, ChronoUnit.HOURS);
+            String body = "{\"user\":\"%d\",\"seat_id\":38,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                    .formatted(ALICE, start, start.plus(Duration.ofHours(2)));
+            var made = node.send(post(node.byStaff("/v1/reservations"), body));
+            assertThat(made.statusCode()).as(made.body()).isEqualTo(200);
+            if (sits && hours == 0) {
+                int id = json(made).get("id").getAsInt();
+                node.send(post(node.byStaff("/v1/reservations/" + id + ":checkIn"), "{}"));
+            }
+        }
+    }
+
+    /** @param opens what is pressed first, to see more */
+    private static void open(String who, String path, boolean sits, String opens) {
+        reserve(sits);
+        browser.open(node.uri("/icon.svg"));
+        browser.run(SIGN_IN, who);
+        show(who, path, opens);
+    }
+
+    /** The page as it is at first. */
+    private static void show(String who, String path, String opens) {
+        browser.open(node.uri("/icon.svg")); // else only the part behind # would change
+        browser.open(node.uri(path));
+        if (path.contains("kiosk")) {
+            browser.fill("input[name=student_id]", who);
+            browser.fill("input[name=password]", "password123");
+        }
+        if (opens.equals("nothing")) {
+            browser.find("#content button");
+        } else {
+            browser.press(opens);
+        }
+        browser.run("await new Promise(resolve => setTimeout(resolve, 500)); writes.length = 0;");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "S2021001, /, false, .options",
+        "S2021001, /#mine, true, .options",
+        "S2021001, /s/38, true, .options",
+        "S2021001, /#me, true, .me summary",
+        "S2021001, /hall?kiosk&branch=Science%20Library, true, form button",
+        "L1, /staff#today, false, nothing",
+        "L1, /staff#hours, false, nothing",
+        "L1, /staff#today, false, .todo .name"
+    })
+    void aSecondTapDoesNothingMore(String who, String path, boolean sits, String opens) {
+        List<String> wrong = new ArrayList<>();
+        open(who, path, sits, opens);
+        var atFirst = (List<?>) browser.ask(BUTTONS + "return [...all.keys()]");
+        for (int at = 0; at < atFirst.size(); at++) {
+            if (!TRIED.add(path.replaceFirst("[?#].*", " ") + atFirst.get(at))) {
+                continue;
+            }
+            if (!atFirst.equals(browser.ask(BUTTONS + "return [...all.keys()]"))) {
+                show(who, path, opens);
+            }
+            String button = pressTwice(at, () -> show(who, path, opens));
+            if (!button.isEmpty()) {
+                wrong.addAll(doneTooMuch().stream()
+                        .map(each -> button + " -> " + each)
+                        .toList());
+                if (Boolean.TRUE.equals(browser.ask("return writes.length > 0"))) {
+                    open(who, path, sits, opens);
+                }
+            }
+        }
+        assertThat(atFirst).hasSizeGreaterThanOrEqualTo(path.contains("kiosk") ? 2 : 3);
+        assertThat(wrong).isEmpty();
+    }
+
+    /** Returns the button's name; empty if there is none. @param again shows the page as it was at first */
+    private static String pressTwice(int at, Runnable again) {
+        try {
+            return pressTwice(at);
+        } catch (ConditionTimeoutException e) {
+            again.run(); // the form in the hall begins anew by itself, and then the button is gone
+            return pressTwice(at);
+        }
+    }
+
+    private static String pressTwice(int at) {
+        String button = (String) browser.ask(
+                BUTTONS + "document.getElementById('it')?.removeAttribute('id');"
+                        + "const [name, one] = [...all][arguments[0]] ?? ['', null]; one?.setAttribute('id', 'it');"
+                        + "return name;",
+                at);
+        if (!button.isEmpty()) {
+            DoubleTaps.tap(browser, "#it", at % 2 == 0 ? 80 : 200);
+        }
+        return button;
+    }
+
+    /** Waits a moment, and lists the changes by the second tap. That tap may reach another page. */
+    private static List<?> doneTooMuch() {
+        return (List<?>) browser.run("await new Promise(resolve => setTimeout(resolve, 400));"
+                + "if (!(window.gap <= 320)) return [];"
+                + "return writes.filter((each, at) => each.at >= tapAt || at > 0).map(each => each.what);");
+    }
+
+    @Test
+    void enterTwiceIsEnterOnce() {
+        open("S2021001", "/", false, ".options");
+        browser.ask("document.querySelector('.mine .next').focus()");
+        DoubleTaps.enter(browser, 200);
+        assertThat(doneTooMuch()).isEmpty();
+        browser.await(".mine", "Checked in");
+        browser.rest();
+        browser.keys(Keys.ENTER); // whoever sees the next button can press it
+        browser.await(".mine", "Be back by");
+    }
+
+    /** A wish that is repeated is no mistake. */
+    @Test
+    void whatIsMeantTwiceIsDoneTwice() {
+        open("S2021001", "/#mine", true, ".options");
+        browser.ask("window.presses = 0; const one = document.createElement('button'); one.id = 'plus';"
+                + "one.textContent = '+'; one.onclick = () => { presses += 1; };"
+                + "document.querySelector('main').prepend(one)");
+        DoubleTaps.tap(browser, "#plus", 120);
+        assertThat(browser.ask("return presses")).isEqualTo(2L);
+        assertThat(browser.ask("return gap <= 320"))
+                .as("the page sees a double tap")
+                .isEqualTo(true);
+    }
+}

@@ -1,0 +1,213 @@
+package dlsms.pages;
+
+import static dlsms.http.WebNode.BOB;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A student finds a seat, in a real browser. */
+@NeedsBrowser
+class FirstPageTest {
+
+    private static final Path PICTURES = Path.of("target/pictures");
+
+    private WebNode node;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 390, 780);
+        browser.open(node.uri("/"));
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private void signIn() {
+        browser.find("input[name=student_id]").sendKeys("S2021001");
+        browser.find("input[name=password]").sendKeys("password123");
+        browser.picture(PICTURES.resolve("sign-in.png"));
+        browser.press("button.main");
+        browser.find(".seat.free");
+    }
+
+    @Test
+    void aSeatIsFoundReservedCheckedInAndGivenBack() {
+        signIn();
+        browser.picture(PICTURES.resolve("seats.png"));
+        browser.press(".sheet button.main");
+        browser.await(".mine", "Check in by");
+        browser.picture(PICTURES.resolve("reserved.png"));
+        browser.press(".mine button.main");
+        browser.await(".mine", "Checked in");
+        browser.press(".mine button");
+        browser.awaitNo(".mine");
+
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void seatsAreShownWhereTheyStand() {
+        for (int seat = 38; seat <= 43; seat++) { // the first area's: three on each side of a table, and one apart
+            int x = seat == 43 ? 6_000 : 1_000 * ((seat - 38) % 3 + 1);
+            String place = "{\"position\":{\"x\":" + x + ",\"y\":" + (seat > 40 ? 3_000 : 1_000) + "}}";
+            assertThat(node.send(node.byStaff("/v1/seats/" + seat)
+                                    .header("Content-Type", "application/json")
+                                    .method("PATCH", HttpRequest.BodyPublishers.ofString(place)))
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        signIn();
+        browser.find(".room.plan");
+        browser.picture(PICTURES.resolve("plan.png"));
+        browser.press("li[data-seat='42'] button");
+        browser.await(".sheet", "Seat 42");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void whoLeavesForAWhileKeepsTheSeat() {
+        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
+        signIn();
+        browser.press(".sheet button.main");
+        browser.press(".mine button.main");
+        browser.await(".mine", "Checked in");
+        browser.press(".mine button:not(.leave)");
+        browser.await(".mine", "Be back by");
+        browser.picture(PICTURES.resolve("away.png"));
+        browser.press(".mine button.main");
+        browser.await(".mine", "Checked in");
+    }
+
+    @Test
+    void whatOthersDoIsSeenAtOnce() {
+        signIn();
+        Instant now = node.one.clock.now();
+        String body =
+                "{\"seat_id\":39,\"start_time\":\"%s\",\"end_time\":\"%s\"}".formatted(now, now.plusSeconds(3_600));
+        assertThat(node.send(post(node.by(BOB, "/v1/reservations"), body)).statusCode())
+                .isEqualTo(200);
+
+        browser.find(".seat.taken[aria-label^='Seat 39, taken until']");
+    }
+
+    @Test
+    void whoseSeatIsClosedIsTold() {
+        signIn();
+        browser.press(".sheet button.main");
+        browser.await(".mine", "Check in by");
+        String closed = "{\"closed\":true,\"cancel_reservations\":true}";
+        String reservations =
+                node.send(node.byStaff("/v1/users/1/reservations")).body();
+        int seat = Integer.parseInt(reservations.replaceAll("(?s).*?\"seat_id\":([0-9]+).*", "$1"));
+        node.send(node.byStaff("/v1/seats/" + seat)
+                .header("Content-Type", "application/json")
+                .method("PATCH", java.net.http.HttpRequest.BodyPublishers.ofString(closed)));
+        browser.open(node.uri("/"));
+        browser.await(".told", "The library has cancelled your seat " + seat);
+        browser.picture(PICTURES.resolve("news.png"));
+        browser.press(".told button");
+        browser.awaitNo(".told");
+        browser.open(node.uri("/"));
+        browser.find(".seat.free");
+        browser.awaitNo(".told");
+    }
+
+    @Test
+    void aClosedLibraryHasNoFreeSeats() {
+        String closed =
+                "{\"time_zone\":\"UTC\"," + "\"week\":[{\"days\":[\"%s\"],\"opens\":\"08:00\",\"closes\":\"09:00\"}]}";
+        var inThreeDays =
+                node.one.clock.now().atZone(ZoneOffset.UTC).plusDays(3).getDayOfWeek();
+        assertThat(node.send(post(node.byStaff("/v1/openingHours:set"), closed.formatted(inThreeDays)))
+                        .statusCode())
+                .isEqualTo(200);
+        browser.find("input[name=student_id]").sendKeys("S2021001");
+        browser.find("input[name=password]").sendKeys("password123");
+        browser.press("button.main");
+        browser.await(".legend", "Closed");
+        browser.awaitNo(".seat.free");
+    }
+
+    @Test
+    void whoWaitsIsOfferedTheSeatThatFallsFree() {
+        node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10}"));
+        Instant now = node.one.clock.now();
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"" + now + "\",\"end_time\":\""
+                + now.plusSeconds(3_600) + "\"}";
+        for (int seat = 1; seat <= 50; seat++) {
+            assertThat(node.send(post(node.byStaff("/v1/reservations"), body.formatted(BOB, seat)))
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        browser.find("input[name=student_id]").sendKeys("S2021001");
+        browser.find("input[name=password]").sendKeys("password123");
+        browser.press("button.main");
+        browser.press(".wait");
+        browser.await(".waits", "You are number 1 in line");
+        browser.picture(PICTURES.resolve("waiting.png"));
+
+        node.send(post(node.byStaff("/v1/reservations/39:cancel"), "{}"));
+        browser.await(".offer", "is free for you");
+        browser.picture(PICTURES.resolve("offered.png"));
+        browser.press(".offer button.main");
+        browser.await(".mine", "Check in by");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void whoIsSignedInStaysSoAndCanSignOut() {
+        signIn();
+        browser.open(node.uri("/"));
+        browser.find(".seat.free");
+        browser.press(".to-me");
+        browser.press(".sign-out");
+        browser.find("input[name=student_id]");
+        browser.open(node.uri("/"));
+        browser.find("input[name=student_id]");
+    }
+
+    @Test
+    void aWrongPasswordIsSaid() {
+        browser.find("input[name=student_id]").sendKeys("S2021001");
+        browser.find("input[name=password]").sendKeys("password124");
+        browser.press("button.main");
+        browser.find("[role=alert]");
+    }
+
+    @Test
+    void theApiIsShown() {
+        browser.open(node.uri("/api"));
+        browser.await(".opblock-tag-section", "SeatService");
+        browser.picture(PICTURES.resolve("api.png"));
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void whoIsSignedInTriesTheApiOnItsPage() {
+        signIn();
+        browser.open(node.uri("/api"));
+        browser.press(".opblock-tag[data-tag='SeatService']");
+        browser.press(".opblock-get:has([data-path='/v1/branches']) .opblock-summary-control");
+        browser.press(".try-out button");
+        browser.press("button.execute");
+        browser.await(".live-responses-table .response-col_status", "200");
+        browser.await(".live-responses-table .highlight-code", "Main Library");
+        browser.picture(PICTURES.resolve("api-tried.png"));
+    }
+}

@@ -1,0 +1,52 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.io.InputStream;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** On a slow phone the first view comes as soon as its bytes have. */
+@NeedsBrowser
+class FirstViewTest {
+
+    private static final int BYTES_MAX = 100_000;
+
+    /** A browser loads six files at a time, and each round costs a slow phone 150 ms. */
+    private static final int FILES_MAX = 36;
+
+    private static final int SEATS = 200;
+
+    @Test
+    void anAreaIsSmall(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390)) {
+            alice.node.servePagesUnchanged();
+            alice.newHalls(SEATS, SEATS);
+            alice.signIn("/");
+            alice.showArea("Hall 0");
+            alice.forgetPages();
+            alice.open("/");
+            alice.browser.awaitThat("return document.querySelectorAll('.seat').length === " + SEATS);
+            long pages = (Long) alice.browser.ask("return ['navigation', 'resource']"
+                    + ".flatMap(kind => performance.getEntriesByType(kind))"
+                    + ".reduce((sum, each) => sum + each.transferSize, 0)");
+            assertThat(pages).isGreaterThan(10_000);
+            assertThat((Long) alice.browser.ask("return document.querySelectorAll("
+                            + "'[rel=modulepreload], [rel=stylesheet], script[src]').length"))
+                    .isLessThanOrEqualTo(FILES_MAX);
+            assertThat(pages + seatBytes(alice.node)).isLessThan(BYTES_MAX);
+        }
+    }
+
+    /** All seats, as the browser gets them first in its stream, which has no size to ask for. */
+    private static long seatBytes(WebNode node) throws Exception {
+        var request = node.by(WebNode.ALICE, "/v1/branches/" + StudentAtPage.BRANCH + "/seats");
+        try (InputStream seats =
+                node.open(request.header("Accept-Encoding", "gzip")).body()) {
+            return seats.readAllBytes().length;
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.browser.Cable;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A screen that nobody looks after shows seats again after whatever happened. */
+@NeedsBrowser
+class HallComesBackTest {
+
+    /** Two minutes pass at once. */
+    private static final String TIME_PASSES = """
+            const now = Date.now;
+            Date.now = () => now() + 120000;
+            """;
+
+    /** From now on the nodes seem to serve another version of the page. */
+    private static final String NEW_VERSION = """
+            document.body.dataset.old = 'yes';
+            const usual = fetch;
+            globalThis.fetch = (path, what) => (what?.method === 'HEAD'
+              ? Promise.resolve(new Response(null, { headers: { ETag: 'another' } })) : usual(path, what));
+            """;
+
+    @Test
+    void aScreenComesBackByItself(@TempDir Path folder) throws Exception {
+        try (var node = WebNode.withSampleData(folder.resolve("node"));
+                var cable = new Cable(node.uri("/").getPort());
+                var browser = new Browser(folder.resolve("profile"), 1280, 720)) {
+            browser.open(cable.uri("/hall?branch=Main%20Library"));
+            browser.press("button.main");
+            browser.await(".area strong", "15");
+
+            browser.run(NEW_VERSION);
+            cable.pull();
+            cable.plug();
+            browser.awaitNo("body[data-old]");
+            browser.await(".area strong", "15");
+
+            cable.pull();
+            browser.run(TIME_PASSES);
+            browser.await("footer", "No connection since");
+            browser.await(".stale h1", "Free seats at");
+            assertThat(browser.barriers()).isEmpty();
+            browser.picture(Path.of("target/pictures/hall-no-connection.png"));
+            node.one.clock.forward(Duration.ofHours(25)); // its token is good for a day
+            close(node, 1);
+            cable.plug();
+            browser.await(".area strong", "14");
+            browser.awaitNo(".stale");
+
+            node.one.clock.forward(Duration.ofSeconds(2)); // tokens of the same second stay good
+            erase(node, "screen-");
+            cable.pull();
+            cable.plug();
+            browser.press("button.main"); // it is set up anew
+            browser.await(".area strong", "14");
+        }
+    }
+
+    private static void erase(WebNode node, String studentId) {
+        var found = WebNode.json(node.send(node.byStaff("/v1/users?query=" + studentId)))
+                .getAsJsonArray("users");
+        assertThat(found).hasSize(1);
+        int user = found.get(0).getAsJsonObject().get("id").getAsInt();
+        assertThat(node.send(WebNode.post(node.byStaff("/v1/users/" + user + ":erase"), "{}"))
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private static void close(WebNode node, int seat) {
+        var closed = HttpRequest.BodyPublishers.ofString("{\"closed\":true}");
+        assertThat(node.send(node.byStaff("/v1/seats/" + seat)
+                                .header("Content-Type", "application/json")
+                                .method("PATCH", closed))
+                        .statusCode())
+                .isEqualTo(200);
+    }
+}

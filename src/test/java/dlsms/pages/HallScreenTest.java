@@ -1,0 +1,174 @@
+package dlsms.pages;
+
+import static dlsms.http.WebNode.BOB;
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A screen in the hall shows free seats, in a real browser. */
+@NeedsBrowser
+class HallScreenTest {
+
+    private static final Path PICTURES = Path.of("target/pictures");
+
+    /** From now on the page's clock shows another time. */
+    private static final String SHIFT_CLOCK = """
+            const Real = Date;
+            const shift = arguments[0];
+            globalThis.Date = class extends Real {
+              constructor(...given) {
+                if (given.length) { super(...given); } else { super(Real.now() + shift); }
+              }
+              static now() { return Real.now() + shift; }
+            };
+            """;
+
+    private WebNode node;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 1280, 720);
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private void setUp(String address) {
+        browser.open(node.uri(address));
+        browser.press("button.main");
+        browser.find("header time");
+    }
+
+    private void takes(int seat) {
+        Instant now = node.one.clock.now();
+        String body = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(seat, now, now.plus(2, ChronoUnit.HOURS));
+        assertThat(node.send(post(node.by(BOB, "/v1/reservations"), body)).statusCode())
+                .isEqualTo(200);
+    }
+
+    private void looksFine(String picture) {
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(PICTURES.resolve(picture + ".png"));
+        assertThat(browser.isWiderThanWindow()).isFalse();
+    }
+
+    @Test
+    void aScreenIsSetUpOnceAndShowsWhatChanges() {
+        var readingRoom = node.byStaff("/v1/branches/Science%20Library/areas/Reading%20Room")
+                .header("Content-Type", "application/json");
+        node.send(readingRoom.method("PATCH", HttpRequest.BodyPublishers.ofString("{\"floor\":\"1\"}")));
+        browser.open(node.uri("/hall"));
+        browser.find("button.main");
+        looksFine("hall-set-up");
+        setUp("/hall");
+        browser.await("nav a[aria-current]", "Engineering Library");
+        looksFine("hall-first-branch");
+
+        browser.press("nav a:last-child");
+        browser.await(".where", "Science Library");
+        browser.awaitNo("nav");
+        browser.await(".area.free strong", "5");
+        browser.await(".area p", "Floor 1 · 5 seats");
+        int seat = Integer.parseInt(node.send(node.byStaff("/v1/branches/Science%20Library/seats?area=Quiet%20Zone"))
+                .body()
+                .replaceAll("(?s).*?\"id\":([0-9]+).*", "$1"));
+        takes(seat);
+        browser.await(".area.few strong", "1");
+        takes(seat + 1);
+        browser.await(".area.full strong", "full");
+        assertThat(browser.text()).doesNotContain("Bob", "S2021002");
+        looksFine("hall");
+        browser.run("document.documentElement.dir = 'rtl'");
+        looksFine("hall-rtl");
+        browser.run("document.documentElement.dir = ''");
+
+        browser.resize(768, 1024);
+        looksFine("hall-768");
+        browser.resize(360, 740);
+        looksFine("hall-360");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void aPlanShowsOneArea() {
+        setUp("/hall?branch=Main%20Library&area=Silent%20Study%20Zone&light");
+        browser.find(".floor .seat.free");
+        int first =
+                Integer.parseInt(node.send(node.byStaff("/v1/branches/Main%20Library/seats?area=Silent%20Study%20Zone"))
+                        .body()
+                        .replaceAll("(?s).*?\"id\":([0-9]+).*", "$1"));
+        takes(first);
+        browser.find(".floor .seat.taken[data-seat='" + first + "']");
+        browser.await(".floor strong", "14");
+        looksFine("hall-rows-light");
+        for (int seat = 0; seat < 15; seat++) {
+            String place = "{\"label\":\"A%d\",\"position\":{\"x\":%d,\"y\":%d}}"
+                    .formatted(seat + 1, 1_000 + 900 * (seat % 5) + 1_200 * (seat % 5 / 3), 1_000 + 1_500 * (seat / 5));
+            assertThat(node.send(node.byStaff("/v1/seats/" + (first + seat))
+                                    .header("Content-Type", "application/json")
+                                    .method("PATCH", HttpRequest.BodyPublishers.ofString(place)))
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        browser.await(".floor .seat", "A15");
+        looksFine("hall-plan-light");
+        browser.resize(360, 740);
+        looksFine("hall-plan-360");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void afterMidnightItIsAnotherDay() {
+        String today = node.one.clock.now().toString().substring(0, 10);
+        String tomorrow =
+                node.one.clock.now().plus(1, ChronoUnit.DAYS).toString().substring(0, 10);
+        String closed = "{\"time_zone\":\"UTC\",\"special_days\":[{\"date\":\"%s\"}]}".formatted(tomorrow);
+        assertThat(node.send(post(node.byStaff("/v1/openingHours:set"), closed)).statusCode())
+                .isEqualTo(200);
+        setUp("/hall?branch=Main%20Library");
+        browser.await(".area.free strong", "15");
+        browser.await("footer", "Open until");
+
+        Instant midnight = Instant.parse(today + "T00:00:01Z").plus(1, ChronoUnit.DAYS);
+        browser.run(SHIFT_CLOCK, midnight.toEpochMilli() - System.currentTimeMillis());
+        browser.await(".area.closed strong", "closed");
+        browser.await("footer", "Opens");
+        browser.picture(PICTURES.resolve("hall-closed.png"));
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void manyAreasTakeTurns() {
+        for (int area = 1; area <= 17; area++) {
+            String seat =
+                    "{\"area\":\"Reading Room <b>No. %d</b>\",\"features\":[\"power\",\"quiet\"]}".formatted(area);
+            assertThat(node.send(post(node.byStaff("/v1/branches/Annex/seats"), seat))
+                            .statusCode())
+                    .isEqualTo(200);
+        }
+        setUp("/hall?branch=Annex");
+        browser.await(".turn", "/ 2");
+        browser.await("h2", "Reading Room <b>No.");
+        looksFine("hall-many");
+        browser.resize(768, 1024);
+        looksFine("hall-many-768");
+        assertThat(browser.complaints()).isEmpty();
+    }
+}

@@ -1,0 +1,94 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.sample.LivingLibrary;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.temporal.TemporalAdjusters;
+import java.util.Base64;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Makes the pictures of the README and docs/pages.md. A whole check leaves it out: run it by name after a change of the
+ * pages.
+ */
+@NeedsBrowser
+class ManualPictures {
+
+    private static final Path PICTURES = Path.of("docs/pictures");
+    private static final int BYTES_MAX = 150_000;
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void ofAStudent() throws Exception {
+        try (var alice = new StudentAtPage(folder, 390, 2);
+                var library = onATuesday(alice)) {
+            library.liveFor(Duration.ofSeconds(10));
+            alice.signIn("/");
+            alice.browser.find(".seat.taken");
+            keep(alice.browser, "student");
+            alice.browser.press(".seat.free");
+            alice.browser.press(".sheet button.main");
+            alice.browser.await(".mine", "Check in by");
+            keep(alice.browser, "reserved");
+            alice.browser.resize(1_060, 820);
+            keep(alice.browser, "seats");
+        }
+    }
+
+    @Test
+    void ofTheStaffAndTheHall() throws Exception {
+        try (var alice = new StudentAtPage(folder, 1_200, 2);
+                var library = onATuesday(alice)) {
+            library.liveFor(Duration.ofSeconds(10));
+            library.signInAsLibrarian(alice.browser);
+            alice.browser.find(".block");
+            keep(alice.browser, "staff");
+            alice.open("/hall?branch=City%20Campus&area=Great%20Reading%20Room&light");
+            alice.browser.press("button.main");
+            alice.browser.find(".floor .seat.taken");
+            keep(alice.browser, "hall");
+        }
+    }
+
+    /** Sets the clocks of node and browser to a busy morning, whenever the pictures are made. */
+    private static LivingLibrary onATuesday(StudentAtPage alice) {
+        ZonedDateTime now = alice.node.one.clock.now().atZone(ZoneId.of("Europe/Berlin"));
+        Duration ahead = Duration.between(
+                now, now.with(TemporalAdjusters.next(DayOfWeek.TUESDAY)).with(LocalTime.of(10, 2)));
+        String script = """
+                Date = class extends Date {
+                  constructor(...given) { super(...(given.length ? given : [Date.now()])); }
+                  static now() { return super.now() + %d; }
+                };
+                const header = Headers.prototype.get; // pages set their clock by the header Date
+                Headers.prototype.get = function (name) {
+                  return name.toLowerCase() === 'date' ? new Date().toUTCString() : header.call(this, name);
+                };""".formatted(ahead.plusSeconds(10).toMillis());
+        alice.browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+        return new LivingLibrary(alice.node, 1, ahead);
+    }
+
+    private static void keep(Browser browser, String name) throws IOException {
+        browser.rest();
+        assertThat(browser.barriers()).as(name).isEmpty();
+        var picture = browser.tell("Page.captureScreenshot", Map.of("format", "webp", "quality", 60));
+        byte[] bytes = Base64.getDecoder().decode(picture.get("data").toString());
+        assertThat(bytes).hasSizeLessThan(BYTES_MAX);
+        Files.createDirectories(PICTURES);
+        Files.write(PICTURES.resolve(name + ".webp"), bytes);
+    }
+}

@@ -1,0 +1,47 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The types know only that a text is somewhere: students' pages load their own texts, and no others. */
+class PageTextsTest {
+
+    private static final Path PAGES = Path.of("src/main/resources/dlsms/pages");
+    private static final Pattern SAID = Pattern.compile("\\b(?:say|count)\\(\\s*'([^']+)'(?:, '([^']+)')?");
+
+    @Test
+    void studentsHaveAllTextsThatTheirPagesSay() throws IOException {
+        String texts = Files.readString(PAGES.resolve("texts/en-student.js"))
+                + Files.readString(PAGES.resolve("texts/en-booking.js"))
+                + Files.readString(PAGES.resolve("texts/en-refusals.js"));
+        List<String> said = said();
+        assertThat(said)
+                .hasSizeGreaterThan(100)
+                .allSatisfy(text -> assertThat(texts).contains("'" + text + "':"));
+    }
+
+    private static List<String> said() throws IOException {
+        List<String> said = new ArrayList<>();
+        try (Stream<Path> shared = Files.list(PAGES);
+                Stream<Path> own = Files.list(PAGES.resolve("student"))) {
+            for (Path file : Stream.concat(shared, own)
+                    .filter(each -> each.toString().endsWith(".js"))
+                    .toList()) {
+                SAID.matcher(Files.readString(file))
+                        .results()
+                        .flatMap(found -> Stream.of(found.group(1), found.group(2)))
+                        .filter(text -> text != null)
+                        .forEach(said::add);
+            }
+        }
+        return said;
+    }
+}

@@ -1,0 +1,191 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonObject;
+import dlsms.browser.Browser;
+import dlsms.core.seat.Refusal;
+import dlsms.http.WebNode;
+import dlsms.integration.auth.AccountFault;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every reason for a refusal has a sentence in each language. refusals.md lists them for people who edit the texts. */
+@NeedsBrowser
+class RefusalTextsTest {
+
+    private static final Path PAGE = Path.of("src/test/resources/refusals.md");
+    private static final Path MADE = Path.of("target/refusals.md");
+
+    private static final List<String> LANGUAGES = List.of("en-GB", "de", "zh");
+
+    /** A row of the table in docs/api.md: the reason, code, text, details, and status of HTTP. */
+    private static final Pattern ROW =
+            Pattern.compile("(?m)^\\| `([A-Z_]+)` \\| [A-Z_]+ \\|[^|]*\\|([^|]*)\\| \\d+ \\|$");
+
+    /** What the HTTP port says before it has found a method, and what the page says where nobody answers. */
+    private static final List<String> WITHOUT_METHOD = List.of(
+            "BAD_REQUEST",
+            "NOT_FOUND",
+            "METHOD_NOT_ALLOWED",
+            "REQUEST_ENTITY_TOO_LARGE",
+            "INTERNAL_SERVER_ERROR",
+            "OTHER_SITE",
+            "NO_ANSWER");
+
+    /** The API's own text, which people see only where the page has none. */
+    private static final String DETAIL = "a learner is far behind";
+
+    private static final Map<String, String> EXAMPLES = Map.ofEntries(
+            Map.entry("start_time", "2099-12-24T14:00:00Z"),
+            Map.entry("end_time", "2099-12-24T16:00:00Z"),
+            Map.entry("possible_from_time", "2099-12-24T16:00:00Z"),
+            Map.entry("status", "CANCELLED"),
+            Map.entry("field", "name"),
+            Map.entry("limit", "200"),
+            Map.entry("max", "100000"),
+            Map.entry("reservations", "3"),
+            Map.entry("hours_max", "24"),
+            Map.entry("days_max", "366"),
+            Map.entry("check_in_late_minutes", "15"),
+            Map.entry("minutes_min", "15"),
+            Map.entry("minutes_max", "240"),
+            Map.entry("start_step_minutes", "15"),
+            Map.entry("ahead_hours_max", "72"),
+            Map.entry("ahead_days_max", "3"),
+            Map.entry("day_minutes_max", "240"),
+            Map.entry("day_reservations_max", "2"),
+            Map.entry("week_minutes_max", "1200"),
+            Map.entry("week_reservations_max", "5"),
+            Map.entry("slots", "08:00-13:00, 13:00-18:00"),
+            Map.entry("length_step_minutes", "30"),
+            Map.entry("reserve_before_minutes", "120"),
+            Map.entry("cancel_before_minutes", "120"),
+            Map.entry("extend_within_minutes", "30"),
+            Map.entry("month_minutes_max", "2400"),
+            Map.entry("month_reservations_max", "10"),
+            Map.entry("term_minutes_max", "6000"),
+            Map.entry("term_reservations_max", "30"),
+            Map.entry("groups_only", "doctoral, staff"),
+            Map.entry("groups_excluded", "guest"),
+            Map.entry("people_min", "3"),
+            Map.entry("people", "8"),
+            Map.entry("confirmations_min", "2"),
+            Map.entry("guest", "S2021009"),
+            Map.entry("place", "Basement / L01"),
+            Map.entry("groups", "doctoral, staff"),
+            Map.entry("extend_within_days", "30"),
+            Map.entry("extension_days", "30"),
+            Map.entry("open_reservations_max", "5"));
+
+    /** Where the usual example makes no sense. */
+    private static final Map<String, Map<String, String>> OWN_EXAMPLES =
+            Map.of("BAD_TIME", Map.of("field", "start_time"), "LIMIT_REACHED", Map.of("limit", "usersMax"));
+
+    private static final String SAY = """
+            const { useZone } = await import('/times.js');
+            const { sentence } = await import('/refusals.js');
+            useZone('UTC');
+            return JSON.parse(arguments[0]).map(sentence);
+            """;
+
+    @Test
+    void eachReasonIsSaidInEachLanguageAsTheDocumentShowsIt(@TempDir Path folder) throws Exception {
+        List<JsonObject> refused = refused();
+        assertThat(refused.stream().map(each -> each.get("reason").getAsString()))
+                .containsAll(Arrays.stream(Refusal.values()).map(Enum::name).toList());
+        var said = new ArrayList<List<String>>();
+        try (var node = WebNode.withSampleData(folder.resolve("node"));
+                var browser = new Browser(folder.resolve("profile"), 390, 780)) {
+            for (String language : LANGUAGES) {
+                browser.open(node.uri("/icon.svg"));
+                browser.run("localStorage.setItem('dlsms.language', arguments[0])", language);
+                browser.open(node.uri("/icon.svg"));
+                said.add(((List<?>) browser.run(SAY, new Gson().toJson(refused)))
+                        .stream().map(Object::toString).toList());
+            }
+        }
+        assertThat(said)
+                .allSatisfy(texts -> assertThat(texts)
+                        .hasSize(refused.size())
+                        .noneMatch(text -> text.contains("{") || text.equals(DETAIL) || text.contains("undefined")));
+        Files.writeString(MADE, document(refused, said));
+        assertThat(PAGE).as("cp %s %s", MADE, PAGE).hasSameTextualContentAs(MADE);
+    }
+
+    private static List<JsonObject> refused() throws IOException {
+        Stream<JsonObject> ofMethods = ROW.matcher(Files.readString(Path.of("docs/api.md")))
+                .results()
+                .map(row -> problem(row.group(1), examples(row.group(1), row.group(2))));
+        Stream<JsonObject> others = WITHOUT_METHOD.stream().map(reason -> problem(reason, Map.of()));
+        Stream<JsonObject> ofCases = Stream.of(
+                problem("BAD_TEXT", Map.of("field", "password")),
+                problem("BUSY", Map.of("limit", "loginFailuresMax")),
+                problem("BUSY", Map.of("limit", "emailCodesMax")),
+                problem("BUSY", Map.of("limit", "wrongScreenCodesMax")),
+                problem("BUSY", Map.of("limit", "unknownGuestsMax")),
+                problem("LIMIT_REACHED", Map.of("limit", "guestsMax", "max", "20")),
+                problem("LIMIT_REACHED", Map.of("limit", "wishesMax", "max", "20")),
+                problem("LIMIT_REACHED", Map.of("limit", "allocationPlacesMax", "max", "2000")),
+                problem("BUSY", Map.of("limit", "directoryFailuresMax")));
+        Stream<JsonObject> ofUniversity = Arrays.stream(AccountFault.values())
+                .map(fault -> problem("CREDENTIALS_WRONG", Map.of("account", fault.name())));
+        return Stream.of(ofMethods, others, ofCases, ofUniversity)
+                .flatMap(each -> each)
+                .toList();
+    }
+
+    /** Of the details that the row names. */
+    private static Map<String, String> examples(String reason, String names) {
+        Map<String, String> usual = Pattern.compile("\\w+")
+                .matcher(names)
+                .results()
+                .map(name -> name.group())
+                .filter(EXAMPLES::containsKey)
+                .distinct()
+                .collect(Collectors.toMap(name -> name, EXAMPLES::get));
+        var all = new TreeMap<>(usual);
+        all.putAll(OWN_EXAMPLES.getOrDefault(reason, Map.of()));
+        return all;
+    }
+
+    private static JsonObject problem(String reason, Map<String, String> details) {
+        var problem = new JsonObject();
+        problem.addProperty("reason", reason);
+        problem.addProperty("detail", DETAIL);
+        problem.addProperty("retry_after_ms", 30_000);
+        problem.add("details", new Gson().toJsonTree(details));
+        return problem;
+    }
+
+    private static String document(List<JsonObject> refused, List<List<String>> said) {
+        String rows = IntStream.range(0, refused.size())
+                .mapToObj(at -> "| `" + refused.get(at).get("reason").getAsString() + "` | "
+                        + said.stream().map(texts -> texts.get(at)).collect(Collectors.joining(" | ")) + " |\n")
+                .collect(Collectors.joining());
+        return """
+                # What people read when something is refused
+
+                The pages' sentence for each reason in docs/api.md, with example values. After a change of
+                `src/main/resources/dlsms/pages/texts/*-refusals.js`, run `bin/test RefusalTextsTest`. It writes the new
+                version of this file to `target/refusals.md` and fails until you copy it here.
+
+                | reason | English | Deutsch | 中文 |
+                |---|---|---|---|
+                """ + rows;
+    }
+}

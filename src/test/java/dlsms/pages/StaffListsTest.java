@@ -1,0 +1,162 @@
+package dlsms.pages;
+
+import static dlsms.http.WebNode.post;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.integration.sheet.Column;
+import dlsms.integration.sheet.SheetFile;
+import dlsms.integration.sheet.SheetReader;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
+
+/** Who waits, what was used and what happened; and the same pages in other languages. */
+@NeedsBrowser
+class StaffListsTest {
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        Instant now = node.one.clock.now();
+        String body = "{\"user\":\"1\",\"end_time\":\"" + now.plusSeconds(7_200) + "\"}";
+        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/seats/1:sitDown"), body))
+                        .statusCode())
+                .isEqualTo(200);
+        String waits = "{\"user\":\"2\",\"seat_id\":1}";
+        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/waitlist"), waits))
+                        .statusCode())
+                .isEqualTo(200);
+        browser = new Browser(folder.resolve("profile"), 1280, 820);
+        StaffPagesTest.signIn(node, browser);
+        browser.set(".menu select.branch", "Main Library");
+        browser.find("[data-seat='1']");
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    @Test
+    void whoWaitsCanBeTakenOffTheList() {
+        browser.open(node.uri("/staff#waiting"));
+        browser.await("tbody tr", "Bob Smith");
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-waits.png"));
+        browser.pressText("Take off the list");
+        browser.await(".said", "Bob Smith no longer waits.");
+        browser.awaitNo("tbody tr");
+    }
+
+    @Test
+    void whatHappenedCanBeSearched() {
+        browser.open(node.uri("/staff#log"));
+        browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
+        browser.await("#log-summary", "1 event ·");
+        browser.await(".happened li:only-child", "Lena Librarian");
+    }
+
+    /** Spreadsheets open it in every country, and keep the zeros of an ID. */
+    @Test
+    void whatAPageSavesIsAWorkbook() {
+        String file = (String) browser.run("""
+                const { xlsx } = await import('/staff/xlsx.js');
+                const file = xlsx([['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
+                return btoa(String.fromCharCode(...new Uint8Array(await file.arrayBuffer())));""");
+        Column id = Column.of("student_id");
+        Column name = Column.of("name");
+        var table = (SheetFile.Table)
+                new SheetReader(List.of(id, name), id).read(Base64.getDecoder().decode(file), Optional.empty());
+        assertThat(table.lines().getFirst().cell(id)).isEqualTo("0042");
+        assertThat(table.lines().getFirst().cell(name)).isEqualTo("=1+1 <Zoë> & \"Z\"");
+    }
+
+    /** What it saves is what the search has left, and nothing in it is computed. */
+    @Test
+    void theLogCanBeSaved() {
+        browser.open(node.uri("/staff#log"));
+        browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
+        browser.await("#log-summary", "1 event ·");
+        browser.await(".happened li:only-child", "Lena Librarian");
+        browser.ask("window.saved = []; const make = URL.createObjectURL;"
+                + "URL.createObjectURL = blob => { blob.text().then(text => saved.push(text)); return make(blob); }");
+        browser.pressText("Save as a file");
+        browser.awaitThat("return saved.length === 1");
+        assertThat(browser.ask("return saved[0]").toString().lines())
+                .hasSize(2)
+                .last()
+                .asString()
+                .contains("Lena Librarian");
+        assertThat(browser.run("return (await import('/staff/csv.js')).csv([['=1+1', \"'-2\", 'Ada']])"))
+                .isEqualTo("\"'=1+1\",\"''-2\",\"Ada\"\n");
+    }
+
+    @Test
+    void theServersAreToldInSentences() {
+        browser.open(node.uri("/staff#cluster"));
+        browser.await(".states li", "The only server answers.");
+    }
+
+    /** A seat that is free already is offered at once. */
+    @Test
+    void nobodyHasWaitedForLessThanNoTime() {
+        Instant start = node.one.clock.now().plusSeconds(3_600);
+        String wish = "{\"user\":\"3\",\"seat_id\":5,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
+        var told = StaffPagesTest.ask(
+                node, post(node.byStaff("/v1/waitlist"), wish.formatted(start, start.plusSeconds(3_600))));
+        browser.open(node.uri("/staff#reports"));
+        browser.await(".chart p", "1 person waited, for 1 min.");
+        node.send(node.byStaff("/v1/waitlist/" + WebNode.json(told).get("id")).DELETE());
+    }
+
+    /** Each link to a file leads to one. */
+    @ParameterizedTest
+    @CsvSource({"seats, 1", "hours, 1", "people, 1", "reports, 6", "cluster, 1"})
+    void filesCanBeSaved(String page, long count) {
+        browser.open(node.uri("/staff#" + page));
+        browser.find("nav a[aria-current][href='#" + page + "']");
+        browser.find("#content a[download]");
+        assertThat(browser.ask("return document.querySelectorAll('#content a[download]').length"))
+                .isEqualTo(count);
+        assertThat(browser.ask("return new Set([...document.querySelectorAll('#content a[download]')]"
+                        + ".map(each => each.download)).size"))
+                .as("files with a name of their own")
+                .isEqualTo(count);
+        assertThat(browser.ask("return Promise.all([...document.querySelectorAll('#content a[download]')]"
+                        + ".map(each => fetch(each.href).then(answer => answer.status)))"
+                        + ".then(all => all.every(each => each === 200))"))
+                .isEqualTo(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"de, Heute, Öffnungszeiten", "zh, 今天, 开放时间", "en, Today, Opening hours"})
+    void thePagesSpeakTheReadersLanguage(String language, String today, String hours) {
+        browser.set(".menu footer select", language);
+        browser.await("nav a[href='#today']", today);
+        browser.open(node.uri("/staff#hours"));
+        browser.await("h1", hours);
+        browser.find(".calendar .day");
+        assertThat(browser.barriers()).isEmpty();
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-hours-" + language + ".png"));
+        browser.open(node.uri("/staff#today"));
+        browser.find("[data-seat='1']");
+        assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))
+                .isEqualTo(true);
+    }
+}

@@ -1,0 +1,207 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A librarian's first morning: an empty system gets all that a library needs, in the browser alone. */
+@NeedsBrowser
+class StaffMorningTest {
+
+    private static final int PEOPLE = 500;
+
+    private WebNode node;
+    private Browser browser;
+    private Path folder;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        this.folder = folder;
+        node = WebNode.empty(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 1280, 820);
+    }
+
+    @AfterEach
+    void stop() {
+        browser.close();
+        node.close();
+    }
+
+    @Test
+    @Timeout(value = 10, unit = TimeUnit.MINUTES)
+    void aLibraryIsMadeInTheBrowserAlone() {
+        time("sign in", () -> StaffPagesTest.signIn(node, browser));
+        time("two areas", this::twoAreas);
+        time("60 seats on a plan", this::sixtySeatsOnAPlan);
+        time("opening hours", this::openingHours);
+        time(PEOPLE + " people from a file", this::people);
+        time("their codes on paper", this::print);
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void everyPageIsThereBeforeAnySeatIs() {
+        StaffPagesTest.signIn(node, browser);
+        for (String page : StaffPagesTest.PAGES) {
+            if (page.equals("approvals")) {
+                // The menu has this page only where a rule asks for approval.
+                browser.awaitNo("nav a[href='#approvals']");
+                continue;
+            }
+            turnTo(page);
+            browser.find("#content h1");
+            browser.picture(StaffPagesTest.PICTURES.resolve("empty-" + page + ".png"));
+            assertThat(browser.barriers()).as(page).isEmpty();
+            browser.awaitNo("[role=alert]");
+        }
+        browser.open(node.uri("/"));
+        browser.await("main", "There are no seats here yet.");
+        browser.picture(StaffPagesTest.PICTURES.resolve("empty-students.png"));
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    /** Until then the buttons are those of the page before. */
+    private void turnTo(String page) {
+        browser.press("nav a[href='#" + page + "']");
+        browser.find("nav a[aria-current][href='#" + page + "']");
+    }
+
+    @Test
+    void theMenuNamesThePageThatIsShown() {
+        StaffPagesTest.signIn(node, browser);
+        turnTo("seats");
+        // The dialog is drawn while the other page is on its way.
+        Object named = browser.ask("location.hash = 'people'; document.querySelector('#content button').click();"
+                + "return document.querySelector('nav [aria-current]').hash;");
+        assertThat(named).isEqualTo("#seats");
+        browser.find("nav a[aria-current][href='#people']");
+        assertThat(browser.find("h1").getText()).isEqualTo("People");
+        browser.awaitNo("dialog");
+    }
+
+    @Test
+    void aPressThatMissesBecauseThePageMovedIsRepeated() {
+        StaffPagesTest.signIn(node, browser);
+        browser.await("h1", "Welcome");
+        browser.ask("addEventListener('mousedown', () => { document.querySelector('h1').style.height = '300px'; },"
+                + " { once: true })");
+        browser.press(".lead a");
+        browser.await("h1", "Seats");
+    }
+
+    /** The browser's part of it: people need longer. */
+    private static void time(String step, Runnable work) {
+        long begin = System.nanoTime();
+        work.run();
+        System.out.printf("first morning, %s: %.1f s%n", step, (System.nanoTime() - begin) / 1e9);
+    }
+
+    private void twoAreas() {
+        browser.await("h1", "Welcome");
+        assertThat(browser.barriers()).isEmpty();
+        browser.press(".lead a");
+        browser.pressText("Add a library");
+        browser.fill("dialog [name=branch]", "New Library");
+        browser.fill("dialog [name=area]", "Reading Room");
+        browser.fill("dialog [name=label]", "R1");
+        browser.fill("dialog [name=count]", "20");
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Add");
+        browser.await(".area-card h2", "20 seats");
+        browser.pressText("Add seats");
+        browser.fill("dialog [name=area]", "Group Study");
+        browser.fill("dialog [name=label]", "G1");
+        browser.fill("dialog [name=count]", "4");
+        browser.fill("dialog [name=people]", "6");
+        browser.pressText("Add");
+        browser.await(".area-card h2", "4 seats");
+        browser.await(".seat-chip", "G4"); // the seats come after the heading, and move the areas below them
+    }
+
+    private void sixtySeatsOnAPlan() {
+        browser.press(".area-card:last-of-type a.button");
+        browser.await(".lead", "20 seats had no place yet");
+        browser.pressText("Add seats");
+        browser.fill("dialog [name=rows]", "4");
+        browser.fill("dialog [name=columns]", "10");
+        browser.pressText("Add");
+        browser.awaitNo("dialog");
+        browser.pressText("Save");
+        browser.await(".said", "The plan is saved.");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-plan.png"));
+        assertThat(browser.barriers()).isEmpty();
+        var seats = WebNode.json(node.send(node.byStaff("/v1/branches/New%20Library/seats?area=Reading%20Room")))
+                .getAsJsonArray("seats");
+        assertThat(seats).hasSize(60).allMatch(seat -> seat.getAsJsonObject().has("position"));
+        assertThat(StreamSupport.stream(seats.spliterator(), false)
+                        .map(JsonElement::getAsJsonObject)
+                        .map(seat -> seat.get("label").getAsString()))
+                .contains("R1", "R60")
+                .doesNotHaveDuplicates();
+    }
+
+    private void openingHours() {
+        turnTo("hours");
+        browser.find(".calendar .day");
+        browser.pressText("Change");
+        browser.press(".week-form button[aria-label='Monday: Add a time']");
+        browser.set("input[aria-label='Monday: Opens']", "09:00");
+        browser.set("input[aria-label='Monday: Closes']", "20:00");
+        browser.pressText("Tuesday to Friday like Monday");
+        browser.fill("dialog [name=time_zone]", "Europe/Berlin");
+        assertThat(browser.barriers()).isEmpty();
+        browser.pressText("Save");
+        browser.awaitNo("dialog");
+        browser.await(".week dd", "09:00 – 20:00");
+        browser.await(".calendar .day.shut", "Closed");
+    }
+
+    private void people() {
+        turnTo("people");
+        browser.pressText("Import");
+        browser.find("#table").sendKeys(table().toString());
+        browser.await("dialog", "500 new, 0 changed, 0 as before");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-import.png"));
+        assertThat(browser.barriers()).isEmpty();
+        browser.press("dialog footer .main");
+        browser.await("h1", "500 new people with codes");
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-codes.png"));
+        assertThat(browser.ask("return document.querySelectorAll('.codes strong').length"))
+                .isEqualTo((long) PEOPLE);
+        assertThat(browser.barriers()).isEmpty();
+    }
+
+    private Path table() {
+        String rows = IntStream.rangeClosed(1, PEOPLE)
+                .mapToObj(number -> "N%04d;Student %d".formatted(number, number))
+                .collect(Collectors.joining("\n", "Matrikelnummer;Name\n", "\n"));
+        try {
+            return Files.writeString(folder.resolve("people.csv"), rows);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void print() {
+        Path paper = StaffPagesTest.PICTURES.resolve("staff-codes.pdf");
+        browser.print(paper);
+        assertThat(paper).content(StandardCharsets.ISO_8859_1).containsPattern("/Count [1-9][0-9]");
+    }
+}

@@ -1,0 +1,254 @@
+package dlsms.pages;
+
+import static dlsms.http.WebNode.post;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.http.WebNode;
+import dlsms.tier.NeedsBrowser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
+
+/** What staff change between two people at the desk: seats, plans, hours, rules and accounts. On a tablet. */
+@NeedsBrowser
+class StaffOfficeTest {
+
+    private static final String LOGO = "<svg xmlns='http://www.w3.org/2000/svg' width='96' height='48'>"
+            + "<rect width='96' height='48' rx='8' fill='#1d4f91'/></svg>";
+
+    private static WebNode node;
+    private static Browser browser;
+
+    @TempDir
+    private static Path folder;
+
+    @BeforeAll
+    static void start() throws Exception {
+        node = WebNode.withSampleData(folder.resolve("node"));
+        browser = new Browser(folder.resolve("profile"), 768, 1024);
+        StaffPagesTest.signIn(node, browser);
+        browser.set(".menu select.branch", "Main Library");
+        browser.find("[data-seat='1']");
+    }
+
+    @AfterAll
+    static void stop() {
+        browser.close();
+        node.close();
+    }
+
+    private static void reserve(int user, int seat) {
+        Instant now = node.one.clock.now();
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
+                .formatted(user, seat, now, now.plusSeconds(7_200));
+        assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/reservations"), body))
+                        .statusCode())
+                .isEqualTo(200);
+    }
+
+    private static String seat(int seat) {
+        return node.send(node.byStaff("/v1/seats/" + seat)).body();
+    }
+
+    /** A page as it is when it is opened. */
+    private static void open(String page) {
+        browser.open(node.uri("/staff"));
+        browser.open(node.uri("/staff#" + page));
+    }
+
+    private static void looksWell(String picture) {
+        browser.picture(StaffPagesTest.PICTURES.resolve("staff-" + picture + ".png"));
+        assertThat(browser.barriers()).isEmpty();
+        assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))
+                .isEqualTo(true);
+    }
+
+    @Test
+    void whoSitsOnASeatThatIsClosedMoves() {
+        reserve(1, 1);
+        open("seats");
+        browser.press(".seat-chip[aria-label^='Seat 1,']");
+        browser.pressText("Close seats");
+        browser.await("dialog .hit", "Alice Johnson");
+        browser.fill("dialog [name=reason]", "The lamp is broken");
+        looksWell("close");
+        browser.pressText("Close seats");
+        browser.find(".seat-chip.shut[aria-label*='The lamp is broken']");
+        String reservations = node.send(node.byStaff("/v1/users/1/reservations?statuses=CONFIRMED"))
+                .body();
+        assertThat(reservations).contains("\"seat_id\"").doesNotContain("\"seat_id\":1,");
+
+        browser.press(".seat-chip[aria-label^='Seat 1,']");
+        browser.pressText("Open again");
+        browser.awaitNo(".seat-chip.shut[aria-label^='Seat 1,']");
+    }
+
+    @Test
+    void aSeatIsChangedAndRetired() {
+        open("seats");
+        browser.press(".seat-chip[aria-label^='Seat 25']");
+        browser.pressText("Edit");
+        browser.fill("dialog [name=label]", "<b>W</b>");
+        browser.press("dialog [name=window]");
+        looksWell("edit-seat");
+        browser.pressText("Save");
+        browser.await(".seat-chip", "<b>W</b>");
+        assertThat(seat(25)).contains("window");
+        browser.press(".seat-chip[aria-label^='Seat <b>W</b>']");
+        browser.pressText("Retire");
+        looksWell("retire");
+        browser.press("dialog footer .main");
+        browser.awaitNo(".seat-chip[aria-label^='Seat <b>W</b>']");
+        assertThat(seat(25)).contains("\"retired\":true");
+    }
+
+    @Test
+    void aPlanIsDrawnWithTheKeyboard() {
+        open("seats/Silent%20Study%20Zone");
+        browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_DOWN, Keys.ARROW_DOWN);
+        browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.chord(Keys.CONTROL, "z"));
+        browser.find(".item.seat[aria-label='Seat 2, column 3, row 3']").sendKeys(Keys.chord(Keys.CONTROL, "z"));
+        browser.find(".item.seat[aria-label='Seat 2, column 3, row 2']").sendKeys(Keys.ARROW_RIGHT);
+        browser.pressText("Room");
+        browser.pressText("Table");
+        browser.press(".tools button:nth-last-child(2)");
+        browser.fill("dialog [name=text]", "<i>Maps</i>");
+        looksWell("plan-text");
+        browser.pressText("Change");
+        browser.await(".item.table text", "<i>Maps</i>");
+        looksWell("plan-keys");
+        browser.pressText("Save");
+        browser.await(".said", "The plan is saved.");
+        assertThat(seat(2)).contains("\"position\":{\"x\":1200,\"y\":600}");
+        assertThat(node.send(node.byStaff("/v1/branches/Main%20Library/areas")).body())
+                .contains("\"kind\":\"WALL\"", "\"kind\":\"TABLE\"", "Maps");
+    }
+
+    @Test
+    void holidaysCloseTheLibrary() throws IOException {
+        // Late in the evening, what another test has reserved lasts until tomorrow.
+        var day = node.one.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(2);
+        Path calendar = folder.resolve("holidays.ics");
+        Files.writeString(
+                calendar,
+                String.join(
+                        "\r\n",
+                        "BEGIN:VCALENDAR",
+                        "VERSION:2.0",
+                        "PRODID:test",
+                        "BEGIN:VEVENT",
+                        "UID:1",
+                        "DTSTART;VALUE=DATE:" + day.toString().replace("-", ""),
+                        "SUMMARY:Founders' Day",
+                        "END:VEVENT",
+                        "END:VCALENDAR",
+                        ""));
+        open("hours");
+        browser.pressText("Holidays");
+        browser.find("#ics").sendKeys(calendar.toString());
+        looksWell("holidays");
+        browser.pressText("Import");
+        browser.press(".day.shut[aria-label*=\"Founders' Day\"]");
+        browser.press("dialog [value=usual]");
+        looksWell("day");
+        browser.pressText("Save");
+        browser.awaitNo(".day.shut[aria-label*=\"Founders' Day\"]");
+    }
+
+    @Test
+    void rulesSayWhatTheyWouldHaveChanged() {
+        reserve(2, 20);
+        open("rules");
+        browser.fill("[name=minutes_max]", "60");
+        browser.await(".effect", "would have been refused");
+        looksWell("rules-tried");
+        browser.pressText("Save");
+        browser.await(".said", "The rules are set.");
+        assertThat(node.send(node.byStaff("/v1/branches/Main%20Library/bookingRules"))
+                        .body())
+                .contains("\"minutes_max\":60");
+    }
+
+    @Test
+    void thePagesGetNameLogoAndLinks() throws IOException {
+        open("library");
+        browser.fill("[name=name]", "Bibliothek <b>Mitte</b>");
+        choose("huge.png", new byte[74_901]);
+        browser.await(".alert", "This picture has 75 kB.");
+        choose("notes.png", "no picture".getBytes(UTF_8));
+        browser.await(".alert", "This file is not a picture");
+        choose("logo.svg", LOGO.getBytes(UTF_8));
+        browser.find(".effect .brand img");
+        refused("colour", "red", "Write the colour as #");
+        refused("colour", "#ffd100", "This colour is hard to see");
+        browser.fill("[name=colour]", "#1d4f91");
+        refused("imprint_url", "javascript:alert(1)", "Check the link “Legal notice”");
+        browser.fill("[name=imprint_url]", "https://library.example.org/imprint");
+        browser.resize(390, 844);
+        refused("privacy_url", "http://library.example.org", "Check the link “Privacy”");
+        looksWell("library-refused");
+        browser.resize(768, 1024);
+        browser.fill("[name=privacy_url]", "https://library.example.org/privacy");
+        browser.pressText("Save");
+        browser.await(".said", "All pages show this now.");
+        looksWell("library");
+        assertThat(node.send(node.request("/v1/library")).body())
+                .contains("Mitte", "data:image/svg+xml;base64,", "#1d4f91", "/imprint", "/privacy");
+
+        browser.pressText("Remove the logo");
+        browser.awaitNo(".effect .brand img");
+        browser.pressText("Save");
+        browser.await(".said", "All pages show this now.");
+        assertThat(node.send(node.request("/v1/library")).body()).doesNotContain("data:image");
+    }
+
+    private static void choose(String name, byte[] content) throws IOException {
+        Path file = Files.write(folder.resolve(name), content);
+        browser.find("[name=logo]").sendKeys(file.toString());
+    }
+
+    private static void refused(String field, String text, String sentence) {
+        browser.fill("[name=" + field + "]", text);
+        browser.pressText("Save");
+        browser.await(".alert", sentence);
+        assertThat(browser.ask("return document.activeElement.name")).isEqualTo(field);
+    }
+
+    @Test
+    void anAccountIsMadeBlockedAndErased() {
+        open("people");
+        browser.pressText("Add a person");
+        browser.fill("dialog [name=name]", "Zoë \"Z\" <i>Zander</i>");
+        browser.fill("dialog [name=student_id]", "0042");
+        looksWell("add-person");
+        browser.pressText("Add");
+        browser.await(".codes", "Zoë \"Z\" <i>Zander</i>");
+        browser.pressText("Done");
+        browser.pressText("Zoë \"Z\" <i>Zander</i>");
+        browser.pressText("Edit");
+        browser.press("dialog [name=blocked]");
+        looksWell("edit-person");
+        browser.pressText("Save");
+        browser.await("td", "may not reserve");
+        browser.pressText("Zoë \"Z\" <i>Zander</i>");
+        browser.pressText("Make a code");
+        browser.find("dialog .code");
+        looksWell("code");
+        browser.press("dialog .close");
+        browser.pressText("Zoë \"Z\" <i>Zander</i>");
+        browser.pressText("Edit");
+        browser.pressText("Erase");
+        browser.pressText("Erase for ever");
+        browser.await(".said", "The person's data is erased.");
+        assertThat(node.send(node.byStaff("/v1/users?query=Zander")).body()).doesNotContain("0042");
+    }
+}

@@ -1,0 +1,190 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Browser;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The student's pages for a first visit, a small hall, large text, a phone held sideways and a screen reader. */
+@NeedsBrowser
+class StudentAccessTest {
+
+    private static final String HALL = "Reading hall";
+
+    /** Screen readers pass these by, or read their text with the control that contains it. */
+    private static final Set<String> SILENT =
+            Set.of("generic", "none", "InlineTextBox", "paragraph", "LabelText", "RootWebArea", "listitem");
+
+    private static final Set<String> WHOLE = Set.of("button", "link", "heading", "combobox", "textbox", "image");
+
+    private StudentAtPage alice;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        alice = new StudentAtPage(folder, 390);
+        browser = alice.browser;
+    }
+
+    @AfterEach
+    void stop() {
+        alice.close();
+    }
+
+    @Test
+    void aVisitorIsWelcomedAndASmallPlanFillsThePage() {
+        for (int seat = 0; seat < 6; seat++) {
+            alice.newSeat(
+                    HALL,
+                    "A" + (seat + 1),
+                    1_000 + seat % 3 * 1_000,
+                    1_000 + seat / 3 * 1_800,
+                    seat == 0 ? "accessible" : seat < 3 ? "window" : "power");
+        }
+        alice.othersTake(56, Duration.ofHours(1));
+        alice.open("/");
+        browser.await(".welcome li", "5 of 6 free");
+        browser.await(".free-now", "seats are free now");
+        alice.check("welcome");
+        alice.open("/s/53");
+        browser.await("h1", "Sign in to sit at A3");
+        alice.check("welcome-desk");
+        alice.signIn("/");
+        alice.showArea(HALL);
+        browser.await(".sheet h2", "Seat A2"); // A1 is step-free
+        browser.awaitThat("return document.querySelector('.room').getBoundingClientRect().width > 0.85 * innerWidth");
+        assertThat(browser.ask("const box = (css) => document.querySelector(css).getBoundingClientRect();"
+                        + "return box('.zoom').top >= box('.hall').bottom"))
+                .as("the zoom buttons cover no seat")
+                .isEqualTo(true);
+        browser.pressText("Step-free");
+        browser.await(".sheet h2", "Seat A1");
+        assertThat(browser.texts(".seat.other")).containsExactly("A2", "A3", "A4", "A5", "A6");
+        alice.check("six-seats");
+    }
+
+    @Test
+    void largeTextAndAPhoneHeldSidewaysHideNothing() {
+        alice.furnish(HALL);
+        browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));
+        alice.open("/");
+        browser.find(".welcome");
+        assertThat(browser.find("label").getCssValue("font-size")).isEqualTo("32px");
+        check("large-welcome");
+        alice.signIn("S2021001", "password123");
+        alice.showArea(HALL);
+        reserveAndCancel("large");
+        browser.press(".to-me");
+        browser.find(".me");
+        check("large-me");
+
+        browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 16)));
+        browser.resize(780, 360);
+        browser.press(".to-seats");
+        browser.awaitThat("return innerWidth === 780");
+        reserveAndCancel("sideways");
+    }
+
+    private void reserveAndCancel(String name) {
+        browser.find(".room.plan");
+        check(name + "-plan");
+        browser.press(".when");
+        browser.find(".lists");
+        check(name + "-when");
+        browser.press(".when");
+        browser.press("li[data-seat='53'] button");
+        browser.find(".sheet .day");
+        browser.ask("document.querySelector('.sheet').scrollIntoView()");
+        check(name + "-seat");
+        browser.press(".sheet .main");
+        browser.press(".mine .options");
+        browser.find(".choices");
+        check(name + "-mine");
+        browser.press(".choices li:last-child button");
+        browser.find(".undo");
+        check(name + "-undo");
+    }
+
+    private void check(String picture) {
+        alice.check(picture);
+        String cutOff = "return [...document.querySelectorAll('.page, main, .sheet, .card, nav a, button')]"
+                + ".filter(each => each.scrollWidth > each.clientWidth + 1).map(each => each.outerHTML)";
+        assertThat((List<?>) browser.ask(cutOff))
+                .as("what is cut off: " + picture)
+                .isEmpty();
+    }
+
+    @Test
+    void aScreenReaderHearsTheMainWayAndACancellation() throws Exception {
+        List<String> all = new ArrayList<>();
+        alice.open("/");
+        browser.find(".welcome");
+        assertThat(hear(all)).containsSubsequence("heading: Find a seat", "textbox: Student ID", "button: Sign in");
+        alice.signIn("S2021001", "password123");
+        browser.find(".sheet .main");
+        assertThat(hear(all))
+                .containsSubsequence(
+                        "combobox: Area",
+                        "list: Seats",
+                        "button: Seat 38, free",
+                        "region: Seat 38",
+                        "navigation: Pages");
+        browser.press(".sheet .main");
+        browser.await(".mine", "Check in by");
+        assertThat(hear(all))
+                .containsSubsequence("region: My seat 38", "Computer Lab · Engineering Library", "button: Check in")
+                .anyMatch(line -> line.startsWith("Seat 38 is yours until"));
+        String id = alice.reservations().getFirst().get("id").getAsString();
+        alice.staff("/v1/reservations/" + id + ":cancel", "{\"reason\":\"The lamp is broken\"}");
+        browser.awaitThat("return /cancelled your seat 38.*The lamp is broken/"
+                + ".test(document.querySelector('[aria-live=assertive]').textContent)");
+        hear(all);
+        Files.createDirectories(Path.of("target/pictures"));
+        Files.write(Path.of("target/pictures/student-heard.txt"), all);
+    }
+
+    /** Returns the accessibility tree in the order in which it is read, and adds it to a transcript. */
+    private List<String> hear(List<String> transcript) {
+        List<?> nodes =
+                (List<?>) browser.tell("Accessibility.getFullAXTree", Map.of()).get("nodes");
+        Map<Object, Map<?, ?>> byId = nodes.stream()
+                .map(each -> (Map<?, ?>) each)
+                .collect(Collectors.toMap(each -> each.get("nodeId"), each -> each, (one, other) -> one));
+        List<String> lines = new ArrayList<>();
+        read((Map<?, ?>) nodes.getFirst(), byId, lines);
+        transcript.addAll(lines);
+        transcript.add("");
+        return lines;
+    }
+
+    private static void read(Map<?, ?> node, Map<Object, Map<?, ?>> byId, List<String> lines) {
+        String role = value(node, "role");
+        String name = value(node, "name");
+        if (Boolean.FALSE.equals(node.get("ignored"))
+                && !SILENT.contains(role)
+                && !(role.equals("StaticText") && name.isEmpty())) {
+            lines.add(role.equals("StaticText") ? name : role + ": " + name);
+        }
+        if (!WHOLE.contains(role) && node.get("childIds") instanceof List<?> children) {
+            children.stream().filter(byId::containsKey).forEach(child -> read(byId.get(child), byId, lines));
+        }
+    }
+
+    private static String value(Map<?, ?> node, String field) {
+        return node.get(field) instanceof Map<?, ?> known && known.get("value") instanceof String text
+                ? text.strip()
+                : "";
+    }
+}

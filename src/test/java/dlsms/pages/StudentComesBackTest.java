@@ -1,0 +1,104 @@
+package dlsms.pages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dlsms.browser.Cable;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Whoever was without a network for a moment goes on as soon as there is one. */
+@NeedsBrowser
+class StudentComesBackTest {
+
+    @Test
+    void theButtonsAreBackWithTheNetwork(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390);
+                var cable = new Cable(alice.node.uri("/").getPort())) {
+            alice.node.servePagesUnchanged();
+            var browser = alice.browser;
+            browser.open(cable.uri("/"));
+            alice.signIn("S2021001", "password123");
+            browser.press(".sheet .main");
+            browser.await(".mine", "Check in by");
+
+            cable.pull();
+            browser.ask("dispatchEvent(new Event('online'))"); // browsers say so as soon as there is any network
+            browser.find(".mine .next:disabled");
+            browser.await(".mine", "This works again as soon as the connection is back.");
+            alice.check("buttons-wait");
+            cable.plug();
+            browser.find(".mine .next:enabled");
+            browser.press(".mine .next");
+            browser.await(".mine", "Checked in");
+            browser.awaitNo("[role=alert]");
+        }
+    }
+
+    @Test
+    void whatIsOldIsSaidToBeOldAndComesBackByItself(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390);
+                var cable = new Cable(alice.node.uri("/").getPort())) {
+            alice.node.servePagesUnchanged();
+            var browser = alice.browser;
+            browser.open(cable.uri("/"));
+            alice.signIn("S2021001", "password123");
+            browser.await(".legend", "free");
+            browser.awaitThat("return navigator.serviceWorker.controller !== null");
+
+            cable.pull();
+            browser.await(".legend [role=status]", "There is no connection. This is how it was");
+            browser.find(".sheet .main:disabled");
+            alice.check("seats-old");
+            cable.plug();
+            browser.find(".sheet .main:enabled");
+            browser.awaitNo(".old");
+        }
+    }
+
+    @Test
+    void thePageOfADeskWaitsToo(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390);
+                var cable = new Cable(alice.node.uri("/").getPort())) {
+            alice.node.servePagesUnchanged();
+            alice.browser.open(cable.uri("/s/40"));
+            alice.signIn("S2021001", "password123");
+            alice.browser.find(".desk .main:enabled");
+            cable.pull();
+            alice.browser.ask("dispatchEvent(new Event('offline'))");
+            alice.browser.find(".desk .main:disabled");
+            alice.browser.await(".desk [role=status]", "There is no connection.");
+            alice.check("desk-waits");
+        }
+    }
+
+    /** Such as a server whose disk hangs. */
+    @Test
+    void aServerThatNeverAnswersLeavesNoPageBlank(@TempDir Path folder) throws Exception {
+        try (var alice = new StudentAtPage(folder, 390);
+                var cable = new Cable(alice.node.uri("/").getPort())) {
+            alice.node.servePagesUnchanged();
+            alice.changeArea("Computer Lab", "{\"name\":\"Robot Lab\"}");
+            var browser = alice.browser;
+            browser.open(cable.uri("/"));
+            alice.signIn("S2021001", "password123");
+            browser.find(".sheet .main");
+            browser.awaitThat("return navigator.serviceWorker.controller !== null");
+            browser.run("while (!await caches.match('/app.js') || !await caches.match('/')) {"
+                    + " await new Promise(resolve => setTimeout(resolve, 50)); }");
+
+            cable.deafen();
+            browser.open(cable.uri("/"));
+            browser.await(".reads [role=status]", "There is no connection.");
+            browser.press(".to-seats");
+            browser.await(".reads [role=status]", "nobody can say which seats are free");
+            assertThat(browser.text()).doesNotContain("0 free");
+            alice.check("seats-unknown");
+            cable.plug();
+            browser.find(".sheet .main");
+            browser.await(".legend", "free");
+            browser.await("select.area", "Robot Lab"); // areas have their plans, too
+        }
+    }
+}

@@ -1,0 +1,386 @@
+package dlsms.pages;
+
+import static dlsms.http.WebNode.ALICE;
+import static dlsms.pages.StudentAtPage.FIRST_SEAT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonParser;
+import dlsms.browser.Browser;
+import dlsms.core.seat.BookingRule;
+import dlsms.integration.auth.ActionLink;
+import dlsms.tier.NeedsBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.TreeMap;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openqa.selenium.Keys;
+
+/** What students do on their pages, each from its begin to its end. */
+@NeedsBrowser
+class StudentPagesTest {
+
+    private StudentAtPage alice;
+    private Browser browser;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        alice = new StudentAtPage(folder, 390);
+        browser = alice.browser;
+    }
+
+    @AfterEach
+    void stop() {
+        alice.close();
+    }
+
+    @Test
+    void aSeatIsReservedForLaterAndCancelled() {
+        alice.signIn("/");
+        browser.press(".when");
+        browser.press("select[name=day] option:nth-child(3)");
+        alice.check("later");
+        browser.press(".sheet .main");
+        browser.awaitNo(".sheet .main:focus");
+        browser.press(".to-mine");
+        browser.await(".mine", "Begins in");
+        alice.check("to-come");
+        browser.press(".mine .options");
+        browser.pressText("Cancel");
+        browser.await(".plain", "given back");
+        browser.awaitNo(".mine");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void aSeatThatOthersHaveSoonIsHadUntilThen() {
+        Instant soon = alice.node.one.clock.now().plusSeconds(5_400).truncatedTo(ChronoUnit.MINUTES);
+        alice.othersTake(FIRST_SEAT, soon, Duration.ofHours(1));
+        alice.signIn("/");
+        browser.press(".seat.short");
+        browser.await(".sheet", "free only until");
+        browser.press(".lengths button:first-child");
+        browser.press(".lengths button:last-child");
+        alice.check("short");
+        browser.press(".sheet .main");
+        browser.await(".mine", "Seat 38");
+        assertThat(alice.node
+                        .send(alice.node.byStaff("/v1/users/1/reservations"))
+                        .body())
+                .contains(soon.toString());
+    }
+
+    @Test
+    void whatStaffDoIsToldWithoutAReload() {
+        alice.signIn("/");
+        browser.find("li[data-seat='41']");
+        Instant start = alice.node.one.clock.now().plusSeconds(7_200);
+        String body = "{\"user\":\"%d\",\"seat_id\":1,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        alice.staff("/v1/reservations", body.formatted(ALICE, start, start.plusSeconds(3_600)));
+        browser.await(".told", "The library has reserved seat");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    private String staffRead(String path) {
+        return alice.node.send(alice.node.byStaff(path)).body();
+    }
+
+    @Test
+    void mailsComeToAConfirmedAddressAndTheirLinksDoOneThing() {
+        String email = "alice@uni.example";
+        alice.signIn("/#me");
+        browser.fill(".messages [name=email]", email);
+        alice.check("mail-address");
+        browser.press(".messages .main");
+        browser.find(".messages [name=code]");
+        alice.check("mail-code");
+        browser.fill(".messages [name=code]", alice.node.one.emailCodes.get(email));
+        browser.press(".messages .main");
+        browser.await(".messages", email);
+        browser.press(".messages [name=REMINDERS]");
+        browser.awaitThat("return document.querySelector('#app:not([aria-busy]) [name=REMINDERS]')?.checked");
+        alice.check("mails");
+        assertThat(staffRead("/v1/users/" + ALICE)).contains(email, "reminders:mail+phone");
+        aBounceIsShownWithAWayOut(email);
+
+        Instant now = alice.node.one.clock.now();
+        String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
+        String made = alice.staff("/v1/reservations", body.formatted(ALICE, FIRST_SEAT, now, now.plusSeconds(3_600)));
+        int reservation =
+                JsonParser.parseString(made).getAsJsonObject().get("id").getAsInt();
+        browser.run("localStorage.clear()"); // the link is opened on a device where nobody has signed in
+        alice.open(alice.node.link(ALICE, ActionLink.Action.CHECK_IN, reservation, now.plusSeconds(3_600)));
+        browser.await(".desk h1", "38");
+        alice.check("link");
+        browser.press(".main");
+        browser.await(".state", "You are checked in");
+        alice.check("link-done");
+        assertThat(staffRead("/v1/users/" + ALICE + "/reservations")).contains("CHECKED_IN");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    private void aBounceIsShownWithAWayOut(String email) {
+        alice.node.bounce(ALICE, email);
+        browser.run("location.reload()");
+        browser.await(".messages .alert", "does not know " + email);
+        alice.check("mail-bounced");
+        browser.pressText("Try this address again");
+        browser.await(".messages", "You get mails at " + email);
+    }
+
+    @Test
+    void theLinkOfAnOfferThatIsOverSaysSoAndLeadsToOtherSeats() {
+        alice.othersTake(40, Duration.ofHours(1));
+        String entry = alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":40}".formatted(ALICE));
+        String since = JsonParser.parseString(entry)
+                .getAsJsonObject()
+                .get("create_time")
+                .getAsString();
+        alice.open(alice.node.link(ALICE, ActionLink.Action.TAKE_SEAT, 40, Instant.parse(since)));
+        browser.await(".state", "This offer is over");
+        browser.await("a.main", "Find a seat");
+        alice.check("link-late");
+    }
+
+    @Test
+    void oneCanWaitForACertainSeat() {
+        alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
+        alice.othersTake(40, Duration.ofHours(1));
+        alice.signIn("/");
+        browser.press(".seat.taken");
+        browser.press(".sheet .wait");
+        browser.await(".waits", "You are number 1 in line");
+        browser.press(".waits button");
+        browser.awaitNo(".waits");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void whoSitsDownAndScansHasTheSeat() {
+        alice.signIn("/s/" + FIRST_SEAT);
+        browser.await(".state", "Free");
+        alice.check("desk-free");
+        browser.press(".desk .lengths button");
+        browser.press(".desk .main");
+        browser.await(".mine", "Checked in");
+        alice.check("desk-mine");
+        browser.press(".options");
+        browser.await(".choices", "Stay 30 min longer");
+        String end = alice.reservations().getFirst().get("end_time").getAsString();
+        browser.press(".choices button");
+        Awaitility.await()
+                .until(
+                        () -> Instant.parse(
+                                alice.reservations().getFirst().get("end_time").getAsString()),
+                        Instant.parse(end).plusSeconds(1_800)::equals);
+        browser.awaitNo("#app[aria-busy]");
+        browser.press(".mine .next");
+        browser.await(".state", "Free");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void theCodeOfAReservedSeatChecksIn() {
+        alice.signIn("/");
+        browser.press("li[data-seat='41'] button");
+        browser.press(".sheet .main");
+        browser.await(".mine", "Check in by");
+        alice.open("/s/41");
+        browser.await(".mine", "Check in by");
+        browser.press(".mine .next");
+        browser.await(".mine", "Checked in");
+        alice.open("/s/42");
+        browser.await(".desk", "You have seat 41");
+        browser.press(".desk .main");
+        browser.await(".mine", "Seat 42");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void theCodeOfATakenSeatSaysUntilWhenAndWhereElse() {
+        alice.othersTake(FIRST_SEAT, Duration.ofHours(1));
+        alice.signIn("/s/" + FIRST_SEAT);
+        browser.await(".state", "Taken until");
+        browser.await(".desk", "The nearest free seat is 39");
+        alice.check("desk-taken");
+        browser.press(".desk .main");
+        browser.await("[role=status]", "Seat 39 is yours");
+        browser.press(".to-mine");
+        browser.await(".mine", "Seat 39");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void whatStandsOnTheDeskCanBeTyped() {
+        alice.changeSeat(3, "{\"label\":\"Q-7\"}");
+        alice.signIn("/#scan");
+        browser.fill("input[name=seat]", "nothing" + Keys.ENTER);
+        browser.await("[role=alert]", "There is no seat nothing");
+        alice.check("scan");
+        browser.fill("input[name=seat]", Keys.chord(Keys.CONTROL, "a") + "q-7" + Keys.ENTER);
+        browser.await(".desk h1", "Q-7");
+    }
+
+    @Test
+    void theCameraReadsTheCode() {
+        // Chromium has no such reader here, and this machine no camera: both are played.
+        String played = "window.BarcodeDetector = class {"
+                + " async detect() { return [{ rawValue: 'https://x/s/40' }]; } };"
+                + "navigator.mediaDevices.getUserMedia = async () => document.createElement('canvas').captureStream();";
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", played));
+        alice.signIn("/#scan");
+        alice.check("scan-camera");
+        browser.press(".scan .main");
+        browser.await(".desk h1", "40");
+        browser.awaitNo("video");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void aFavouriteIsProposedFirst() {
+        alice.signIn("/");
+        browser.press("li[data-seat='43'] button");
+        browser.press(".star");
+        browser.find(".star[aria-pressed=true]");
+        alice.check("chosen");
+        alice.open("/");
+        browser.await(".sheet h2", "Seat 43");
+        browser.press(".chip:last-child");
+        browser.await(".legend", "1 free");
+        alice.check("favourites");
+    }
+
+    @Test
+    void whoHasFewRightsReadsWhy() {
+        alice.staff("/v1/bookingRules:set", "{\"minutes_max\":90,\"away_minutes\":20,\"ahead_days_max\":1}");
+        alice.signIn("/#me");
+        browser.await(".me", "You can have a seat for up to 1 h 30 min at a time.");
+        browser.await(".me", "You can leave for 20 min and keep your seat.");
+        browser.await(".me", "S2021001");
+        alice.check("me");
+    }
+
+    /** What can't be set any higher is no limit, and a rule that binds nobody is not worth reading. */
+    @Test
+    void rulesThatBindNobodyAreNotNamed() {
+        Map<String, Object> widest = new TreeMap<>(Map.of("branch", "Engineering Library"));
+        for (BookingRule rule : BookingRule.values()) {
+            boolean isLimit = rule.field().endsWith("_max") || rule == BookingRule.CHECK_IN_LATE_MINUTES;
+            if (rule.kind() == BookingRule.Kind.NUMBER
+                    && (isLimit || rule.field().startsWith("away"))) {
+                widest.put(rule.field(), rule.max());
+            }
+        }
+        widest.put("minutes_min", BookingRule.MINUTES_MIN.min());
+        widest.put("start_step_minutes", BookingRule.START_STEP_MINUTES.min());
+        alice.staff("/v1/bookingRules:set", new Gson().toJson(widest));
+        alice.signIn("/#me");
+        browser.await(".me", "You can leave for 4 h and keep your seat.");
+        assertThat(browser.ask("return document.querySelectorAll('.me .card li').length"))
+                .isEqualTo(1L);
+    }
+
+    /** People correct a mistake before the answer comes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"/", "/staff"})
+    void whatIsTypedLastSignsIn(String path) {
+        alice.open(path);
+        browser.fill("input[name=student_id]", "S2021001");
+        browser.fill("input[name=password]", "passwort123");
+        browser.ask("const ask = fetch; const held = new Promise(resolve => { window.release = resolve; });"
+                + "window.answers = 0; window.fetch = async (path, how) => {"
+                + "await held; const answer = await ask(path, how); answers += 1; return answer; }");
+        browser.press("form .main");
+        browser.awaitThat("return getComputedStyle(document.querySelector('form .main'), '::after').animationName"
+                + " === 'turn'");
+        browser.fill("input[name=password]", "password123");
+        browser.press("form .main");
+        browser.ask("release()");
+        browser.awaitThat("return answers > 0");
+        browser.awaitNo("input[name=password]");
+    }
+
+    @Test
+    void thePasswordIsChangedAndForgotten() {
+        alice.signIn("/#me");
+        browser.press("summary");
+        browser.fill("input[name=old_password]", "password123");
+        browser.fill("input[name=password]", "another word");
+        browser.press("details .main");
+        browser.await("[role=status]", "Your password is changed.");
+        browser.press(".sign-out");
+        alice.signIn("S2021001", "another word");
+        browser.press(".to-me");
+        browser.press(".sign-out");
+
+        String made = alice.staff("/v1/users/" + ALICE + ":createCode", "{}");
+        String code = JsonParser.parseString(made).getAsJsonObject().get("code").getAsString();
+        browser.press(".sign-in > button:nth-of-type(2)");
+        alice.check("code");
+        browser.fill("input[name=code]", code);
+        alice.signIn("S2021001", "a third one");
+        assertThat(browser.complaints()).isEmpty();
+    }
+
+    @Test
+    void aWrongPresentPasswordChangesNothing() {
+        alice.signIn("/#me");
+        browser.press("summary");
+        browser.fill("input[name=password]", "another word");
+        browser.fill("input[name=old_password]", "password124" + Keys.ENTER);
+        browser.await("[role=alert]", "The present password is not right.");
+        browser.await(".me", "S2021001");
+    }
+
+    @Test
+    void theKeyboardIsEnough() {
+        browser.open(alice.node.uri("/"));
+        browser.find("input");
+        alice.tabTo("input[name=student_id]");
+        browser.keys("S2021001", Keys.TAB, "password123", Keys.ENTER);
+        browser.find(".seat.free");
+        alice.tabTo(".seat");
+        browser.keys(Keys.ARROW_RIGHT, Keys.ENTER);
+        browser.await(".sheet h2", "Seat 39");
+        browser.keys(Keys.ESCAPE);
+        browser.awaitNo(".close");
+        browser.enter();
+        alice.tabTo(".sheet .main");
+        browser.enter();
+        browser.awaitThat("return document.activeElement.matches('.mine .next')");
+        browser.enter();
+        browser.await(".mine", "Checked in");
+        alice.tabTo(".to-me");
+        browser.enter();
+        browser.await("h1", "Me");
+    }
+
+    @Test
+    void withoutANetworkTheReservationIsStillThere() {
+        alice.node.servePagesUnchanged();
+        alice.signIn("/");
+        browser.press(".sheet .main");
+        browser.await(".mine", "Check in by");
+        browser.awaitThat("return navigator.serviceWorker.controller !== null");
+        browser.ask("window.kept = false; const look = async () => {"
+                + " window.kept = !!await caches.match('/app.js') && !!await caches.match('/');"
+                + " setTimeout(look, 50); };"
+                + " look();");
+        browser.awaitThat("return window.kept");
+        alice.closeLibrary();
+        browser.open(alice.node.uri("/"));
+        browser.await("[role=status]", "There is no connection.");
+        browser.await(".mine", "Seat 38");
+        browser.await(".code", "Show this number at the desk");
+        alice.check("offline");
+    }
+}

@@ -1,0 +1,81 @@
+package dlsms.sample;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dlsms.browser.Browser;
+import dlsms.client.ClientSettings;
+import dlsms.client.NodeAddress;
+import dlsms.core.seat.value.Role;
+import dlsms.feature.cluster.SampleRules;
+import dlsms.http.WebNode;
+import dlsms.service.grpc.Loopback;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** The library of {@code bin/dlsms-cluster up} on a test's node, whose clock it follows. */
+public final class LivingLibrary implements AutoCloseable {
+
+    private final WebNode node;
+    private final Loopback grpc;
+    private final int historyDays;
+    private SampleLibrary sample;
+
+    /** @param ahead how far the clock is set forward before the library begins */
+    public LivingLibrary(WebNode node, int historyDays, Duration ahead) {
+        this.node = node;
+        this.grpc = Loopback.beside(node.one);
+        this.historyDays = historyDays;
+        new SampleRules(node.one.gateway).look();
+        await().until(() -> node.send(node.byStaff("/v1/openingHours")).body().contains("Berlin"));
+        node.one.clock.forward(ahead);
+        start();
+    }
+
+    private void start() {
+        var settings = ClientSettings.of(List.of(NodeAddress.parse("127.0.0.1:" + grpc.port())))
+                .withToken(() -> Optional.of(node.token(0, Role.STAFF)))
+                .withTimeout(Duration.ofSeconds(60));
+        sample = new SampleLibrary(settings, node.one.clock::now, historyDays);
+        assertThat(sample.canBegin()).isTrue();
+        sample.furnish("password123");
+        sample.live(() -> {});
+    }
+
+    /** Does what a second {@code up} does after a {@code down}. */
+    void restartAfter(Duration down) {
+        sample.close();
+        node.one.clock.forward(down);
+        await().atMost(Duration.ofSeconds(60))
+                .until(() -> node.one.gateway.machine().nextDue().stream().allMatch(now()::isBefore));
+        start();
+    }
+
+    /** Lets the time pass in steps of ten seconds. */
+    public void liveFor(Duration time) {
+        for (long seconds = 0; seconds < time.toSeconds(); seconds += 10) {
+            node.one.clock.forward(Duration.ofSeconds(10));
+            sample.live(() -> {});
+        }
+    }
+
+    Instant now() {
+        return node.one.clock.now();
+    }
+
+    public void signInAsLibrarian(Browser browser) {
+        browser.open(node.uri("/staff"));
+        browser.fill("input[name=student_id]", "librarian");
+        browser.fill("input[name=password]", "password123");
+        browser.press("button.main");
+        browser.find("nav");
+    }
+
+    @Override
+    public void close() {
+        sample.close();
+        grpc.close();
+    }
+}

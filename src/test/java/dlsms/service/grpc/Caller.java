@@ -1,0 +1,90 @@
+package dlsms.service.grpc;
+
+import dlsms.wire.library.AuthServiceGrpc;
+import dlsms.wire.library.NotifyServiceGrpc;
+import dlsms.wire.library.OperationServiceGrpc;
+import dlsms.wire.library.OperatorServiceGrpc;
+import dlsms.wire.library.ReservationServiceGrpc;
+import dlsms.wire.library.SeatServiceGrpc;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** One who calls, with metadata of their own; sees the trailers of the last answer. */
+public final class Caller {
+
+    private final Channel channel;
+    private final Metadata shown;
+    private final AtomicReference<Metadata> headers = new AtomicReference<>();
+    private final AtomicReference<Metadata> trailers = new AtomicReference<>();
+    private final Channel calling;
+
+    public Caller(Channel channel) {
+        this(channel, new Metadata());
+    }
+
+    private Caller(Channel channel, Metadata shown) {
+        this.channel = channel;
+        this.shown = shown;
+        this.calling = ClientInterceptors.intercept(
+                channel,
+                MetadataUtils.newCaptureMetadataInterceptor(headers, trailers),
+                MetadataUtils.newAttachHeadersInterceptor(shown));
+    }
+
+    public Caller with(String name, String value) {
+        var more = new Metadata();
+        more.merge(shown);
+        more.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value);
+        return new Caller(channel, more);
+    }
+
+    public Caller withToken(String token) {
+        return with("authorization", "Bearer " + token);
+    }
+
+    public Caller on(Channel other) {
+        return new Caller(other, shown);
+    }
+
+    /** In the last answer's trailer; -1 where it has none. */
+    public long index() {
+        String text = trailers.get().get(Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER));
+        return text == null ? -1 : Long.parseLong(text);
+    }
+
+    /** How the last answer was compressed. */
+    public String encoding() {
+        return headers.get().get(Metadata.Key.of("grpc-encoding", Metadata.ASCII_STRING_MARSHALLER));
+    }
+
+    public Channel channel() {
+        return calling;
+    }
+
+    public AuthServiceGrpc.AuthServiceBlockingStub auth() {
+        return AuthServiceGrpc.newBlockingStub(calling);
+    }
+
+    public SeatServiceGrpc.SeatServiceBlockingStub seats() {
+        return SeatServiceGrpc.newBlockingStub(calling);
+    }
+
+    public ReservationServiceGrpc.ReservationServiceBlockingStub reservations() {
+        return ReservationServiceGrpc.newBlockingStub(calling);
+    }
+
+    public NotifyServiceGrpc.NotifyServiceBlockingStub waitlist() {
+        return NotifyServiceGrpc.newBlockingStub(calling);
+    }
+
+    public OperationServiceGrpc.OperationServiceBlockingStub operations() {
+        return OperationServiceGrpc.newBlockingStub(calling);
+    }
+
+    public OperatorServiceGrpc.OperatorServiceBlockingStub operator() {
+        return OperatorServiceGrpc.newBlockingStub(calling);
+    }
+}

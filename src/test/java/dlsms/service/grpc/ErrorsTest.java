@@ -1,0 +1,133 @@
+package dlsms.service.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.rpc.RetryInfo;
+import dlsms.core.rules.Refusals;
+import dlsms.integration.auth.AccountFault;
+import dlsms.service.Failure;
+import dlsms.service.Problem;
+import dlsms.service.Voters;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.protobuf.StatusProto;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Every failure is told as docs/api.md says, and nothing else stands there. */
+class ErrorsTest {
+
+    private static final Metadata.Key<String> PUSHBACK =
+            Metadata.Key.of("grpc-retry-pushback-ms", Metadata.ASCII_STRING_MARSHALLER);
+
+    @Test
+    void theDocumentSaysWhatIsSaid() throws IOException {
+        SortedMap<String, List<String>> rows = rows();
+        SortedMap<String, String> said = new TreeMap<>();
+        for (RefusedCall refusal : refusals()) {
+            said.put(refusal.reason(), refusal.code() + ": " + refusal.text());
+            List<String> row = rows.get(refusal.reason());
+            assertThat(row).as("row of %s", refusal.reason()).isNotNull();
+            assertThat(row.get(2)).isEqualTo(refusal.code().name());
+            if (row.get(3).endsWith("…")) {
+                assertThat(refusal.text()).startsWith(row.get(3).replace("…", ""));
+            } else if (!row.get(3).startsWith("says")) {
+                assertThat(refusal.text()).isEqualTo(row.get(3));
+            }
+            refusal.details().keySet().forEach(detail -> assertThat(row.get(4)).contains(detail));
+        }
+        assertThat(said.keySet()).isEqualTo(rows.keySet());
+    }
+
+    @Test
+    void whoIsRefusedForNowIsToldWhenToComeAgainInBothForms() throws Exception {
+        var trailers = Errors.of(new Failure.Busy("proposalsMax", 1_350)).getTrailers();
+        assertThat(trailers.get(PUSHBACK)).isEqualTo("1350");
+        var details = StatusProto.fromStatusAndTrailers(Status.RESOURCE_EXHAUSTED, trailers);
+        var delay = details.getDetails(1).unpack(RetryInfo.class).getRetryDelay();
+        assertThat(delay.getSeconds()).isEqualTo(1);
+        assertThat(delay.getNanos()).isEqualTo(350_000_000);
+
+        var never = Errors.of(new Failure.Busy("commandBytesMax", 0)).getTrailers();
+        assertThat(never.get(PUSHBACK)).isNull();
+        assertThat(StatusProto.fromStatusAndTrailers(Status.RESOURCE_EXHAUSTED, never)
+                        .getDetailsList())
+                .hasSize(1);
+    }
+
+    /** So that a kind is all that an edge has to know: it gives HTTP's code as it gives gRPC's. */
+    @Test
+    void reasonsOfOneKindHaveOneCodeInHttp() throws IOException {
+        SortedMap<String, List<String>> rows = rows();
+        SortedMap<Problem.Kind, String> codes = new TreeMap<>();
+        for (Problem problem : problems()) {
+            String code = rows.get(problem.reason()).get(5);
+            assertThat(codes.getOrDefault(problem.kind(), code))
+                    .as(problem.reason())
+                    .isEqualTo(code);
+            codes.put(problem.kind(), code);
+        }
+        assertThat(codes.keySet()).containsExactly(Problem.Kind.values());
+    }
+
+    private static List<RefusedCall> refusals() {
+        return problems().stream()
+                .map(problem -> RefusedCall.of(() -> {
+                    throw Errors.of(problem);
+                }))
+                .toList();
+    }
+
+    private static List<Problem> problems() {
+        var failures = new ArrayList<Failure>();
+        Refusals.ALL.forEach(why -> failures.add(new Failure.Rejected(why)));
+        for (Failure.Flaw flaw : Failure.Flaw.values()) {
+            var limit = flaw == Failure.Flaw.BAD_TEXT ? OptionalLong.of(200) : OptionalLong.empty();
+            failures.add(new Failure.Invalid(flaw, "name", "name is wrong", limit));
+        }
+        for (Failure.Credentials credentials : Failure.Credentials.values()) {
+            failures.add(new Failure.Unauthenticated(credentials));
+        }
+        for (Failure.Reason reason : Failure.Reason.values()) {
+            failures.add(new Failure.Unavailable(reason, "why"));
+        }
+        for (Failure.Way way : Failure.Way.values()) {
+            failures.add(new Failure.SwitchedOff(way));
+        }
+        for (AccountFault fault : AccountFault.values()) {
+            failures.add(new Failure.UniversityAccount(fault));
+        }
+        failures.add(new Failure.LibraryAccount());
+        var few = new Voters(2, 3, 5, List.of("n3", "n4", "n5"), true, "2 of 5 nodes answer, 3 are needed");
+        failures.add(new Failure.NoMajority(few, true));
+        failures.add(new Failure.NoMajority(few, false));
+        failures.add(new Failure.Busy("proposalsMax"));
+        failures.add(new Failure.NotLeader("n2"));
+        failures.add(new Failure.UpgradeUnderWay(0, 1));
+        failures.add(new Failure.NotNow("another change is under way"));
+        var others = Stream.of(Problem.INTERNAL, Problem.STREAM_TOO_OLD, Problem.unreadable("a.B/C", "it is cut off"));
+        return Stream.concat(failures.stream().map(Problem::of), others).toList();
+    }
+
+    /** By reason, the cells of the table of errors. */
+    private static SortedMap<String, List<String>> rows() throws IOException {
+        SortedMap<String, List<String>> rows = new TreeMap<>();
+        for (String line : Files.readAllLines(Path.of("docs/api.md"))) {
+            List<String> cells =
+                    Arrays.stream(line.split("\\|")).map(String::strip).toList();
+            if (cells.size() == 6 && cells.get(1).matches("`[A-Z_]+`")) {
+                rows.put(cells.get(1).replace("`", ""), cells);
+            }
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,28 @@
+package dlsms.service.grpc;
+
+import dlsms.core.seat.value.Times;
+import dlsms.service.MovableClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** Times relative to a node's clock, as clients write them. */
+public record Moments(Instant base) {
+
+    /** From the full minute before the node's now on. */
+    public static Moments now(MovableClock clock) {
+        return new Moments(clock.now().truncatedTo(ChronoUnit.MINUTES));
+    }
+
+    public String inMinutes(long minutes) {
+        return Times.format(base.plus(Duration.ofMinutes(minutes)));
+    }
+
+    public String inHours(long hours) {
+        return inMinutes(60 * hours);
+    }
+
+    public String inDays(long days) {
+        return inHours(24 * days);
+    }
+}

@@ -1,0 +1,169 @@
+package dlsms.service.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Descriptors;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import dlsms.service.methods.MethodRule.Callers;
+import dlsms.wire.v1.CreateDeviceKeyRequest;
+import dlsms.wire.v1.PresenceServiceGrpc;
+import dlsms.wire.v1.ReportPassageRequest;
+import io.grpc.CallOptions;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status.Code;
+import io.grpc.StatusRuntimeException;
+import io.grpc.protobuf.ProtoMethodDescriptorSupplier;
+import io.grpc.stub.ClientCalls;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each method of the public port is described, and who calls it is held to that before the method begins. */
+class PublicMethodsTest {
+
+    private static Loopback loopback;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) {
+        loopback = Loopback.withSampleData(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        loopback.close();
+    }
+
+    @Test
+    void eachHasARule() {
+        assertThat(methods())
+                .hasSizeGreaterThan(30)
+                .allSatisfy(method -> assertThat(GrpcApi.METHODS.has(method.getFullMethodName()))
+                        .as("%s has the option (rule) in proto/", method.getFullMethodName())
+                        .isTrue());
+    }
+
+    @Test
+    void whoShowsNoTokenCallsOnlyWhatIsOpen() {
+        assertThat(methods())
+                .filteredOn(method -> callers(method) != Callers.ANYBODY)
+                .hasSizeGreaterThan(20)
+                .allSatisfy(method -> RefusedCall.of(() -> call(loopback.nobody(), method))
+                        .is(Code.UNAUTHENTICATED, "TOKEN_REQUIRED", "Authentication token required"));
+    }
+
+    @Test
+    void whatIsOpenToEverybodyStandsInTheManual() throws IOException {
+        String manual = Files.readString(Path.of("docs/api.md")) + Files.readString(Path.of("docs/original.md"));
+        assertThat(methods())
+                .filteredOn(method -> callers(method) == Callers.ANYBODY)
+                .filteredOn(method -> !method.getServiceName().startsWith("grpc."))
+                .allSatisfy(method -> assertThat(manual).contains("`" + method.getBareMethodName() + "`"));
+    }
+
+    @Test
+    void aStudentCallsNothingThatIsForStaff() {
+        Caller alice = loopback.student(Loopback.ALICE);
+        assertThat(methods())
+                .filteredOn(method -> callers(method) == Callers.STAFF)
+                .hasSizeGreaterThan(10)
+                .allSatisfy(method -> RefusedCall.of(() -> call(alice, method))
+                        .is(Code.PERMISSION_DENIED, "NOT_ALLOWED", "Not allowed for this user"));
+    }
+
+    @Test
+    void theKeyOfAGateIsNoToken() {
+        Caller gate = loopback.nobody().withToken(gateKey());
+        assertThat(methods())
+                .filteredOn(method -> callers(method) != Callers.ANYBODY)
+                .allSatisfy(method -> RefusedCall.of(() -> call(gate, method))
+                        .is(Code.UNAUTHENTICATED, "TOKEN_INVALID", "Invalid token"));
+    }
+
+    @Test
+    void theKeyOfAGateCountsInNoOtherOpenMethod() {
+        String key = gateKey();
+        String nonsense = "x".repeat(key.length());
+        var accepted = new ArrayList<String>();
+        for (MethodDescriptor<?, ?> method : methods()) {
+            if (callers(method) == Callers.ANYBODY && method.getServiceName().startsWith("dlsms.v1.")) {
+                Descriptors.Descriptor type = ((ProtoMethodDescriptorSupplier) method.getSchemaDescriptor())
+                        .getMethodDescriptor()
+                        .getInputType();
+                type.getFields().stream()
+                        .filter(field ->
+                                field.getType() == Descriptors.FieldDescriptor.Type.STRING && !field.isRepeated())
+                        .filter(field -> answer(method, field, key) != answer(method, field, nonsense))
+                        .forEach(field -> accepted.add(field.getFullName()));
+            }
+        }
+        assertThat(accepted).containsExactly("dlsms.v1.ReportPassageRequest.key");
+    }
+
+    private static String gateKey() {
+        var request = CreateDeviceKeyRequest.newBuilder()
+                .setName("Door")
+                .setBranch("Main Library")
+                .setKind(CreateDeviceKeyRequest.Kind.GATE);
+        return PresenceServiceGrpc.newBlockingStub(loopback.staff().channel())
+                .createDeviceKey(request.build())
+                .getKey();
+    }
+
+    /** The code of the answer to a request that has this text in a field. A passage is otherwise complete. */
+    private static Code answer(MethodDescriptor<?, ?> method, Descriptors.FieldDescriptor field, String text) {
+        Message.Builder request = field.getContainingType() == ReportPassageRequest.getDescriptor()
+                ? ReportPassageRequest.newBuilder()
+                        .setCard("1")
+                        .setDirection(ReportPassageRequest.Direction.IN)
+                        .setTime(Timestamp.newBuilder()
+                                .setSeconds(loopback.one.clock.now().getEpochSecond()))
+                : DynamicMessage.newBuilder(field.getContainingType());
+        try {
+            call(
+                    loopback.nobody(),
+                    method,
+                    request.setField(field, text).build().toByteArray());
+            return Code.OK;
+        } catch (StatusRuntimeException refused) {
+            return refused.getStatus().getCode();
+        }
+    }
+
+    @Test
+    void whatNobodyOffersIsOpenToNobody() {
+        assertThat(GrpcApi.METHODS.of("library.SeatService/Burn").callers()).isEqualTo(Callers.STAFF);
+    }
+
+    private static Callers callers(MethodDescriptor<?, ?> method) {
+        return GrpcApi.METHODS.of(method.getFullMethodName()).callers();
+    }
+
+    private static List<? extends MethodDescriptor<?, ?>> methods() {
+        return loopback.api.publicServices().stream()
+                .flatMap(service -> service.getMethods().stream())
+                .map(method -> method.getMethodDescriptor())
+                .toList();
+    }
+
+    private static void call(Caller caller, MethodDescriptor<?, ?> method) {
+        call(caller, method, new byte[0]);
+    }
+
+    /** The port's definitions take and give streams of bytes. */
+    @SuppressWarnings("unchecked")
+    private static void call(Caller caller, MethodDescriptor<?, ?> method, byte[] request) {
+        var bytes = (MethodDescriptor<ByteArrayInputStream, Object>) method;
+        ClientCalls.blockingServerStreamingCall(
+                        caller.channel(), bytes, CallOptions.DEFAULT, new ByteArrayInputStream(request))
+                .hasNext();
+    }
+}
