@@ -1,4 +1,4 @@
-# The whole system on one machine: five nodes behind nginx, with PostgreSQL and Redis. docs/install.md says how to
+# The whole system on one machine: five nodes behind nginx, with PostgreSQL and Redis. docs/running/install.md says how to
 # use it and what each value is for.
 #
 #   compose/make-secrets                                     once
@@ -58,7 +58,7 @@ x-node-environment: &node-environment
   DLSMS_PEERS: n1@n1:9190,n2@n2:9190,n3@n3:9190,n4@n4:9190,n5@n5:9190
   DLSMS_DATA: /data
   DLSMS_BIND: 0.0.0.0
-  # Who else is in a node's networks is said in docs/install.md.
+  # Who else is in a node's networks is said in docs/running/install.md.
   DLSMS_PEER_BIND: 0.0.0.0
   DLSMS_HEAP: ${DLSMS_HEAP:-384m}
   DLSMS_LOG_LEVEL: ${DLSMS_LOG_LEVEL:-INFO}

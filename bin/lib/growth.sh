@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154
-# For bin/check-servers: what docs/one-server.md and docs/one-to-three.md promise. The first server of the latter has a library
+# For bin/check-servers: what docs/running/one-server.md and docs/running/one-to-three.md promise. The first server of the latter has a library
 # with a reservation before its page begins.
 
 check_one_server() {

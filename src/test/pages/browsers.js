@@ -1,5 +1,5 @@
 /**
- * Finds what the pages' scripts use and the oldest browsers of docs/pages.md lack. TypeScript says which interface a name
+ * Finds what the pages' scripts use and the oldest browsers of docs/using/pages.md lack. TypeScript says which interface a name
  * belongs to, and MDN's data since when browsers have it.
  */
 

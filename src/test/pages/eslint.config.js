@@ -2,7 +2,7 @@ import css from '@eslint/css';
 import js from '@eslint/js';
 import globals from 'globals';
 
-/** Missing in the oldest browsers of docs/pages.md. The pages can do without, or have another line beside it. */
+/** Missing in the oldest browsers of docs/using/pages.md. The pages can do without, or have another line beside it. */
 const optional = {
   allowAtRules: ['page'],
   allowFunctions: ['color-mix'],

@@ -72,7 +72,7 @@ final class FirstStart {
                 + config.id()
                 + ", and --peers names others. Keep the folder: it has the library. To let them join, start "
                 + config.id() + " with --peers " + self + " alone, then run " + others
-                + " on this machine (docs/one-to-three.md)";
+                + " on this machine (docs/running/one-to-three.md)";
     }
 
     private Membership ask(long disk) {

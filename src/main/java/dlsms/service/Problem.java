@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /**
  * Why a call fails, as its caller is told, whichever way the call came: an edge adds only its own code for the kind.
- * Each reason has its row in docs/api.md.
+ * Each reason has its row in docs/api/api.md.
  *
  * @param reason for programs
  * @param text one line for people

@@ -1,5 +1,5 @@
 /**
- * Shows the free seats on the library's own website, at the place of its script element. docs/pages.md names the
+ * Shows the free seats on the library's own website, at the place of its script element. docs/using/pages.md names the
  * attributes. It is a classic script that imports nothing, sends no cookies and leaves all styling to the site.
  */
 (() => {

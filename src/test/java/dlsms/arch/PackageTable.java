@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The package table of docs/architecture.md: the document is the rule. */
+/** The package table of docs/contributing/architecture.md: the document is the rule. */
 record PackageTable(SortedMap<String, Row> rows) {
 
     /** One package: what of ours it may import, and which libraries. */
@@ -20,7 +20,7 @@ record PackageTable(SortedMap<String, Row> rows) {
 
     static PackageTable read() {
         var rows = new TreeMap<String, Row>();
-        for (String line : lines(Path.of("docs/architecture.md"))) {
+        for (String line : lines(Path.of("docs/contributing/architecture.md"))) {
             List<String> cells =
                     Arrays.stream(line.split("\\|")).map(String::strip).toList();
             if (cells.size() == 5 && cells.get(1).matches("`[a-z0-9.]+`")) {

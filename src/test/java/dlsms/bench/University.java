@@ -35,7 +35,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The life of a university's library, as commands with time stamps. docs/benchmarks.md describes it. */
+/** The life of a university's library, as commands with time stamps. docs/contributing/benchmarks.md describes it. */
 final class University {
 
     static final int STUDENTS_A_YEAR = 20_000;

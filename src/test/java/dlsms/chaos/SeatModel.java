@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What one seat may answer, as docs/rules.md has it: the reservations, and for each call whether its answer is a
+ * What one seat may answer, as docs/using/rules.md has it: the reservations, and for each call whether its answer is a
  * right one now. Steps are taken back in the reverse order.
  *
  * <p>Time is no part of it. A reservation that begins before the horizon may turn into a NO_SHOW at any moment, and

@@ -127,7 +127,7 @@ class NginxConfTest {
         assertThat(details).allSatisfy(status -> {
             var info = info(status);
             assertThat(info.getDomain()).isEqualTo("dlsms");
-            assertThat(ComposeTexts.of(Path.of("docs/api.md"))).contains("| `" + info.getReason() + "` |");
+            assertThat(ComposeTexts.of(Path.of("docs/api/api.md"))).contains("| `" + info.getReason() + "` |");
             info.getMetadataMap()
                     .values()
                     .forEach(limit -> assertThat(status.getMessage()).contains(limit));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program in docs/api.md runs as it stands there. */
+/** The program in docs/api/api.md runs as it stands there. */
 class DocumentedExamplesTest {
 
     @TempDir
@@ -35,7 +35,7 @@ class DocumentedExamplesTest {
     @Test
     void thePythonExampleReservesASeat() throws Exception {
         assumeTrue(Files.isExecutable(Path.of("/usr/bin/python3")));
-        String document = Files.readString(Path.of("docs/api.md"));
+        String document = Files.readString(Path.of("docs/api/api.md"));
         var block = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL).matcher(document);
         assertThat(block.find()).isTrue();
         Path program = Files.writeString(folder.resolve("example.py"), block.group(1));

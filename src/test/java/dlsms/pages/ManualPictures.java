@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Makes the pictures of the README and docs/pages.md. A whole check leaves it out: run it by name after a change of the
+ * Makes the pictures of the README and docs/using/pages.md. A whole check leaves it out: run it by name after a change of the
  * pages.
  */
 @NeedsBrowser

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** The pages in a browser that lacks what browsers have learned since December 2021, as docs/pages.md promises. */
+/** The pages in a browser that lacks what browsers have learned since December 2021, as docs/using/pages.md promises. */
 @NeedsBrowser
 class OldBrowserTest {
 

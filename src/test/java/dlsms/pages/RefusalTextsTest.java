@@ -33,7 +33,7 @@ class RefusalTextsTest {
 
     private static final List<String> LANGUAGES = List.of("en-GB", "de", "zh");
 
-    /** A row of the table in docs/api.md: the reason, code, text, details, and status of HTTP. */
+    /** A row of the table in docs/api/api.md: the reason, code, text, details, and status of HTTP. */
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `([A-Z_]+)` \\| [A-Z_]+ \\|[^|]*\\|([^|]*)\\| \\d+ \\|$");
 
@@ -128,7 +128,7 @@ class RefusalTextsTest {
     }
 
     private static List<JsonObject> refused() throws IOException {
-        Stream<JsonObject> ofMethods = ROW.matcher(Files.readString(Path.of("docs/api.md")))
+        Stream<JsonObject> ofMethods = ROW.matcher(Files.readString(Path.of("docs/api/api.md")))
                 .results()
                 .map(row -> problem(row.group(1), examples(row.group(1), row.group(2))));
         Stream<JsonObject> others = WITHOUT_METHOD.stream().map(reason -> problem(reason, Map.of()));
@@ -180,7 +180,7 @@ class RefusalTextsTest {
         return """
                 # What people read when something is refused
 
-                The pages' sentence for each reason in docs/api.md, with example values. After a change of
+                The pages' sentence for each reason in docs/api/api.md, with example values. After a change of
                 `src/main/resources/dlsms/pages/texts/*-refusals.js`, run `bin/test RefusalTextsTest`. It writes the new
                 version of this file to `target/refusals.md` and fails until you copy it here.
 

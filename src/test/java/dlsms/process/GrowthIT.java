@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One server with a library becomes three. docs/one-to-three.md has the same on machines with the package. */
+/** One server with a library becomes three. docs/running/one-to-three.md has the same on machines with the package. */
 @Tier.All
 class GrowthIT {
 

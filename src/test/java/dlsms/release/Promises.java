@@ -127,7 +127,7 @@ final class Promises {
         }
         add(
                 "reasons",
-                REASON.matcher(Files.readString(home.resolve("docs/api.md")))
+                REASON.matcher(Files.readString(home.resolve("docs/api/api.md")))
                         .results()
                         .map(Promises::pair));
     }

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/reference.md says what the program does, no less and no more. */
+/** docs/running/reference.md says what the program does, no less and no more. */
 class ReferenceDocumentTest {
 
     private final String document = read();
@@ -78,7 +78,7 @@ class ReferenceDocumentTest {
 
     private static String read() {
         try {
-            return Files.readString(Path.of("docs", "reference.md"));
+            return Files.readString(Path.of("docs/running/reference.md"));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

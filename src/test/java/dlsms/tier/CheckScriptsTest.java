@@ -38,7 +38,7 @@ class CheckScriptsTest {
         "src/test/java/dlsms/sim/Scene.java, arch release sim",
         "src/main/resources/dlsms/pages/app.js, arch pages release",
         "nginx.conf, arch front release",
-        "docs/api.md, arch release",
+        "docs/api/api.md, arch release",
         "proto/seats.proto, * arch release",
         "src/test/resources/refusals.md, * arch release"
     })

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * Orders tickets by a public number, after the model of RFC 3797. A ticket of weight w has w hashes and the smallest
- * one counts, so it comes first with the probability w divided by the sum of all weights. docs/allocations.md
+ * one counts, so it comes first with the probability w divided by the sum of all weights. docs/using/allocations.md
  * publishes this method, so it must never change. The work can be done in parts. One thread.
  */
 public final class DrawOrder<T> {

@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Gives free places to tickets. The first ticket in the order that can get a better place takes the best one that is
  * free, and its old place becomes free. That repeats until no ticket can, so nobody ever gets a worse wish.
- * docs/allocations.md publishes this method, so it must never change.
+ * docs/using/allocations.md publishes this method, so it must never change.
  */
 public final class Placement {
 

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Writes the list of an allocation: its rules, places and tickets. The state keeps only the hash and the text is
- * written anew for each reader, so this format must never change. docs/allocations.md describes it.
+ * written anew for each reader, so this format must never change. docs/using/allocations.md describes it.
  */
 public final class FrozenList {
 

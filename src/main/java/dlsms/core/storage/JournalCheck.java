@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * Checks RocksDB's journals before RocksDB reads them. If a record's length reaches beyond the end of the file, RocksDB
  * assumes a write that a crash cut off, and silently ignores it and everything after it. So one flipped bit in a length
  * could remove synced entries. This check accepts such an end only if it looks like an interrupted write: no valid
- * record follows, and none matches the remaining bytes. See docs/decisions.md.
+ * record follows, and none matches the remaining bytes. See docs/contributing/decisions.md.
  */
 final class JournalCheck {
 

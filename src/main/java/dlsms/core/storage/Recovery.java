@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /**
  * Recovers a cluster after most of its nodes were lost: the surviving nodes continue as a new cluster with their own
  * disks. The lost nodes may still be running, so the new cluster has another id, and the two ignore each other. See
- * docs/raft.md.
+ * docs/contributing/raft.md.
  */
 public final class Recovery {
 

@@ -325,7 +325,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * docs/storage.md explains the order of the steps.
+     * docs/contributing/storage.md explains the order of the steps.
      *
      * @throws DiskException also if the snapshot is not staged
      */

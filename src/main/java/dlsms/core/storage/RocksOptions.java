@@ -16,7 +16,7 @@ import org.rocksdb.RocksObject;
 import org.rocksdb.WALRecoveryMode;
 
 /**
- * RocksDB's options. They use little memory, because several nodes may share a machine; docs/storage.md has the
+ * RocksDB's options. They use little memory, because several nodes may share a machine; docs/contributing/storage.md has the
  * calculation.
  */
 final class RocksOptions implements AutoCloseable {

@@ -35,7 +35,7 @@ public final class AttemptLimiter {
     private final Map<Object, Integer> underWay = new ConcurrentHashMap<>();
     private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
 
-    /** The limits, by their names in docs/api.md. */
+    /** The limits, by their names in docs/api/api.md. */
     public enum Limit {
         /** Wrong passwords for one account from one address. */
         LOGIN_FAILURES("loginFailuresMax", 10, Duration.ofSeconds(30)),

@@ -28,7 +28,7 @@ public final class EmailCodes {
     private final RateLimiter<UserId> sent;
     private final RateLimiter<UserId> wrong;
 
-    /** Limits of each account, by their names in docs/api.md. */
+    /** Limits of each account, by their names in docs/api/api.md. */
     public enum Limit {
         /** Codes that are sent. */
         SENT("emailCodesMax", 5, Duration.ofMinutes(10)),

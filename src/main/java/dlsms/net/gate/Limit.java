@@ -2,7 +2,7 @@ package dlsms.net.gate;
 
 /**
  * What callers of the public port may use at a time. Limits per address come first, so that a caller that uses too much
- * is refused before others are. docs/api.md lists them by these names.
+ * is refused before others are. docs/api/api.md lists them by these names.
  */
 public enum Limit {
     /** Running calls of one address: half of the total. */

@@ -1,5 +1,5 @@
 /**
- * Computes the order of the tickets and their places, as docs/allocations.md describes it. The work pauses often, so
+ * Computes the order of the tickets and their places, as docs/using/allocations.md describes it. The work pauses often, so
  * that the page stays usable.
  */
 

@@ -15,7 +15,7 @@ import java.util.List;
 /** Runs the Python program of the manual, which computes a draw again. */
 public final class DrawProgram {
 
-    public static final Path FILE = Path.of("docs/check-draw.py");
+    public static final Path FILE = Path.of("docs/using/check-draw.py");
 
     private static final Path PYTHON = Path.of("/usr/bin/python3");
 

@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A library at the newest level with the places that the files in docs/rules name, and five students. It is Monday, 2
+ * A library at the newest level with the places that the files in docs/using/rules name, and five students. It is Monday, 2
  * March 2026, at 08:00, and clocks show UTC.
  */
 final class Campus {

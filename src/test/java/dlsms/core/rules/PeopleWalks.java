@@ -18,7 +18,7 @@ import dlsms.core.seat.value.Slot;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Walks a student through the files in docs/rules that say who may have a seat, and tries the ways round them. */
+/** Walks a student through the files in docs/using/rules that say who may have a seat, and tries the ways round them. */
 final class PeopleWalks {
 
     static final Map<String, Consumer<Campus>> ALL = Map.of(

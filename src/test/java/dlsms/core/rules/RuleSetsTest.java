@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each file in docs/rules does what docs/rule-sets.md says of it. It is eight o'clock in the morning. */
+/** Each file in docs/using/rules does what docs/using/rule-sets.md says of it. It is eight o'clock in the morning. */
 class RuleSetsTest {
 
     private static final int LINES_MAX = 20;
@@ -49,7 +49,7 @@ class RuleSetsTest {
     /** By file name, without its ending. */
     private static Map<String, String> sets() throws IOException {
         var sets = new TreeMap<String, String>();
-        try (Stream<Path> files = Files.list(Path.of("docs/rules"))) {
+        try (Stream<Path> files = Files.list(Path.of("docs/using/rules"))) {
             for (Path file : files.toList()) {
                 sets.put(file.getFileName().toString().replace(".json", ""), Files.readString(file));
             }
@@ -65,7 +65,7 @@ class RuleSetsTest {
     void eachHasItsWalkAndFitsOnAScreen() throws IOException {
         assertThat(Stream.of(WALKS, TimeWalks.ALL, PeopleWalks.ALL).flatMap(walks -> walks.keySet().stream()))
                 .containsExactlyInAnyOrderElementsOf(names());
-        String manual = Files.readString(Path.of("docs/rule-sets.md"));
+        String manual = Files.readString(Path.of("docs/using/rule-sets.md"));
         assertThat(sets().keySet()).allMatch(name -> manual.contains("(rules/" + name + ".json)"));
         assertThat(sets().values()).allSatisfy(file -> assertThat(file.lines()).hasSizeLessThanOrEqualTo(LINES_MAX));
     }

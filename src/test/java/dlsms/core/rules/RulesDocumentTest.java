@@ -35,7 +35,7 @@ class RulesDocumentTest {
 
     @Test
     void everyNumberOfThePolicyStandsThere() throws IOException, ReflectiveOperationException {
-        var rows = rows("docs/reference.md");
+        var rows = rows("docs/running/reference.md");
         for (RecordComponent number : Policy.class.getRecordComponents()) {
             Object value = number.getAccessor().invoke(Policy.DEFAULT);
             assertThat(rows).containsKey(number.getName());
@@ -45,7 +45,7 @@ class RulesDocumentTest {
 
     @Test
     void everyLimitOfATextStandsThere() throws IOException {
-        String text = Files.readString(Path.of("docs/api.md")).replaceAll("\\s+", " ");
+        String text = Files.readString(Path.of("docs/api/api.md")).replaceAll("\\s+", " ");
         for (TextRule rule : TextRule.values()) {
             String max = inWords(rule.max());
             assertThat(text).contains(rule == TextRule.PASSWORD ? max + " bytes" : "`" + rule.field() + "` " + max);
@@ -72,7 +72,7 @@ class RulesDocumentTest {
 
     @Test
     void everyStatusIsExplained() throws IOException {
-        String text = Files.readString(Path.of("docs/rules.md"));
+        String text = Files.readString(Path.of("docs/using/rules.md"));
         assertThat(Stream.of(Status.values()).map(Enum::name)).allMatch(text::contains);
     }
 

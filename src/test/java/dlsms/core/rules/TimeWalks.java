@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Walks a student through the files in docs/rules that are about times, and tries the ways round them. */
+/** Walks a student through the files in docs/using/rules that are about times, and tries the ways round them. */
 final class TimeWalks {
 
     static final Map<String, Consumer<Campus>> ALL = Map.of(

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is over stays off the heap, and the log stays short. With a million operations: docs/benchmarks.md. */
+/** What is over stays off the heap, and the log stays short. With a million operations: docs/contributing/benchmarks.md. */
 class ManyOperationsTest {
 
     private static final int OPERATIONS = 100_000;

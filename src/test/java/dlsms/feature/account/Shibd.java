@@ -57,7 +57,7 @@ final class Shibd implements AutoCloseable {
                 folder.resolve("shibd.output"));
     }
 
-    /** Changes what docs/sign-in.md says. */
+    /** Changes what docs/running/sign-in.md says. */
     private static void change(Path settings, URI site, String provider) throws IOException {
         Path main = settings.resolve("shibboleth2.xml");
         String text = Files.readString(main)

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Account services differ in where and how they describe people. Each one here sends what its documentation says, with
- * the settings of docs/sign-in.md.
+ * the settings of docs/running/sign-in.md.
  */
 class UniversityProductsTest {
 

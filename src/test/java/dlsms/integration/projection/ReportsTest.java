@@ -91,7 +91,7 @@ class ReportsTest {
     @Test
     void theQueriesOfTheGuideWork() throws IOException {
         List<String> queries = Pattern.compile("(?s)```sql\n(.*?)```")
-                .matcher(Files.readString(Path.of("docs", "postgresql.md")))
+                .matcher(Files.readString(Path.of("docs/running/postgresql.md")))
                 .results()
                 .flatMap((MatchResult match) -> Pattern.compile(";\\s*\n").splitAsStream(match.group(1)))
                 .toList();

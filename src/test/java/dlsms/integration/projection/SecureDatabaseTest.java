@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The URL says how PostgreSQL is called with TLS, as docs/install.md shows it. */
+/** The URL says how PostgreSQL is called with TLS, as docs/running/install.md shows it. */
 @Tier.All
 class SecureDatabaseTest {
 

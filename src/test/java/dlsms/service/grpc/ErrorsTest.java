@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every failure is told as docs/api.md says, and nothing else stands there. */
+/** Every failure is told as docs/api/api.md says, and nothing else stands there. */
 class ErrorsTest {
 
     private static final Metadata.Key<String> PUSHBACK =
@@ -121,7 +121,7 @@ class ErrorsTest {
     /** By reason, the cells of the table of errors. */
     private static SortedMap<String, List<String>> rows() throws IOException {
         SortedMap<String, List<String>> rows = new TreeMap<>();
-        for (String line : Files.readAllLines(Path.of("docs/api.md"))) {
+        for (String line : Files.readAllLines(Path.of("docs/api/api.md"))) {
             List<String> cells =
                     Arrays.stream(line.split("\\|")).map(String::strip).toList();
             if (cells.size() == 6 && cells.get(1).matches("`[A-Z_]+`")) {

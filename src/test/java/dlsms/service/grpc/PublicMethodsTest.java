@@ -62,7 +62,7 @@ class PublicMethodsTest {
 
     @Test
     void whatIsOpenToEverybodyStandsInTheManual() throws IOException {
-        String manual = Files.readString(Path.of("docs/api.md")) + Files.readString(Path.of("docs/original.md"));
+        String manual = Files.readString(Path.of("docs/api/api.md")) + Files.readString(Path.of("docs/api/original.md"));
         assertThat(methods())
                 .filteredOn(method -> callers(method) == Callers.ANYBODY)
                 .filteredOn(method -> !method.getServiceName().startsWith("grpc."))
