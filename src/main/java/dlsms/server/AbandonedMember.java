@@ -8,21 +8,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles the return of a node that was given up in a recovery: the other nodes continue as a new cluster without it.
- * It must not serve, because several such nodes could form a majority of the old cluster. But if this node has served
- * for a long time when it learns of the recovery, the others may have been recovered by mistake. Then it continues, and
- * people must decide.
+ * Handles the restart of a node that a recovery has excluded from the cluster. Such a node must not serve, because
+ * several of them could form a majority of the old cluster. But if the node has been serving for a while when it learns
+ * of the recovery, the recovery may have been a mistake. In that case it keeps running, and an operator must decide.
  */
 final class AbandonedMember {
 
     private static final Logger LOG = LoggerFactory.getLogger(AbandonedMember.class);
 
-    /** If a node learns within this time after its start that it was given up, it ends. */
+    /** A node exits if it learns within this time after its start that a recovery has excluded it. */
     private static final Duration JUST_STARTED = Duration.ofMinutes(1);
 
     private AbandonedMember() {}
 
-    /** Completes exceptionally when the node must end. */
+    /** Returns a future that completes exceptionally when the node must exit. */
     static CompletableFuture<?> watch(PeerLinks links, RocksDatabase database) {
         long startedNanos = System.nanoTime();
         return links.succeeded().thenCompose(cluster -> {

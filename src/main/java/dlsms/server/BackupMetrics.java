@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Metrics of the nightly backups. The program that makes them ({@code package/backup}) leaves an empty file in their
- * folder when it ends: one name for success, another for failure.
+ * Metrics of the nightly backups. The backup script ({@code package/backup}) leaves an empty marker file in the backup
+ * folder, whose name tells success from failure.
  */
 final class BackupMetrics {
 
@@ -38,7 +38,7 @@ final class BackupMetrics {
                     .toInstant()
                     .getEpochSecond();
         } catch (IOException e) {
-            return Double.NaN; // there is none yet
+            return Double.NaN; // no backup has completed yet
         }
     }
 }

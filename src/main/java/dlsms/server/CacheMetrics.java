@@ -21,7 +21,7 @@ final class CacheMetrics {
         this.redis = Timer.builder("dlsms.cache.redis").register(registry);
     }
 
-    /** Receives the duration of each look-up. */
+    /** Returns a consumer that records the duration of each Redis lookup. */
     LongConsumer tookNanos() {
         return nanos -> redis.record(nanos, TimeUnit.NANOSECONDS);
     }

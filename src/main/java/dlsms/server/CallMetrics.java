@@ -23,7 +23,9 @@ final class CallMetrics implements ServerInterceptor {
         this.registry = registry;
     }
 
-    /** Their number is limited to methods times codes; callers can't create more. */
+    /**
+     * The key of a timer. There is at most one per method and status code, so callers can't create unlimited metrics.
+     */
     private record Kind(String method, Status.Code code) {}
 
     @Override

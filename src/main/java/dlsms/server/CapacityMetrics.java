@@ -9,12 +9,12 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.function.Function;
 
-/** Reports how full the cluster is, and what waits for staff. */
+/** Metrics for the number of accounts and seats against their limits, and for loans that need staff's attention. */
 final class CapacityMetrics {
 
     private CapacityMetrics() {}
 
-    /** Returns the looks that measure it. The caller runs them. */
+    /** Registers the metrics, and returns the tasks that the caller must run periodically to update them. */
     static List<Runnable> watch(MeterRegistry registry, Gateway gateway) {
         var upkeep = new AccountUpkeep(gateway);
         gauge(registry, "dlsms.accounts", upkeep, Capacity::users);

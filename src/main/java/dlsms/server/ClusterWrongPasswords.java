@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Lets the leader count wrong passwords for all nodes. Dividing their number among the nodes would leave each less than
- * one, because directories lock an account after as few as five.
+ * Counts failed password attempts on the leader, for all nodes. The limit can't be divided among the nodes, because
+ * directories lock an account after as few as five failures.
  */
 record ClusterWrongPasswords(Node node, PeerLinks links) implements WrongPasswords {
 

@@ -141,7 +141,7 @@ final class ConfigReader {
                 authority.map(SSLContext::getSocketFactory)));
     }
 
-    /** Reads an option or its default. Empty if there is neither. */
+    /** Parses an option's value or its default. Returns empty if it has neither. */
     <T> Optional<T> checked(NodeOption option, Function<String, T> read) {
         try {
             return given(option)
@@ -311,7 +311,7 @@ final class ConfigReader {
         return HostPort.port(option.flag(), given(option).orElse(option.defaultValue()), 0);
     }
 
-    /** @return bytes */
+    /** Parses an option that is given in MiB, and returns it in bytes. */
     private long mebibytes(NodeOption option, int min) {
         return (long) number(option, min, MEBIBYTES_MAX) << 20;
     }

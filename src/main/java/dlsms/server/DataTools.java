@@ -20,9 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * The operations on the data folder of a stopped node and on backups. Failures are reported as {@link FatalCondition}.
- */
+/** Operations on backups and on the data folder of a stopped node. Failures are reported as {@link FatalCondition}. */
 public final class DataTools {
 
     private DataTools() {}
@@ -30,7 +28,7 @@ public final class DataTools {
     /**
      * The result of a verification.
      *
-     * @param lines description for people
+     * @param lines a human-readable report
      */
     public record Verified(List<String> lines, boolean sound) {}
 
@@ -56,16 +54,16 @@ public final class DataTools {
     }
 
     /**
-     * How a backup is restored.
+     * The options of a restore.
      *
      * @param id name of the node; empty for the name of the node that made the backup
-     * @param peerAddress address of the node's peer port; empty if the node stays alone
+     * @param peerAddress address of the node's peer port; empty for a single-node cluster
      * @param overExisting whether existing data in the folder may be replaced
      */
     public record Restoring(
             Path file, Path data, Optional<String> id, Optional<String> peerAddress, boolean overExisting) {}
 
-    /** Creates the first node of a new cluster and returns a description for people. */
+    /** Restores a backup as the first node of a new cluster, and returns a human-readable summary. */
     public static String restore(Restoring wanted) {
         NodeId id = id(wanted.id().orElseGet(() -> madeBy(wanted.file())));
         String address = wanted.peerAddress()
@@ -76,14 +74,14 @@ public final class DataTools {
             var target = new Restore.Target(wanted.data(), id, address, wanted.overExisting());
             Restore.Done done = Restore.into(target, input);
             return "cluster " + done.cluster() + " with node " + id + " in " + wanted.data() + ", of a backup of "
-                    + describe(done.backup()) + "\n" + goesOn(done.applied());
+                    + describe(done.backup()) + "\n" + describeNextIds(done.applied());
         });
     }
 
     /**
-     * Does the same, and has the new cluster erase the people again who were erased after the backup.
+     * Restores a backup, and makes the new cluster repeat the erasures of accounts that happened after the backup.
      *
-     * @param newer the folder of a stopped node that knows of these erasures; if absent, the replaced data may know
+     * @param newer the data folder of a stopped node that has these erasures; if empty, the replaced data is searched
      */
     public static String restore(Restoring wanted, Optional<Path> newer) {
         Optional<LaterErasures> known = erasures(newer.orElse(wanted.data()), wanted.file());
@@ -99,7 +97,8 @@ public final class DataTools {
                 + known.get().noteIn(wanted.data());
     }
 
-    // Damage is a usual reason for a restore, so a folder that can't be read must not prevent it.
+    // Reads the later erasures from a folder. Damage is a common reason for a restore, so an unreadable folder is
+    // ignored.
     private static Optional<LaterErasures> erasures(Path data, Path backup) {
         try {
             return LaterErasures.knownTo(data, reading(backup, input -> new BackupReader(input).info()));
@@ -108,7 +107,7 @@ public final class DataTools {
         }
     }
 
-    static String goesOn(AppliedState applied) {
+    static String describeNextIds(AppliedState applied) {
         var last = applied.lastIds();
         return "what was given out after that does not come to mean something else: the log goes on after index "
                 + applied.position().index() + ", reservations after number " + last.reservation()

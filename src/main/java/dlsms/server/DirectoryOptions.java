@@ -13,7 +13,7 @@ final class DirectoryOptions {
     private static final Pattern WRONG_PASSWORDS = Pattern.compile("([1-9][0-9]{0,2})/([1-9][0-9]{0,3})");
 
     /** The options that need {@code --ldap}. */
-    private static final List<NodeOption> FURTHER = List.of(
+    private static final List<NodeOption> DEPENDENT_OPTIONS = List.of(
             NodeOption.LDAP_LOGIN,
             NodeOption.LDAP_SEARCH_LOGIN,
             NodeOption.LDAP_SEARCH_PASSWORD_FILE,
@@ -33,11 +33,11 @@ final class DirectoryOptions {
         this.reader = reader;
     }
 
-    /** Empty if there is no directory. */
+    /** Returns the LDAP settings, or empty if no directory is configured. */
     Optional<DirectorySettings> read() {
         Optional<String> url = reader.given(NodeOption.LDAP);
         if (url.isEmpty()) {
-            FURTHER.stream()
+            DEPENDENT_OPTIONS.stream()
                     .filter(option -> reader.given(option).isPresent())
                     .findFirst()
                     .ifPresent(option -> {

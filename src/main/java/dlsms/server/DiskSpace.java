@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Observes the free disk space. Below the reserve the node accepts no new data. It continues by itself when twice the
- * reserve is free. Called by one thread.
+ * Monitors the free disk space. Below the reserve, the node accepts no new data. It resumes when twice the reserve is
+ * free. Not thread-safe.
  */
 final class DiskSpace {
 
@@ -40,19 +40,19 @@ final class DiskSpace {
         this.report = report;
     }
 
-    /** The result of the last check. Any thread. */
+    /** Returns the free space at the last check. Thread-safe. */
     long usableBytes() {
         return usableBytes;
     }
 
-    /** Called periodically. */
+    /** Checks the free space. Called periodically. */
     void look() {
         try {
             usableBytes = disk.usableBytes();
             unknown = false;
             judge(usableBytes);
         } catch (IOException e) {
-            // If even this question fails, the node's next write fails too, and is handled there.
+            // If even this query fails, the node's next write will fail too, and the error is handled there.
             if (!unknown) {
                 LOG.warn("event=disk-space-unknown why=\"{}\"", e.toString());
             }
@@ -60,8 +60,7 @@ final class DiskSpace {
         }
     }
 
-    // Between the reserve and twice the reserve nothing changes. Otherwise the node would alternate between refusing
-    // and accepting.
+    // The gap between the two thresholds keeps the node from alternating between refusing and accepting writes.
     private void judge(long usable) {
         if (usable < reserveBytes) {
             if (!full) {

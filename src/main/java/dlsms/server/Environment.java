@@ -10,11 +10,14 @@ final class Environment {
 
     static final String PREFIX = "DLSMS_";
 
-    /** The secret itself. There is no command-line option for it, because other users can see command lines. */
+    /**
+     * The variable that holds the token secret. There is no command-line option for the secret, because other users can
+     * see command lines.
+     */
     static final String JWT_SECRET = PREFIX + "JWT_SECRET";
 
     /** Variables of the scripts and the operator's tool; a node ignores them. */
-    static final Set<String> OF_OTHERS = Set.of(
+    static final Set<String> NOT_OPTIONS = Set.of(
             JWT_SECRET,
             PREFIX + "JAVA_HOME",
             PREFIX + "HEAP",
@@ -29,14 +32,14 @@ final class Environment {
     private Environment() {}
 
     /**
-     * Empty variables count as unset.
+     * Returns the options that the variables set. Empty variables count as unset.
      *
-     * @throws FatalCondition if an unknown variable has our prefix
+     * @throws FatalCondition if an unknown variable starts with {@code DLSMS_}
      */
     static Map<NodeOption, String> options(Map<String, String> variables) {
         Map<NodeOption, String> values = new EnumMap<>(NodeOption.class);
         new TreeMap<>(variables).forEach((variable, value) -> {
-            if (variable.startsWith(PREFIX) && !OF_OTHERS.contains(variable)) {
+            if (variable.startsWith(PREFIX) && !NOT_OPTIONS.contains(variable)) {
                 NodeOption option = NodeOption.ofVariable(variable)
                         .orElseThrow(() -> FatalCondition.usage("unknown environment variable " + variable));
                 if (!value.isEmpty()) {

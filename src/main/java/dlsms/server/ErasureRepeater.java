@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/** Erases the people again whom a restore has brought back, see {@link LaterErasures}. Confined to one thread. */
+/** Erases the accounts that a restore has brought back; see {@link LaterErasures}. Not thread-safe. */
 final class ErasureRepeater {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int PER_LOOK_MAX = 500;
+    private static final int ERASURES_PER_RUN_MAX = 500;
 
     private final Gateway gateway;
     private final Path dataDir;
@@ -37,14 +37,14 @@ final class ErasureRepeater {
             return;
         }
         Map<UserId, CompletableFuture<Boolean>> erased = new HashMap<>();
-        pending.stream().limit(PER_LOOK_MAX).forEach(user -> erased.put(user, erase(user)));
+        pending.stream().limit(ERASURES_PER_RUN_MAX).forEach(user -> erased.put(user, erase(user)));
         pending.removeIf(user -> erased.containsKey(user) && erased.get(user).join());
         if (pending.isEmpty()) {
             LaterErasures.forget(dataDir);
         }
     }
 
-    /** Completes with whether the person is erased now. */
+    /** Erases an account. The result is true if the account is erased afterwards. */
     private CompletableFuture<Boolean> erase(UserId user) {
         Call call = Call.bySystem("", TIMEOUT);
         return gateway.propose(call, new SeatCommand.EraseUser(user), SeatAnswer::outcome)

@@ -1,6 +1,6 @@
 package dlsms.server;
 
-/** The exit codes, one for each reason; docs/running/reference.md explains what to do. */
+/** The exit codes of nodes and commands. docs/running/reference.md explains what to do about each. */
 public enum ExitCode {
     OK(0),
     UNEXPECTED(1),

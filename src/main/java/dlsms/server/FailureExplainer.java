@@ -8,11 +8,23 @@ import dlsms.engine.node.NodeTooOldException;
 import dlsms.engine.raft.LogDivergedException;
 import dlsms.feature.cluster.StateDiffersException;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 
 /** Converts exceptions to conditions with exit codes. */
 final class FailureExplainer {
 
     private FailureExplainer() {}
+
+    /** Runs a tool's work on a data folder and converts its failures. For a tool, a wrong folder is a usage error. */
+    static <R> R run(Supplier<R> work) {
+        try {
+            return work.get();
+        } catch (WrongDataFolderException e) {
+            throw FatalCondition.usage(e.getMessage());
+        } catch (RuntimeException e) {
+            throw explain(e);
+        }
+    }
 
     static FatalCondition explain(Throwable failure) {
         return switch (failure) {

@@ -1,6 +1,6 @@
 package dlsms.server;
 
-/** Why a node can't start or continue: a line for people and an exit code for scripts. */
+/** An error that keeps a node from starting or continuing. It has a one-line message and an exit code. */
 public final class FatalCondition extends RuntimeException {
 
     private static final long serialVersionUID = 1;

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out who the members are when a node starts with an empty data folder, before its other parts are opened. It
- * asks the nodes in {@code --peers}. Later starts use the members in the log.
+ * Discovers the cluster's members when a node starts with an empty data folder, by asking the nodes in {@code --peers}.
+ * Later starts read the members from the log.
  */
 final class FirstStart {
 
@@ -32,8 +32,8 @@ final class FirstStart {
     }
 
     /**
-     * Returns the newest members in the log. At the first start the other nodes are asked, and the answer is stored in
-     * the log. This may take until the last founder has started.
+     * Returns the latest membership in the log. At the first start, it asks the other nodes and stores the answer,
+     * which can take until all founding nodes have started.
      *
      * @throws FatalCondition if the nodes belong to two clusters or have different lists of members
      */
@@ -42,14 +42,15 @@ final class FirstStart {
             store.log().found(ask(store.database().disk()));
         }
         Membership members = store.log().membership().orElseThrow().membership();
-        requireTheSame(members, store);
+        refuseSeparateCluster(members, store);
         MemberAddressUpdater.compare(config, members);
         LOG.info("event=members-known node={} members={}", config.id(), members);
         return members;
     }
 
-    // Otherwise the node would lead a separate cluster beside the intended one.
-    private void requireTheSame(Membership members, NodeStorage store) {
+    // Refuses a single-node data folder if {@code --peers} names other nodes, because the node would form a second
+    // cluster.
+    private void refuseSeparateCluster(Membership members, NodeStorage store) {
         boolean alone = members.members().size() == 1 && members.contains(config.id());
         if (alone
                 && config.peers().size() > 1
@@ -82,7 +83,7 @@ final class FirstStart {
             founding.start();
             return switch (founding.outcome().join()) {
                 case DiscoveryOutcome.Known known -> {
-                    Levels.decode(founding.level()); // a node that is too old must not take part
+                    Levels.decode(founding.level()); // throws if this node is too old for the cluster
                     yield known.membership();
                 }
                 case DiscoveryOutcome.Refused refused -> throw FatalCondition.usage(refused.why());

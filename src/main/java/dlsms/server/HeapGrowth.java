@@ -17,7 +17,7 @@ final class HeapGrowth {
     private static final Logger LOG = LoggerFactory.getLogger(HeapGrowth.class);
     private static final String SERIAL_OLD_GENERATION = "Tenured Gen";
 
-    /** All nodes make the same garbage. With one number for all, they would pause at the same moment. */
+    /** Randomized, because all nodes produce the same garbage and would otherwise pause at the same moment. */
     private final long growthBytesMin = ThreadLocalRandom.current().nextLong(48L << 20, 64L << 20);
 
     void look() {
@@ -35,7 +35,7 @@ final class HeapGrowth {
         }
     }
 
-    /** @param liveBytes what was left after the last full collection */
+    /** @param liveBytes the size of the old generation after the last full collection */
     boolean isDue(long liveBytes, long usedBytes) {
         return usedBytes - liveBytes >= Math.max(growthBytesMin, liveBytes);
     }

@@ -5,10 +5,15 @@ import java.net.InetSocketAddress;
 /** An address in the form {@code HOST:PORT} or {@code [::1]:PORT}. */
 public record HostPort(String host, int port) {
 
-    /** No address. */
+    /** A placeholder for a missing address. */
     static final HostPort NONE = new HostPort("none", 0);
 
-    /** @throws FatalCondition if the text has another form; {@code what} describes it in the message */
+    /**
+     * Parses an address.
+     *
+     * @param what names the option in the error message
+     * @throws FatalCondition if the text is not a valid address
+     */
     static HostPort parse(String what, String text) {
         int colon = text.lastIndexOf(':');
         String host = colon < 0 ? "" : text.substring(0, colon);

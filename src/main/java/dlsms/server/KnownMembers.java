@@ -41,7 +41,7 @@ record KnownMembers(NodeId self, Optional<String> cluster, SortedMap<NodeId, Hos
         return new KnownMembers(config.id(), cluster, addresses, keys);
     }
 
-    /** Returns the members in a stopped node's database. */
+    /** Returns the members that are stored in a stopped node's database. */
     static KnownMembers of(StoppedNode node) {
         SortedMap<NodeId, HostPort> addresses = new TreeMap<>();
         node.members().members().stream()
@@ -82,12 +82,12 @@ record KnownMembers(NodeId self, Optional<String> cluster, SortedMap<NodeId, Hos
         return text.toString();
     }
 
-    /** Returns a copy with other addresses. */
+    /** Returns a copy with the given addresses. */
     KnownMembers at(SortedMap<NodeId, HostPort> others) {
         return new KnownMembers(self, cluster, others, tls);
     }
 
-    /** Returns a copy with another folder of keys. */
+    /** Returns a copy with the given TLS folder. */
     KnownMembers with(Path keys) {
         return new KnownMembers(self, cluster, addresses, Optional.of(keys));
     }

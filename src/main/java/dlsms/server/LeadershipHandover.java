@@ -13,10 +13,10 @@ import java.util.concurrent.TimeUnit;
 /** Transfers leadership before a node stops, so that the others don't have to wait for an election timeout (T§3.10). */
 final class LeadershipHandover {
 
-    /** After this time the cluster elects a leader by itself. */
+    /** The longest wait for a transfer. After it, the node stops and the others hold a normal election. */
     static final Duration LIMIT = Duration.ofSeconds(1);
 
-    private static final Duration ASKED_AGAIN = Duration.ofMillis(250);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(250);
 
     private LeadershipHandover() {}
 
@@ -30,13 +30,13 @@ final class LeadershipHandover {
                 return;
             }
             node.transfer(successor.get());
-            change.completeOnTimeout(null, ASKED_AGAIN.toMillis(), TimeUnit.MILLISECONDS)
+            change.completeOnTimeout(null, RETRY_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
             change = node.nextLeader();
         }
     }
 
-    // Only a voter can take over.
+    // Returns the active voter with the longest log.
     private static Optional<NodeId> successor(Node node) {
         RaftStatus status = node.status();
         return status.peers().stream()

@@ -6,9 +6,9 @@ import java.net.SocketException;
 import java.util.Optional;
 
 /**
- * The addresses of this machine on which the ports listen. An empty value means that the option is missing.
+ * The local addresses on which the ports listen. Each is empty if its option is not set.
  *
- * @param all for all ports without an address of their own
+ * @param all for all ports that have no option of their own
  * @param peers for the peer port, whose callers can act as nodes
  * @param http for the HTTP port, which monitoring uses
  */
@@ -28,8 +28,8 @@ public record ListenAddresses(Optional<String> all, Optional<String> peers, Opti
     }
 
     /**
-     * Does the same, but prefers the address by which all members know this node, if it belongs to this machine. Then
-     * the port isn't open on other addresses, although {@code all} would allow it.
+     * Returns the host on which the peer port listens. Prefers this node's address in the membership to a wildcard, if
+     * that address is local, so that the port is not open on other interfaces.
      */
     String peerHost(String called, Optional<String> agreed) {
         String host = peerHost(called);
@@ -38,7 +38,7 @@ public record ListenAddresses(Optional<String> all, Optional<String> peers, Opti
                 : host;
     }
 
-    /** Whether the peer port is open on all addresses although no option asks for that. */
+    /** Returns whether the peer port listens on all interfaces although {@code --peer-bind} is not set. */
     boolean opensPeersUnasked(String host) {
         return peers.isEmpty() && isWildcard(host);
     }
@@ -47,7 +47,8 @@ public record ListenAddresses(Optional<String> all, Optional<String> peers, Opti
         return literal(host).filter(InetAddress::isAnyLocalAddress).isPresent();
     }
 
-    // A name may mean different addresses on different machines. Only a numeric address is the same everywhere.
+    // Returns whether the host is a numeric address of this machine. Names don't count, because they may resolve
+    // differently on other machines.
     private static boolean isOfThisMachine(String host) {
         return literal(host)
                 .filter(address -> !address.isAnyLocalAddress())

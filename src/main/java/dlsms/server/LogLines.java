@@ -16,18 +16,17 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * Configures the log of a process: one line for each event in the form key=value on stderr, because stdout is only for
- * the READY line. The configuration is in code, because Logback would need more time to find and read a file than a
- * node needs to open a port.
+ * Configures logging: one key=value line per event on stderr, because stdout is reserved for the READY line. The
+ * configuration is in code, because finding and reading a Logback file would slow down the start noticeably.
  */
 public final class LogLines implements SLF4JServiceProvider {
 
-    /** Control characters are replaced, so text from others can't begin a new line. */
+    /** The line format. Control characters are replaced, so that users' text can't forge a log line. */
     static final String PATTERN = "time=%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z',UTC} level=%level source=%logger{0}"
             + " %replace(%msg){'[\u0000-\u001f\u007f\u0085\u2028\u2029]+', ' '}%n%ex";
 
-    // the newest SLF4J version with which this provider works, in the form that SLF4J expects
-    private static final String SLF4J_ITSELF = "2.0.99";
+    // The newest SLF4J version that this provider supports, in the format that SLF4J expects.
+    private static final String SLF4J_VERSION = "2.0.99";
 
     private final LoggerContext context = new LoggerContext();
     private final IMarkerFactory markers = new BasicMarkerFactory();
@@ -61,12 +60,11 @@ public final class LogLines implements SLF4JServiceProvider {
         context.getLogger(Logger.ROOT_LOGGER_NAME).addAppender(stderr());
         level(Logger.ROOT_LOGGER_NAME, wanted());
         level("io.grpc", Level.WARN);
-        // These classes log a stack trace for each answer that a caller doesn't read, and for each request that is too
-        // large.
+        // These classes would log a stack trace for each unread response and each oversized request.
         level("io.grpc.netty.NettyServerHandler", Level.ERROR);
         level("io.grpc.netty.NettyServerStream", Level.ERROR);
         level("io.netty", Level.WARN);
-        // The projector reports their failures in one line, and not each time.
+        // The projector logs the failures of these libraries itself, once and in one line.
         level("com.zaxxer.hikari", Level.ERROR);
         level("org.flywaydb", Level.OFF);
         context.start();
@@ -112,6 +110,6 @@ public final class LogLines implements SLF4JServiceProvider {
 
     @Override
     public String getRequestedApiVersion() {
-        return SLF4J_ITSELF;
+        return SLF4J_VERSION;
     }
 }

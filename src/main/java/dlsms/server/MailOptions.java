@@ -11,7 +11,7 @@ final class MailOptions {
 
     private static final int PER_HOUR_MAX = 1_000_000;
 
-    private static final List<NodeOption> FURTHER = List.of(
+    private static final List<NodeOption> DEPENDENT_OPTIONS = List.of(
             NodeOption.MAIL_PASSWORD_FILE,
             NodeOption.MAIL_FROM,
             NodeOption.MAIL_REPLY_TO,
@@ -26,11 +26,11 @@ final class MailOptions {
         this.reader = reader;
     }
 
-    /** Empty if there is no mail server. */
+    /** Returns the email settings, or empty if no mail server is configured. */
     Optional<MailSettings> read() {
         Optional<MailSettings.Server> server = reader.checked(NodeOption.MAIL_SERVER, MailSettings.Server::parse);
         if (server.isEmpty()) {
-            FURTHER.stream()
+            DEPENDENT_OPTIONS.stream()
                     .filter(option -> reader.given(option).isPresent())
                     .findFirst()
                     .ifPresent(option -> {

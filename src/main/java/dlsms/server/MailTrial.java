@@ -11,21 +11,21 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * The result of sending a test mail with a node's settings.
+ * The result of sending a test email with a node's settings.
  *
- * @param problem what is wrong and what to do; empty if the server has accepted the mail, and the mailbox for
- *     returned mails can be opened
+ * @param problem what is wrong and what to do; empty if the server has accepted the email and the bounce mailbox can be
+ *     opened
  */
 public record MailTrial(String server, Optional<String> problem) {
 
-    /** Every node needs a name; this one stands for it. */
+    /** A placeholder for the node id, which the configuration requires. */
     private static final String ANY_ID = "test";
 
     /**
-     * Sends the mail.
+     * Sends the test email.
      *
-     * @param environment with the variables of a node
-     * @throws FatalCondition if an option is invalid, or there is no mail server
+     * @param environment the node's environment variables
+     * @throws FatalCondition if an option is invalid, or no mail server is configured
      */
     public static MailTrial run(Map<NodeOption, String> options, Map<String, String> environment, String address) {
         Map<String, String> all = new HashMap<>(environment);
@@ -34,7 +34,7 @@ public record MailTrial(String server, Optional<String> problem) {
                 .outside()
                 .mail()
                 .orElseThrow(() -> FatalCondition.usage("no mail server is configured: see --mail-server"));
-        // The result says what the log would say.
+        // The result reports any failure, so the sender need not log it.
         ((Logger) LoggerFactory.getLogger(MailSender.class)).setLevel(Level.OFF);
         try (var sender = new MailSender(settings)) {
             return new MailTrial(

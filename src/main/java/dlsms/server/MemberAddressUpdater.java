@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the members' addresses in the log up to date. If a member is reached at another address because it has moved,
- * the leader records that. Called by one thread.
+ * Keeps the members' addresses in the log up to date. If a member has moved to another address, the leader records the
+ * new one. Not thread-safe.
  */
 final class MemberAddressUpdater {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberAddressUpdater.class);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final ServerConfig config;
     private final Node node;
@@ -60,30 +60,31 @@ final class MemberAddressUpdater {
     }
 
     /**
-     * Checks now and waits until the result is in the log, because other nodes may join this one as soon as it is
-     * ready.
+     * Checks the addresses now and waits until any change is in the log, because other nodes may join as soon as this
+     * one is ready.
      */
     void settle() {
         look();
-        written.completeOnTimeout(null, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+        written.completeOnTimeout(null, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failed -> null)
                 .join();
     }
 
-    /** Called periodically. */
+    /** Records the address of one member that has moved, if this node is the leader. Called periodically. */
     void look() {
         if (node.leads()) {
             Collection<Member> members = node.status().membership().membership().members();
             members.stream()
-                    .filter(member -> isToldAlike(member, members) && hasMoved(member))
+                    .filter(member -> mayRecordAddress(member, members) && hasMoved(member))
                     .findFirst()
-                    .ifPresent(this::writeDown);
+                    .ifPresent(this::recordMove);
         }
     }
 
-    // If founders know each other by different addresses, for example through relays, the log has no addresses on
-    // purpose. If only one member lacks an address, it was alone before the others joined.
-    private static boolean isToldAlike(Member member, Collection<Member> members) {
+    // Returns whether a member's address may be recorded. If the founding nodes know each other by different addresses,
+    // for example through relays, the log has no addresses on purpose. If only one member lacks an address, it was a
+    // single node before the others joined.
+    private static boolean mayRecordAddress(Member member, Collection<Member> members) {
         return !member.address().isEmpty()
                 || members.size() == 1
                 || members.stream().anyMatch(each -> !each.address().isEmpty());
@@ -95,13 +96,13 @@ final class MemberAddressUpdater {
                 .isPresent();
     }
 
-    /** Returns a member's present address if it is certain. */
+    /** Returns a member's current address, or empty if it is uncertain. */
     private Optional<String> reachedAt(Member member) {
         if (!member.id().equals(config.id())) {
             return links.reachedAt(member.id());
         }
-        // The address by which others know this node counts only if its own options have the same one, because they may
-        // use a relay. No other node calls a node that is alone.
+        // Other nodes may reach this one through a relay, so their address for it counts only if it matches this node's
+        // own options. A single node has no peers to ask.
         Optional<String> configured = configured(config, member.id());
         boolean alone = node.status().membership().membership().members().size() == 1;
         return alone && member.address().isEmpty()
@@ -109,11 +110,11 @@ final class MemberAddressUpdater {
                 : links.reachedAt(member.id()).filter(address -> configured.equals(Optional.of(address)));
     }
 
-    private void writeDown(Member member) {
+    private void recordMove(Member member) {
         reachedAt(member).ifPresent(address -> {
             LOG.info("event=member-moved node={} from={} to={}", member.id(), member.address(), address);
-            written = node.changeMembers(
-                    new MemberChange.Move(member.id(), address), Deadline.in(PATIENCE, node.clock()));
+            written =
+                    node.changeMembers(new MemberChange.Move(member.id(), address), Deadline.in(TIMEOUT, node.clock()));
         });
     }
 }

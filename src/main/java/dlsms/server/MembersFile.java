@@ -26,7 +26,7 @@ final class MembersFile {
         this.cluster = cluster;
     }
 
-    /** Called periodically. */
+    /** Rewrites the file if the members have changed. Called periodically. */
     void look() {
         String text = KnownMembers.of(
                         config, cluster.get(), node.status().membership().membership())

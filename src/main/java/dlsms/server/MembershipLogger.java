@@ -20,7 +20,7 @@ final class MembershipLogger {
         this.node = node;
     }
 
-    /** Called periodically. */
+    /** Logs the role if it has changed. Called periodically. */
     void look() {
         RaftStatus status = node.status();
         NodeId self = status.self();

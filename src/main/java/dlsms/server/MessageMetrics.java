@@ -21,7 +21,7 @@ final class MessageMetrics implements MessageCounts {
 
     private final MeterRegistry registry;
 
-    /** All counters begin at 0, so that an alert sees the first change. */
+    /** Registers all counters at 0, so that alerts see the first increment. */
     MessageMetrics(MeterRegistry registry, SeatMachine machine) {
         this.registry = registry;
         Gauge.builder("dlsms.messages.waiting", machine::messagesWaiting).register(registry);

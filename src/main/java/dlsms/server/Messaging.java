@@ -4,7 +4,6 @@ import dlsms.core.seat.PersonalNotice;
 import dlsms.core.seat.User;
 import dlsms.core.seat.value.MessageChannel;
 import dlsms.core.statemachine.PersonalNotices;
-import dlsms.core.storage.Outbox;
 import dlsms.feature.messages.BounceMailbox;
 import dlsms.feature.messages.BounceReader;
 import dlsms.feature.messages.BounceTokens;
@@ -29,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Messages to people over the channels that are configured. */
+/** Creates and runs the senders of emails, push notifications and webhooks that are configured. */
 final class Messaging implements AutoCloseable {
 
     private final ServerConfig.Outside config;
@@ -44,7 +43,7 @@ final class Messaging implements AutoCloseable {
     private Messaging(ServerConfig.Outside config, Gateway gateway, NodeStorage store) {
         this.config = config;
         this.gateway = gateway;
-        this.notices = new PersonalNotices(new Outbox(store.database()));
+        this.notices = store.notices();
         this.tokens = new BounceTokens(gateway::clusterSecret, gateway::now);
         this.mail = config.mail().map(settings -> parts.own(new MailSender(settings, tokens)));
         this.push = config.site()
@@ -55,19 +54,19 @@ final class Messaging implements AutoCloseable {
                         new WebhookSender(settings, name -> MessageQueues.known(gateway, name), gateway::now)));
     }
 
-    /** From now on this node sends messages while it leads. */
+    /** Starts the senders. A node sends messages only while it is the leader. */
     static Messaging start(ServerConfig.Outside config, Gateway gateway, NodeStorage store, MeterRegistry registry) {
         var messaging = new Messaging(config, gateway, store);
         messaging.start(new MessageMetrics(registry, gateway.machine()));
         return messaging;
     }
 
-    /** Absent if the library sends no mails. */
+    /** Returns the sender of confirmation codes, or empty if email is not configured. */
     Optional<EmailCodeSender> codes() {
         return mail.map(MailedCodes::new);
     }
 
-    /** Absent if the library sends no notifications to browsers. */
+    /** Returns the sender of push notifications, or empty if they are not configured. */
     Optional<NotificationSender> notifications() {
         return push.map(sender -> sender);
     }

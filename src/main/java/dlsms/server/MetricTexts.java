@@ -9,7 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
 
-/** Describes each metric, so that the metrics page explains itself. The texts are in metrics.properties. */
+/** Adds the help text from metrics.properties to each metric. */
 final class MetricTexts implements MeterFilter {
 
     private static final String RESOURCE = "metrics.properties";
@@ -17,7 +17,7 @@ final class MetricTexts implements MeterFilter {
     private final NamingConvention names;
     private final Properties texts = new Properties();
 
-    /** @param names converts names to those on the metrics page, except for the ending of counters */
+    /** @param names converts meter names to Prometheus names, without the suffix of counters */
     MetricTexts(NamingConvention names) {
         this.names = names;
         try (InputStream file = MetricTexts.class.getResourceAsStream(RESOURCE)) {

@@ -60,12 +60,12 @@ final class NodeMetrics implements AutoCloseable {
         return registry;
     }
 
-    /** For the public port and the HTTP port. */
+    /** Returns the call metrics, which the gRPC and HTTP ports share. */
     CallMetrics calls() {
         return calls;
     }
 
-    /** The contents of the metrics page. */
+    /** Returns the contents of {@code /metrics}. */
     String text() {
         return registry.scrape();
     }
@@ -124,7 +124,7 @@ final class NodeMetrics implements AutoCloseable {
         return node.status().membership().membership();
     }
 
-    /** Measures the synced writes of the log. */
+    /** Returns the timer for synced writes to the log. */
     Timer writes() {
         return Timer.builder("dlsms.log.write").register(registry);
     }

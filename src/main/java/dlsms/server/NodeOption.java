@@ -255,22 +255,22 @@ public enum NodeOption {
                 .findFirst();
     }
 
-    /** The name in the configuration file. */
+    /** Returns the option's key in the configuration file. */
     public String key() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** The name on the command line. */
+    /** Returns the option's name on the command line. */
     public String flag() {
         return "--" + key();
     }
 
-    /** The name in the environment. */
+    /** Returns the option's environment variable. */
     public String variable() {
         return Environment.PREFIX + name();
     }
 
-    /** Whether the option needs no value, because naming it means true. */
+    /** Returns whether the option is a flag that takes no value. */
     public boolean isSwitch() {
         return placeholder.isEmpty();
     }
@@ -279,7 +279,7 @@ public enum NodeOption {
         return placeholder;
     }
 
-    /** Empty if there is no default. */
+    /** Returns the default value, or an empty string if there is none. */
     public String defaultValue() {
         return defaultValue;
     }

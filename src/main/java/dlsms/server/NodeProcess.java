@@ -7,10 +7,10 @@ import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node as a process, from its start until a signal or a failure ends it. */
+/** Runs a node as the process's main task, until a signal or a failure stops it. */
 public final class NodeProcess {
 
-    /** A stop that takes longer is aborted. Durable data is safe. */
+    /** The longest time for a clean shutdown. After it the process halts, which is safe for durable data. */
     static final Duration STOP_LIMIT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
@@ -22,13 +22,13 @@ public final class NodeProcess {
 
     private NodeProcess() {}
 
-    /** Makes signals end the process cleanly. To be called first, so that this also works for an early signal. */
+    /** Installs the hook for a clean shutdown. Call this first, so that it also handles an early signal. */
     public static void expectSignals() {
         Runtime.getRuntime().addShutdownHook(new Thread(THIS::shutDown, "shutdown"));
     }
 
     /**
-     * Runs a node. After a signal the process ends within this method.
+     * Runs a node until it stops. After a signal, this method doesn't return.
      *
      * @throws FatalCondition if the node can't start or has failed
      */
@@ -58,7 +58,7 @@ public final class NodeProcess {
         return opened;
     }
 
-    /** Ends the process with this exit code, also after {@link #expectSignals}. */
+    /** Exits with the given code, which the shutdown hook preserves. */
     public static void exit(int code) {
         THIS.exitCode = code;
         System.exit(code);
@@ -68,7 +68,8 @@ public final class NodeProcess {
         return lack.map(each -> " lacks=" + each.word()).orElse("");
     }
 
-    // The JVM would end with 143 after SIGTERM, but a requested stop is a success.
+    // Closes the server and halts. Without the halt, the JVM would exit with 143 after SIGTERM, but a requested stop is
+    // a success.
     private void shutDown() {
         Thread.ofPlatform().daemon().start(() -> {
             LockSupport.parkNanos(STOP_LIMIT.toNanos());

@@ -2,6 +2,7 @@ package dlsms.server;
 
 import dlsms.core.seat.Cluster;
 import dlsms.core.seat.Policy;
+import dlsms.core.statemachine.PersonalNotices;
 import dlsms.core.statemachine.SeatMachine;
 import dlsms.core.storage.Backup;
 import dlsms.core.storage.Outbox;
@@ -35,9 +36,13 @@ record NodeStorage(RocksDatabase database, RocksLogStore log, SeatMachine machin
         }
     }
 
-    /** The newest events, for a node without PostgreSQL. */
+    /** Returns a search over the recent events, which serves as the audit log of a node without PostgreSQL. */
     OutboxSearch events() {
         return new OutboxSearch(new Outbox(database()));
+    }
+
+    PersonalNotices notices() {
+        return new PersonalNotices(new Outbox(database));
     }
 
     @Override
@@ -45,21 +50,21 @@ record NodeStorage(RocksDatabase database, RocksLogStore log, SeatMachine machin
         database.close();
     }
 
-    /** Empty until the cluster is founded. Any thread. */
+    /** Returns the cluster's identity, or empty until the cluster is initialized. Thread-safe. */
     Optional<Cluster> cluster() {
         return machine.cluster();
     }
 
     /**
-     * Returns the ports for the node's loop.
+     * Returns the main loop's interfaces to the disk and the network.
      *
-     * @param watched may wrap the log
+     * @param watched wraps the log, for example to time its writes
      */
     NodePorts ports(Peers peers, IoThread io, UnaryOperator<LogStore> watched) {
         return new NodePorts(watched.apply(log), database, machine, peers, Clock.system(), io);
     }
 
-    /** Opens a backup of the present state. Any thread. */
+    /** Opens a backup of the current state. Thread-safe. */
     Backups.Source backup() {
         Backup backup = Backup.open(database, InstantSource.system());
         return new Backups.Source() {

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,9 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The optional TLS of a node: keys and certificates, which may be renewed while it runs, and the ports that use them.
- */
+/** A node's TLS keys and certificates, and the ports that use them. Certificates can be renewed while the node runs. */
 final class NodeTls implements AutoCloseable {
 
     private final TlsFolder folder;
@@ -57,18 +56,18 @@ final class NodeTls implements AutoCloseable {
         return ports;
     }
 
-    /** The key and certificate for clients. */
+    /** Returns the key and certificate that the node presents to clients. */
     KeyAndCertificates keys() {
         return folder.now().callers();
     }
 
-    /** Provides the members from the log, whose hosts are accepted from now on. */
+    /** Sets the source of the current members, whose hosts are accepted as peers. */
     void members(Supplier<Membership> known) {
         members = () -> Optional.of(known.get());
     }
 
     /**
-     * Called periodically.
+     * Reloads renewed certificates. Called periodically.
      *
      * @param renewed receives a renewed key and certificate for clients
      */
@@ -80,7 +79,12 @@ final class NodeTls implements AutoCloseable {
         }
     }
 
-    static void watch(MeterRegistry registry, Optional<NodeTls> secured, Optional<FrontCertificate> front) {
+    /** Reports when the certificates of the node and of the web server in front of it expire. */
+    static void watchCertificates(
+            ServerConfig config, Optional<NodeTls> secured, MeterRegistry registry, CloseableStack parts) {
+        Optional<FrontCertificate> front = config.outside().frontCertificate().map(FrontCertificate::new);
+        front.ifPresent(each -> parts.own(new PeriodicChecks(List.of(() -> each.look(Instant.now()))))
+                .start());
         end(
                 registry,
                 "dlsms.tls.certificate.end.seconds",

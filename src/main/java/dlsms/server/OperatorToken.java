@@ -20,10 +20,10 @@ final class OperatorToken implements AutoCloseable {
 
     static final String FILE = "operator-token";
 
-    /** A token is valid for four times as long. */
+    /** The renewal interval, a quarter of a token's lifetime. */
     private static final Duration RENEWED_EVERY = Duration.ofHours(6);
 
-    /** There is no secret for signing until the cluster is founded. */
+    /** The retry interval while the cluster has no signing secret yet. */
     private static final Duration TRIED_EVERY = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(OperatorToken.class);
@@ -36,7 +36,7 @@ final class OperatorToken implements AutoCloseable {
     OperatorToken(Path dataFolder, Supplier<Optional<String>> issue) {
         this.file = dataFolder.resolve(FILE);
         this.issue = issue;
-        // The first signature takes a while, and must not delay the start of a node that has the file already.
+        // The first signature is slow, so it is made in the background and doesn't delay the start.
         tryAfter(TRIED_EVERY);
     }
 
@@ -76,13 +76,13 @@ final class OperatorToken implements AutoCloseable {
         return true;
     }
 
-    // The node works without the file. Writing is tried again at the next renewal.
+    // Logs a failed write. The node works without the file, so the next attempt waits for the next renewal.
     private boolean failed(Exception why) {
         LOG.warn("event=operator-token-failed file={} why=\"{}\"", file, why.toString());
         return true;
     }
 
-    /** Waits for a write that has begun. After this nothing is written to the folder any more. */
+    /** Waits for a running write, and prevents further ones. */
     @Override
     public synchronized void close() {
         thread.shutdownNow();

@@ -7,29 +7,29 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs quick checks once a second on one thread, for conditions that nothing reports by itself. */
+/** Runs short tasks once a second on one thread, to poll for conditions that raise no event. */
 final class PeriodicChecks implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicChecks.class);
 
-    private static final long LOOK_EVERY_MILLIS = 1_000;
+    private static final long INTERVAL_MILLIS = 1_000;
 
-    private final List<Runnable> looks;
+    private final List<Runnable> checks;
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("periodic-checks").daemon().factory());
 
-    PeriodicChecks(List<Runnable> looks) {
-        this.looks = List.copyOf(looks);
+    PeriodicChecks(List<Runnable> checks) {
+        this.checks = List.copyOf(checks);
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::round, 0, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::round, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void round() {
-        for (Runnable look : looks) {
+        for (Runnable check : checks) {
             try {
-                look.run();
+                check.run();
             } catch (RuntimeException e) {
                 // A failed check must not prevent the next ones.
                 LOG.error("event=look-failed", e);

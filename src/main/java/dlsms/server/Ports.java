@@ -56,7 +56,8 @@ final class Ports {
     /** Explains why a port could not be opened. */
     static FatalCondition failed(String option, HostPort address, IOException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            // The JDK and the native event loop throw different types, but both contain the system's text.
+            // The JDK and the native transport throw different exception types, but both contain the system's error
+            // message.
             if (text(cause).contains("already in use")) {
                 String message = address + " is in use by another process (" + option + ")";
                 return new FatalCondition(ExitCode.PORT_IN_USE, message, failure);

@@ -9,6 +9,7 @@ import dlsms.integration.projection.PostgresUrl;
 import dlsms.integration.projection.Projection;
 import dlsms.integration.projection.ProjectionLimits;
 import dlsms.integration.projection.Source;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -21,10 +22,25 @@ final class PostgresSetup {
 
     private PostgresSetup() {}
 
+    /** Starts the projection if PostgreSQL is configured. It is active only while this node is the leader. */
+    static Optional<Projection> start(
+            ServerConfig config,
+            NodeStorage store,
+            Node node,
+            NodeMetrics metrics,
+            SeatListCache cache,
+            CloseableStack parts) {
+        Optional<Projection> projection =
+                config.outside().postgres().map(url -> parts.own(open(url, store, node, cache::changed)));
+        ProjectionMetrics.watch(metrics.registry(), projection, node.clock());
+        projection.ifPresent(Projection::start);
+        return projection;
+    }
+
     /**
      * Creates the projection without starting it.
      *
-     * @param committed receives the branches that a transaction changed, with the newest entry of each
+     * @param committed receives the branches that a transaction changed, each with its latest log index
      */
     static Projection open(PostgresUrl url, NodeStorage store, Node loop, Consumer<SortedMap<String, Long>> committed) {
         LOG.info("event=projecting to={}", url);

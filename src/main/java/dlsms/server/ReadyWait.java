@@ -8,9 +8,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Decides when a started node prints READY, which means that it can be relied on. If that depends on other nodes, which
- * may be started only after this one is READY, it prints READY after a while nevertheless, and names what is missing.
- * Another word or a second line would not reach the scripts that wait for this one.
+ * Decides when a starting node prints READY. If the node still depends on other nodes, which a script may start only
+ * after this READY, it prints READY after a timeout anyway and adds what it lacks. Existing scripts wait for this one
+ * word on one line, so there is no second kind of line.
  */
 final class ReadyWait {
 
@@ -21,7 +21,7 @@ final class ReadyWait {
     static final Duration LONGEST = Duration.ofSeconds(30);
 
     private static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
-    private static final Duration LOOKED = Duration.ofMillis(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     private final Supplier<Optional<Lack>> lacks;
     private final BooleanSupplier reachesMajority;
@@ -33,9 +33,9 @@ final class ReadyWait {
     }
 
     /**
-     * Waits, and returns what is still missing when READY may be printed.
+     * Waits until READY may be printed, and returns what the node still lacks.
      *
-     * @param over true if waiting has become pointless
+     * @param over returns true to stop waiting
      */
     Optional<Lack> await(BooleanSupplier over) {
         long began = System.nanoTime();
@@ -45,19 +45,19 @@ final class ReadyWait {
             if (waited.compareTo(patience(lack.get(), reachesMajority.getAsBoolean())) >= 0) {
                 break;
             }
-            LockSupport.parkNanos(LOOKED.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             lack = lacks.get();
         }
         return lack;
     }
 
-    /** Returns how long a node waits for what is missing. */
+    /** Returns how long the node delays READY while it lacks the given thing. */
     static Duration patience(Lack lack, boolean reachesMajority) {
         return switch (lack) {
-            case MEMBERSHIP -> Duration.ZERO; // an operator adds the node when it runs
+            case MEMBERSHIP -> Duration.ZERO; // an operator adds the node after it has started
             case LEADER -> reachesMajority ? LONGEST : WITHOUT_MAJORITY;
             case LOOP, DISK, CALLS, ACCOUNTS, LEVEL -> LONGEST;
-            case LOG, VOTE, STOPPING -> FOREVER; // a leader is already working on it, or the node is stopping
+            case LOG, VOTE, STOPPING -> FOREVER; // the leader is already replicating to it, or it is stopping
         };
     }
 }

@@ -3,7 +3,6 @@ package dlsms.server;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.storage.FolderRebuild;
 import dlsms.core.storage.StoppedNode;
-import dlsms.core.storage.WrongDataFolderException;
 import dlsms.engine.raft.Member;
 import dlsms.engine.raft.Membership;
 import dlsms.engine.raft.MembershipAt;
@@ -22,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -44,7 +42,7 @@ public final class RebuildTool {
      */
     public RebuildTool(Path data, Optional<String> peers, Optional<Path> tls) {
         this.data = data;
-        Optional<KnownMembers> here = explained(() -> known(data));
+        Optional<KnownMembers> here = FailureExplainer.run(() -> known(data));
         Optional<KnownMembers> told = peers.map(ConfigReader::peers)
                 .map(addresses -> here.map(each -> each.at(addresses))
                         .orElseGet(() -> new KnownMembers(
@@ -64,9 +62,9 @@ public final class RebuildTool {
     }
 
     /**
-     * Asks the other nodes.
+     * Asks the other nodes whether the folder can be emptied safely.
      *
-     * @return why the folder must not be emptied; empty if it may be
+     * @return the reason against it, or empty if it is safe
      */
     public Optional<String> objection() {
         if (known.isEmpty()) {
@@ -126,7 +124,7 @@ public final class RebuildTool {
         }
     }
 
-    /** Decides from the answers of the other nodes. Pure. */
+    /** Returns the reason against a rebuild, given the other nodes' answers. */
     static Optional<String> objection(KnownMembers here, SortedMap<NodeId, Answer> answers) {
         if (answers.isEmpty()) {
             return Optional.of("none of the other nodes answers, so nobody is known to hold this library");
@@ -160,16 +158,6 @@ public final class RebuildTool {
 
     /** Deletes log and state. */
     public void empty() {
-        explained(() -> FolderRebuild.of(data));
-    }
-
-    private static <R> R explained(Supplier<R> work) {
-        try {
-            return work.get();
-        } catch (WrongDataFolderException e) {
-            throw FatalCondition.usage(e.getMessage());
-        } catch (RuntimeException e) {
-            throw FailureExplainer.explain(e);
-        }
+        FailureExplainer.run(() -> FolderRebuild.of(data));
     }
 }

@@ -8,13 +8,11 @@ import dlsms.core.storage.RocksDatabase;
 import dlsms.core.storage.RocksLogStore;
 import dlsms.core.storage.SeatStore;
 import dlsms.core.storage.StoppedNode;
-import dlsms.core.storage.WrongDataFolderException;
 import dlsms.engine.raft.LogEntry;
 import dlsms.engine.raft.LogReadRequest;
 import dlsms.engine.raft.NodeId;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Supplier;
 
 /**
  * The steps that an operator carries out on each surviving node after most machines of a cluster were lost for good.
@@ -33,18 +31,18 @@ public final class RecoveryTool {
      */
     public RecoveryTool(Path data) {
         this.data = data;
-        this.here = explained(() -> StoppedNode.of(data));
+        this.here = FailureExplainer.run(() -> StoppedNode.of(data));
         if (here.node().isEmpty() || here.cluster().isEmpty()) {
             throw FatalCondition.usage("data folder " + data + " knows no cluster yet: there is nothing to go on with");
         }
     }
 
-    /** This node's part of the value of {@code --survivors}. */
+    /** Returns this node's entry for the {@code --survivors} option. */
     public String position() {
         return here.node() + "=" + here.last();
     }
 
-    /** Describes the node for people. */
+    /** Returns a human-readable description of the node's cluster and members. */
     public List<String> standing() {
         return List.of(
                 "cluster " + here.cluster().orElseThrow(),
@@ -54,17 +52,17 @@ public final class RecoveryTool {
     }
 
     /**
-     * What will be done on this node.
+     * The planned recovery of this node.
      *
-     * @param lines description for people, before they confirm
-     * @param done whether it has already been done
+     * @param lines a description to show before the operator confirms
+     * @param done whether the recovery has already been carried out
      */
     public record Plan(Survivors survivors, String cluster, List<String> lines, boolean done) {}
 
     /**
      * Plans the recovery without changing anything.
      *
-     * @throws FatalCondition if the list can't be right
+     * @throws FatalCondition if the list of survivors is invalid
      */
     public Plan plan(String survivorsText) {
         Survivors survivors = Survivors.parse(survivorsText);
@@ -97,9 +95,9 @@ public final class RecoveryTool {
         return survivors.newest().value().equals(here.node());
     }
 
-    /** Carries out the plan and returns a description for people. */
+    /** Carries out the plan and returns a human-readable summary. */
     public String carryOut(Plan plan) {
-        return explained(() -> {
+        return FailureExplainer.run(() -> {
             if (!leads(plan.survivors())) {
                 Recovery.follow(data, here, plan.cluster());
                 return "start " + here.node() + " as usual, once "
@@ -107,7 +105,7 @@ public final class RecoveryTool {
             }
             AppliedState applied = Recovery.lead(
                     data, here, plan.cluster(), plan.survivors().membersAfter(here.members()), RecoveryTool::applyAll);
-            return DataTools.goesOn(applied) + "\nstart " + here.node() + " as usual";
+            return DataTools.describeNextIds(applied) + "\nstart " + here.node() + " as usual";
         });
     }
 
@@ -118,16 +116,6 @@ public final class RecoveryTool {
         while (!entries.isEmpty()) {
             machine.apply(entries);
             entries = log.read(new LogReadRequest(machine.appliedIndex() + 1, ENTRIES_BYTES_MAX));
-        }
-    }
-
-    private static <R> R explained(Supplier<R> work) {
-        try {
-            return work.get();
-        } catch (WrongDataFolderException e) {
-            throw FatalCondition.usage(e.getMessage());
-        } catch (RuntimeException e) {
-            throw FailureExplainer.explain(e);
         }
     }
 }

@@ -15,7 +15,7 @@ record SeatListCache(AnswerCache<SeatList> answers) implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SeatListCache.class);
 
-    /** Starts to connect without waiting. */
+    /** Creates the cache and connects to Redis in the background. */
     static SeatListCache open(Optional<RedisAddress> redis, NodeStorage store, NodeMetrics metrics) {
         var watched = new CacheMetrics(metrics.registry());
         redis.ifPresent(address -> LOG.info("event=caching redis={}", address));
@@ -26,7 +26,7 @@ record SeatListCache(AnswerCache<SeatList> answers) implements AutoCloseable {
         return new SeatListCache(answers);
     }
 
-    /** Reports that the projector has committed changes of these branches, each with its newest index. */
+    /** Invalidates the cached lists of branches whose changes the projector has committed. */
     void changed(SortedMap<String, Long> branches) {
         answers.changed(branches);
     }

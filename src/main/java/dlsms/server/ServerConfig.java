@@ -65,7 +65,7 @@ public record ServerConfig(
     public record Limits(long diskReserveBytes, int logEntriesMax, long logBytesMax, long snapshotBytesPerSecond) {}
 
     /**
-     * How callers are identified and what they may do.
+     * How callers are authenticated and what they may do.
      *
      * @param corsOrigins other sites whose pages may call the API
      * @param university client settings for signing in with the university's account
@@ -82,7 +82,7 @@ public record ServerConfig(
             Optional<SignInProxy> proxy,
             PasswordUse passwords) {
 
-        /** Checks of the services with which people sign in. */
+        /** Returns a connection check for each configured sign-in service. */
         List<SignInCheck> signInChecks() {
             return Stream.of(
                             university.<SignInCheck>map(UniversityCheck::new),
@@ -97,12 +97,12 @@ public record ServerConfig(
     /**
      * Optional external servers and programs.
      *
-     * @param site address of the pages as browsers know it, for links in messages
-     * @param mail absent: people get no mails
-     * @param pushServices of browsers, to which notifications go; none: people get none
-     * @param webhooks absent: other systems are told nothing
+     * @param site the public address of the pages, for links in messages
+     * @param mail empty if no emails are sent
+     * @param pushServices the browsers' push services that may be called
+     * @param webhooks empty if no webhooks are sent
      * @param backups folder in which another program writes backups
-     * @param frontCertificate file with the certificate that the web server in front shows to users
+     * @param frontCertificate file with the certificate of the web server in front of the node
      */
     public record Outside(
             Optional<PostgresUrl> postgres,
@@ -123,10 +123,9 @@ public record ServerConfig(
     }
 
     /**
-     * Reads the configuration. The command line has precedence over the environment, then come the file and the
-     * defaults.
+     * Reads the configuration. The order of precedence is: command line, environment, file, defaults.
      *
-     * @throws FatalCondition with {@link ExitCode#USAGE} and a line of explanation
+     * @throws FatalCondition with {@link ExitCode#USAGE} if a value is invalid
      */
     public static ServerConfig read(Map<NodeOption, String> commandLine, Map<String, String> environment) {
         return new ConfigReader(commandLine, environment).read();
@@ -143,13 +142,13 @@ public record ServerConfig(
         return hosts;
     }
 
-    /** The address of this node's peer port before members are known, if {@code --peers} has it. */
+    /** Returns this node's peer address according to {@code --peers}, for use before the members are known. */
     public Optional<HostPort> peerAddress() {
         return Optional.ofNullable(peers.get(id))
                 .map(called -> new HostPort(bind.peerHost(called.host()), called.port()));
     }
 
-    /** The address of this node's peer port according to its log; empty in a cluster that always had one node. */
+    /** Returns this node's peer address, or empty in a cluster that has always had one node. */
     public Optional<HostPort> peerAddress(Membership members) {
         Optional<HostPort> agreed = members.member(id)
                 .map(Member::address)
@@ -164,7 +163,7 @@ public record ServerConfig(
         return new HostPort(bind.grpcHost(), grpcPort);
     }
 
-    /** The address for browsers, with TLS. */
+    /** Returns the address of the HTTPS port. */
     HostPort httpsAddress() {
         return new HostPort(bind.grpcHost(), tls.orElseThrow().httpsPort());
     }

@@ -28,7 +28,7 @@ final class ServiceManager {
     }
 
     private static void send(String path, String text) throws IOException {
-        Epoll.ensureAvailability(); // provides system calls of Linux that Java lacks
+        Epoll.ensureAvailability(); // loads the native library for Unix datagram sockets, which the JDK lacks
         byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
         ByteBuffer message = ByteBuffer.allocateDirect(bytes.length).put(bytes);
         Socket socket = Socket.newSocketDomainDgram();

@@ -21,7 +21,7 @@ final class SignInServices {
         this.options = options;
     }
 
-    /** The address of the pages as browsers know it. */
+    /** Returns the public address of the pages. */
     static Optional<URI> site(ConfigReader options) {
         return options.checked(NodeOption.SITE, SignInServices::address);
     }

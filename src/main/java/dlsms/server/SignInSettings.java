@@ -15,23 +15,27 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the ways to sign in, and checks their settings: when a node has started, and for an operator. */
+/** Creates the sign-in methods and checks their settings, at a node's start and on an operator's request. */
 public final class SignInSettings {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignInSettings.class);
 
-    /** Every node needs a name; this one stands for it in a check. */
+    /** A placeholder for the node id, which the configuration requires. */
     private static final String ANY_ID = "test";
 
     private SignInSettings() {}
 
-    /** The result for one way. @param problems with which people can't sign in */
+    /**
+     * The result of checking one sign-in service.
+     *
+     * @param problems errors that keep people from signing in
+     */
     public record Report(String subject, List<String> problems, List<String> notes) {}
 
     /**
      * Runs all checks.
      *
-     * @param environment with the variables of a node
+     * @param environment the node's environment variables
      * @throws FatalCondition if an option is invalid, or no service is configured
      */
     public static List<Report> test(Map<NodeOption, String> options, Map<String, String> environment) {
@@ -58,7 +62,7 @@ public final class SignInSettings {
                 config.passwords());
     }
 
-    /** Warns of each problem. A node serves even if nobody can sign in. */
+    /** Logs a warning for each problem of a sign-in service. The node starts even if nobody can sign in. */
     static void warn(ServerConfig config) {
         for (SignInCheck check : config.access().signInChecks()) {
             Thread.startVirtualThread(() -> check.run()

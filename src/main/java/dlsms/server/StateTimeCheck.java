@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs when the state's time lies in the future, and when it no longer does. Called by one thread. */
+/** Logs when the state's time gets ahead of the clock, and when it is back to normal. Not thread-safe. */
 final class StateTimeCheck {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateTimeCheck.class);
 
-    /** The times of two leaders may differ by this much. */
+    /** The tolerated lead of the state's time, because the clocks of two leaders may differ by this much. */
     private static final Duration AHEAD_MAX = Duration.ofMinutes(1);
 
     private final String node;
@@ -26,7 +26,7 @@ final class StateTimeCheck {
         this.state = state;
     }
 
-    /** Called periodically. */
+    /** Compares the state's time with the clock. Called periodically. */
     void look() {
         boolean now = aheadSeconds() > AHEAD_MAX.toSeconds();
         if (now == isAhead) {
@@ -44,7 +44,7 @@ final class StateTimeCheck {
         }
     }
 
-    /** How far the state's time lies in the future. Any thread. */
+    /** Returns how far the state's time is ahead of the clock. Thread-safe. */
     double aheadSeconds() {
         return Math.max(0, Duration.between(agreed.instant(), state.get()).toMillis() / 1e3);
     }

@@ -50,7 +50,7 @@ record Survivors(SortedMap<NodeId, LogPosition> logs) {
         return new Survivors(logs);
     }
 
-    /** The node with the newest log; the first by name if several are equal. */
+    /** Returns the node with the newest log. Ties are broken by name. */
     NodeId newest() {
         return logs.entrySet().stream()
                 .max(Map.Entry.<NodeId, LogPosition>comparingByValue()
@@ -92,7 +92,7 @@ record Survivors(SortedMap<NodeId, LogPosition> logs) {
         return Optional.empty();
     }
 
-    /** Returns the members that are given up. */
+    /** Returns the members that the recovery excludes. */
     List<NodeId> lost(Membership before) {
         return before.members().stream()
                 .map(Member::id)

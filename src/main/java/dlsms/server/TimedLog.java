@@ -10,7 +10,7 @@ import io.micrometer.core.instrument.Timer;
 import java.util.List;
 import java.util.Optional;
 
-/** A log that measures its synced writes. The rules for threads are those of {@link LogStore}. */
+/** A {@link LogStore} that measures the duration of its synced writes. */
 record TimedLog(LogStore log, Timer writes) implements LogStore {
 
     @Override

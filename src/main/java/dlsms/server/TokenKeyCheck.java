@@ -20,7 +20,7 @@ final class TokenKeyCheck {
         this.prints = prints;
     }
 
-    /** Called periodically. */
+    /** Compares the nodes' token secrets. Called periodically. */
     void look() {
         SortedSet<String> now = prints.differing();
         if (now.equals(known)) {

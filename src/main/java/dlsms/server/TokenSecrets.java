@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The configured token secrets: the first one signs, all verify.
+ * The configured token secrets. The first one signs, and all of them verify.
  *
- * @param given an empty one stands for the secret that the cluster generated
+ * @param given the secrets; an empty array stands for the secret that the cluster generated
  * @param ignored number of lines in the file that are not valid secrets
  */
 public record TokenSecrets(List<byte[]> given, int ignored) {
@@ -22,17 +22,17 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
     /** Uses only the cluster's own secret, because none is configured. */
     static final TokenSecrets OF_CLUSTER = new TokenSecrets(List.of(new byte[0]), 0);
 
-    /** Stands for the cluster's own secret in the file. */
+    /** The line in the secret file that stands for the cluster's own secret. */
     static final String CLUSTER = "cluster";
 
     static final int BYTES_MIN = 32;
 
-    /** The most secrets of a node. */
+    /** The maximum number of secrets. */
     static final int SECRETS_MAX = 4;
 
     /**
-     * Reads one secret from each line. A long secret may be wrapped into several lines, as openssl does, and the last
-     * one may be too short. Such lines were never used, and are still ignored.
+     * Reads one secret from each line. If a long secret is wrapped, as openssl does it, its last line may be too short
+     * to be a secret. Such lines are ignored.
      *
      * @throws FatalCondition if the first line is not a valid secret
      */
@@ -71,7 +71,7 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
         return secret;
     }
 
-    /** The secrets of a node, whose cluster generates its own at the first start. */
+    /** Returns a supplier of the node's secrets, including the one that the cluster generates at its first start. */
     Supplier<List<byte[]>> with(NodeStorage store) {
         if (ignored > 0) {
             LOG.warn(
@@ -89,7 +89,7 @@ public record TokenSecrets(List<byte[]> given, int ignored) {
         if (given.getFirst().length == 0 && ofCluster.isEmpty()) {
             return List.of();
         }
-        // Every call asks for the secrets, and a stream here took a fiftieth of a node's I/O thread.
+        // This runs for every call. A stream here took 2 % of the I/O thread's time.
         var secrets = new ArrayList<byte[]>(given.size());
         for (byte[] secret : given) {
             if (secret.length > 0) {

@@ -18,28 +18,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The values for a node that are not configurable. */
+/** The settings of a node that are not configurable. */
 final class Tuning {
 
     private static final Duration TICK = Duration.ofMillis(25);
 
-    /** In ticks: a follower waits 500 to 1,000 ms for its leader. */
+    /** The election timeout: a follower waits 500 to 1,000 ms for its leader. */
     static final int ELECTION_TICKS = 20;
 
-    /** In ticks: 50 ms. */
+    /** The heartbeat interval, 50 ms. */
     static final int HEARTBEAT_TICKS = 2;
 
-    /** The threads that hash passwords. They must leave processor cores for everything else. */
+    /** The number of threads that hash passwords. Half of the cores stay free for other work. */
     static final int PASSWORD_THREADS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     private static final String OPEN_FILES = "Max open files";
 
     private Tuning() {}
 
-    /**
-     * Returns how many files and connections this process may open. The JDK's own method takes longer than opening a
-     * port.
-     */
+    /** Returns the process's limit of open files. Reading it from /proc is much faster than asking the JDK. */
     static long filesMax() {
         try (Stream<String> limits = Files.lines(Path.of("/proc/self/limits"))) {
             return limits.filter(line -> line.startsWith(OPEN_FILES))
@@ -54,7 +51,7 @@ final class Tuning {
     }
 
     /**
-     * @param disk number of the data folder
+     * @param disk the id of the data folder
      * @param members the members in its log
      */
     static NodeSettings node(ServerConfig config, long disk, Membership members) {
@@ -75,7 +72,7 @@ final class Tuning {
     static TransportSettings transport(ServerConfig config, NodeStorage store, TokenKeyFingerprints prints) {
         SortedMap<NodeId, InetSocketAddress> members = new TreeMap<>();
         config.peers().forEach((id, address) -> members.put(id, address.unresolved()));
-        // A cluster of one node has no other to connect to, and a node with data knows the others from its log.
+        // {@code --peers} may be missing: a single node has no peers, and a node with data knows them from its log.
         members.putIfAbsent(config.id(), HostPort.NONE.unresolved());
         var limits = TransportSettings.Limits.of(
                         RaftSettings.Limits.DEFAULT.appendBytesMax(), NodeSettings.Limits.DEFAULT.commandBytesMax())

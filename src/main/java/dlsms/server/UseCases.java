@@ -28,8 +28,8 @@ import dlsms.service.Gateway;
 import java.util.Optional;
 
 /**
- * All that students and staff can do here, for the edges. Whether somebody may do a thing at all was decided before, by
- * the method's {@code MethodRule}; what depends on whose reservation it is, is decided here and by the rules.
+ * The use cases of students and staff. Each method's {@code MethodRule} decides who may call it at all. The use cases
+ * and the rules check what depends on the owner of a record.
  */
 public record UseCases(
         Gateway gateway,
@@ -55,10 +55,10 @@ public record UseCases(
         Gates gates) {
 
     /**
-     * @param cache of answers about many seats
-     * @param notices closed by whoever made it
-     * @param mails absent if the library sends none
-     * @param notifications absent if the library sends none
+     * @param cache the cache for lists of seats
+     * @param notices the caller must close it
+     * @param mails empty if email is not configured
+     * @param notifications empty if push notifications are not configured
      */
     public static UseCases of(
             Gateway gateway,

@@ -24,7 +24,7 @@ class ReferenceDocumentTest {
         var named = new TreeSet<String>();
         addAll(named, "`(DLSMS_[A-Z_]+)`", document.substring(table, document.indexOf("## Exit codes")));
 
-        assertThat(named).isEqualTo(Environment.OF_OTHERS);
+        assertThat(named).isEqualTo(Environment.NOT_OPTIONS);
     }
 
     @Test

@@ -21,7 +21,6 @@ import dlsms.feature.messages.MessageQueueApi;
 import dlsms.feature.messages.MessageQueues;
 import dlsms.feature.notices.NoticeApi;
 import dlsms.feature.presence.PresenceApi;
-import dlsms.feature.privacy.Installation;
 import dlsms.feature.privacy.PrivacyApi;
 import dlsms.feature.reports.ReportApi;
 import dlsms.feature.reservations.ReservationApi;
@@ -32,35 +31,49 @@ import dlsms.feature.seats.SeatFeed;
 import dlsms.feature.settings.BookingRulesApi;
 import dlsms.feature.settings.LibraryApi;
 import dlsms.feature.settings.OpeningHoursApi;
+import dlsms.net.gate.Gate;
+import dlsms.original.OriginalApi;
+import dlsms.service.Gateway;
+import dlsms.service.grpc.GrpcApi;
 import io.grpc.BindableService;
+import java.util.ArrayList;
 import java.util.List;
 
-/** The API of today: the services of package {@code dlsms.v1} in proto/. */
-public final class V1 {
+/** Creates the gRPC services of all features, and passes each one the use cases that it needs. */
+public record ApiServices(
+        UseCases useCases,
+        Upkeep upkeep,
+        Backups backups,
+        Access access,
+        SeatFeed feed,
+        AuditLog audit,
+        MessageQueues queues) {
 
-    private V1() {}
+    public GrpcApi api(Gate gate, ServerConfig config) {
+        var services = new ArrayList<>(OriginalApi.services(
+                useCases.seats(),
+                useCases.reservations(),
+                useCases.reservationList(),
+                useCases.waitlist(),
+                useCases.notices(),
+                upkeep,
+                backups,
+                access));
+        services.addAll(v1(useCases.gateway(), config));
+        return new GrpcApi(access.guard(), useCases.gateway(), gate, services, OriginalApi.probe(upkeep.operations()));
+    }
 
-    public static List<BindableService> services(
-            UseCases useCases,
-            Upkeep upkeep,
-            Backups backups,
-            Access access,
-            SeatFeed feed,
-            AuditLog audit,
-            MessageQueues queues) {
-        var stays = new SeatStays(new SeatVisitors(useCases.gateway()), audit);
+    private List<BindableService> v1(Gateway gateway, ServerConfig config) {
         return List.of(
                 new AccountApi(access),
-                new AccountEndApi(useCases.gateway()),
+                new AccountEndApi(gateway),
                 new LibraryApi(useCases.places()),
                 new SeatApi(useCases.seats(), useCases.places(), feed, useCases.notices()),
-                new ReservationApi(
-                        useCases.gateway(), useCases.reservations(), useCases.calendars(), access.accounts()),
+                new ReservationApi(gateway, useCases.reservations(), useCases.calendars(), access.accounts()),
                 new RoomApi(useCases.rooms(), useCases.reservations(), access.accounts()),
                 new LoanApi(useCases.loans(), access.accounts()),
                 new AllocationApi(useCases.allocations(), access.accounts()),
-                new PresenceApi(
-                        useCases.gateway(), useCases.screens(), useCases.gates(), useCases.reservations(), access),
+                new PresenceApi(gateway, useCases.screens(), useCases.gates(), useCases.reservations(), access),
                 new WaitlistApi(useCases.waitlist(), access.accounts()),
                 new NoticeApi(useCases.noticeList(), access.accounts()),
                 new MessageApi(
@@ -71,17 +84,10 @@ public final class V1 {
                 new MessageQueueApi(queues),
                 new BookingRulesApi(useCases.bookingSettings(), useCases.ruleTrials()),
                 new OpeningHoursApi(useCases.openingSettings()),
-                new ImportApi(
-                        new Imports(useCases.gateway()),
-                        new HoursImports(useCases.gateway()),
-                        new ReservationImports(useCases.gateway())),
+                new ImportApi(new Imports(gateway), new HoursImports(gateway), new ReservationImports(gateway)),
                 new ReportApi(useCases.reports()),
-                new AuditApi(audit, stays, access.accounts(), useCases.gateway()::now),
+                new PrivacyApi(gateway, useCases.noticeList(), audit, access.accounts(), Installations.of(config)),
+                new AuditApi(audit, new SeatStays(new SeatVisitors(gateway), audit), access.accounts(), gateway::now),
                 new OperatorApi(upkeep, backups, access.tokens().prints()));
-    }
-
-    /** The service about personal data, which needs the node's options. */
-    public static BindableService privacy(UseCases useCases, AuditLog audit, Access access, Installation installation) {
-        return new PrivacyApi(useCases.gateway(), useCases.noticeList(), audit, access.accounts(), installation);
     }
 }

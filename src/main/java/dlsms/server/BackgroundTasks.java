@@ -1,0 +1,71 @@
+package dlsms.server;
+
+import dlsms.feature.cluster.Bootstrap;
+import dlsms.feature.cluster.ExpiryScheduler;
+import dlsms.feature.cluster.LevelRaiser;
+import dlsms.feature.cluster.SampleRules;
+import dlsms.feature.cluster.StateComparison;
+import dlsms.feature.notices.NoticeList;
+import dlsms.feature.presence.ScreenWatch;
+import dlsms.feature.privacy.NameSweeper;
+import dlsms.feature.settings.TimeZones;
+import dlsms.integration.auth.Passwords;
+import dlsms.service.Gateway;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The work that a node does without a request: initializing the cluster, upgrades, deadlines and retention. */
+final class BackgroundTasks {
+
+    private final ServerConfig config;
+    private final Gateway gateway;
+    private final CloseableStack parts;
+    private final Bootstrap bootstrap;
+
+    BackgroundTasks(ServerConfig config, Gateway gateway, Passwords passwords, CloseableStack parts) {
+        this.config = config;
+        this.gateway = gateway;
+        this.parts = parts;
+        this.bootstrap = parts.own(new Bootstrap(gateway, () -> initialData(passwords)));
+    }
+
+    void start(Replica replica, NoticeList notices, MeterRegistry registry) {
+        var level = parts.own(new LevelRaiser(gateway, replica.links()::reports));
+        if (bootstrap.isFirstStart()) {
+            level.raiseNew();
+        }
+        var checks = new ArrayList<Runnable>(List.of(
+                new StateComparison(gateway, replica.links()::reports, replica.diverged())::look,
+                level::look,
+                new TimeZones(gateway)::look,
+                new HeapGrowth()::look,
+                new ScreenWatch(gateway)::look,
+                new ErasureRepeater(gateway, config.data())::look));
+        checks.addAll(CapacityMetrics.watch(registry, gateway));
+        if (config.sampleData()) {
+            checks.add(new SampleRules(gateway)::look);
+        }
+        parts.own(new PeriodicChecks(checks)).start();
+        parts.own(new ExpiryScheduler(gateway)).start();
+        parts.own(new NameSweeper(gateway, notices)).start();
+        bootstrap.start();
+    }
+
+    private Bootstrap.InitialData initialData(Passwords passwords) {
+        return new Bootstrap.InitialData(
+                config.sampleData(),
+                config.access()
+                        .firstStaff()
+                        .map(staff -> new Bootstrap.FirstStaff(
+                                staff.studentId(), staff.studentId(), hash(passwords, staff.password()))));
+    }
+
+    private static String hash(Passwords passwords, String password) {
+        return passwords
+                .hash(Passwords.Lane.FIRST, password, Optional.empty())
+                .orElseThrow()
+                .join();
+    }
+}

@@ -1,0 +1,46 @@
+package dlsms.server;
+
+import dlsms.http.HttpPort;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The addresses on which a started node listens, with the ports that the system has chosen. */
+record OpenPorts(ServerConfig config, HostPort grpc, Optional<HostPort> peer, HostPort http, Optional<HostPort> https) {
+
+    // Operators find all start-up events under source=Server.
+    private static final Logger LOG = LoggerFactory.getLogger(Server.class);
+
+    static OpenPorts of(ServerConfig config, int grpcPort, Optional<HostPort> peer, HttpPort http) {
+        return new OpenPorts(
+                config,
+                new HostPort(config.grpcAddress().host(), grpcPort),
+                peer,
+                new HostPort(config.httpAddress().host(), http.port()),
+                http.securePort().map(port -> new HostPort(config.httpsAddress().host(), port)));
+    }
+
+    String peerText() {
+        return peer.map(HostPort::toString).orElse("none");
+    }
+
+    /** Returns all addresses as key=value pairs. */
+    String all() {
+        return "node=" + config.id() + " grpc=" + grpc + " peer=" + peerText() + " http=" + http
+                + https.map(address -> " https=" + address).orElse("");
+    }
+
+    /** Logs the addresses, and warns about ports that are more open than usual. */
+    void log() {
+        LOG.info("event=open {}", all());
+        if (peer.map(HostPort::host).filter(config.bind()::opensPeersUnasked).isPresent()) {
+            LOG.warn(
+                    "event=peer-port-open who reaches {} can speak as a node: name the address that the other nodes"
+                            + " call with --peer-bind",
+                    peerText());
+        }
+        if (config.access().allowUnauthenticated()) {
+            LOG.warn("event=unauthenticated-allowed callers without a token act as staff on {}", grpc);
+        }
+    }
+}

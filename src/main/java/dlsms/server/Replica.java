@@ -1,0 +1,152 @@
+package dlsms.server;
+
+import dlsms.core.storage.Outbox;
+import dlsms.core.storage.RocksDatabase;
+import dlsms.core.storage.RocksSnapshots;
+import dlsms.engine.node.Node;
+import dlsms.engine.raft.Membership;
+import dlsms.engine.transport.IoLoop;
+import dlsms.engine.transport.PeerEvents;
+import dlsms.engine.transport.PeerLinks;
+import dlsms.engine.transport.PeerServer;
+import dlsms.engine.transport.PeerService;
+import dlsms.engine.transport.TransportSettings;
+import dlsms.integration.auth.TokenKeyFingerprints;
+import io.grpc.ServerServiceDefinition;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The Raft side of a node: its main loop, its links to the other nodes, and the checks that watch them. */
+final class Replica {
+
+    // Operators find all start-up events under source=Server.
+    private static final Logger LOG = LoggerFactory.getLogger(Server.class);
+
+    private final ServerConfig config;
+    private final IoLoop io;
+    private final CloseableStack parts;
+    private final TransportSettings transport;
+    private final Membership membersAtStart;
+    private final PeerLinks links;
+    private final Node node;
+    private final MemberAddressUpdater addresses;
+    private final CompletableFuture<Void> diverged = new CompletableFuture<>();
+    private final CompletableFuture<?> stopped;
+
+    /** Restores the node from its storage. At the first start, this waits until the members are known. */
+    Replica(
+            ServerConfig config,
+            NodeStorage store,
+            IoLoop io,
+            TokenKeyFingerprints tokenKeys,
+            NodeMetrics metrics,
+            CloseableStack parts) {
+        this.config = config;
+        this.io = io;
+        this.parts = parts;
+        RocksDatabase database = store.database();
+        transport = Tuning.transport(config, store, tokenKeys);
+        membersAtStart = new FirstStart(config, transport, io).members(store);
+        links = parts.own(new PeerLinks(transport, io, new RocksSnapshots(database)));
+        node = parts.own(new Node(
+                Tuning.node(config, database.disk(), membersAtStart),
+                store.ports(links, io, log -> new TimedLog(log, metrics.writes()))));
+        addresses = new MemberAddressUpdater(config, node, links);
+        stopped = CompletableFuture.anyOf(
+                node.stopped(),
+                belongsToOtherCluster(database),
+                AbandonedMember.watch(links, database),
+                database.damaged(),
+                diverged);
+        var view = node.view();
+        LOG.info("event=restored node={} last={} applied={}", config.id(), view.lastIndex(), view.appliedIndex());
+        monitor(store, tokenKeys, metrics);
+    }
+
+    /** Completes exceptionally if this node's data belongs to a different cluster than the other members' data. */
+    private CompletableFuture<?> belongsToOtherCluster(RocksDatabase database) {
+        return links.outvoted().thenCompose(cluster -> {
+            database.requireCluster(cluster);
+            return new CompletableFuture<>();
+        });
+    }
+
+    private void monitor(NodeStorage store, TokenKeyFingerprints tokenKeys, NodeMetrics metrics) {
+        var space =
+                new DiskSpace(DiskSpace.Disk.of(config.data()), config.limits().diskReserveBytes(), node::diskHealth);
+        var time = new StateTimeCheck(config.id().value(), node.clock(), store.machine()::now);
+        metrics.watch(links);
+        metrics.watch(new Outbox(store.database()));
+        metrics.watch(store.machine().presence());
+        metrics.watch(node);
+        metrics.watch(space);
+        metrics.watch(time);
+        List<Runnable> checks = List.of(
+                space::look,
+                new MembershipLogger(node)::look,
+                time::look,
+                addresses::look,
+                new MembersFile(config, node, store.database()::clusterId)::look,
+                new TokenKeyCheck(config.id().value(), tokenKeys)::look);
+        parts.own(new PeriodicChecks(checks)).start();
+    }
+
+    /** Opens the peer port and returns its address. A cluster that has always had one node has no peer port. */
+    Optional<HostPort> openPeerPort(ServerServiceDefinition probe) {
+        var service = new PeerService(transport, links, node, io).with(probe);
+        Optional<HostPort> address = config.peerAddress(membersAtStart);
+        address.ifPresent(each -> Ports.start(
+                each,
+                parts.own(new PeerServer(
+                        each.resolved("--peers"), service, io, transport.limits(), links::somebodyConnected))));
+        return address;
+    }
+
+    /** Connects to the other nodes and starts the main loop. */
+    void start() {
+        links.start(PeerEvents.of(node));
+        node.start();
+    }
+
+    Node node() {
+        return node;
+    }
+
+    PeerLinks links() {
+        return links;
+    }
+
+    Membership members() {
+        return node.status().membership().membership();
+    }
+
+    ClusterWrongPasswords wrongPasswords() {
+        return new ClusterWrongPasswords(node, links);
+    }
+
+    boolean reachesMajority() {
+        var voters = members().voters();
+        long connected = voters.stream()
+                .filter(voter -> voter.equals(config.id()) || links.isConnected(voter))
+                .count();
+        return connected > voters.size() / 2;
+    }
+
+    /** Records changed member addresses in the log, and waits until that is done. */
+    void recordAddresses() {
+        addresses.settle();
+    }
+
+    /** Returns the future to fail when this node's state differs from that of a majority. */
+    CompletableFuture<Void> diverged() {
+        return diverged;
+    }
+
+    /** Returns a future that completes exceptionally when the node has failed. */
+    CompletableFuture<?> stopped() {
+        return stopped;
+    }
+}
