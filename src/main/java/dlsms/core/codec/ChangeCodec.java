@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Encodes changes of records for the outbox. Each cause that the first release knows has its own field with the new
- * record, because nodes of both releases compare the bytes during an upgrade. All later causes share one field, which
- * also has the old record. Any thread.
+ * Encodes record changes for the outbox. Each cause of level 0 has its own field with the new record, because nodes of
+ * different releases compare the bytes during an upgrade. All later causes share one field, which also holds the old
+ * record. Thread-safe.
  */
 public final class ChangeCodec {
 
-    private static final Map<Cause, FieldDescriptor> FIRST_FORM = new EnumMap<>(Cause.class);
+    private static final Map<Cause, FieldDescriptor> LEVEL_ZERO_FIELDS = new EnumMap<>(Cause.class);
     private static final Map<FieldDescriptor, Cause> CAUSES = new HashMap<>();
     private static final OneofDescriptor KIND =
             Event.getDescriptor().getOneofs().getFirst();
@@ -36,7 +36,7 @@ public final class ChangeCodec {
             Optional.ofNullable(
                             Event.getDescriptor().findFieldByName(cause.name().toLowerCase(Locale.ROOT)))
                     .ifPresent(field -> {
-                        FIRST_FORM.put(cause, field);
+                        LEVEL_ZERO_FIELDS.put(cause, field);
                         CAUSES.put(field, cause);
                     });
         }
@@ -45,7 +45,7 @@ public final class ChangeCodec {
     private ChangeCodec() {}
 
     static void put(Event.Builder event, Changed changed) {
-        FieldDescriptor field = FIRST_FORM.get(changed.cause());
+        FieldDescriptor field = LEVEL_ZERO_FIELDS.get(changed.cause());
         if (field != null) {
             event.setField(field, encode(changed.record()));
             return;
@@ -56,7 +56,7 @@ public final class ChangeCodec {
         event.setChanged(change);
     }
 
-    // Hashes of passwords stay behind.
+    // Encodes a record without any password hash.
     private static Message encode(StateRecord record) {
         return RecordCodec.encode(record instanceof User user ? user.withoutHash() : record);
     }
@@ -65,7 +65,7 @@ public final class ChangeCodec {
         return RecordCodec.encodeAny(record instanceof User user ? user.withoutHash() : record);
     }
 
-    /** The record as it is after {@code event}, which {@link #put} has filled. */
+    /** Returns the record as it is after an event that {@link #put} has encoded. */
     public static Message recordAfter(Event event) {
         return switch (event.getKindCase()) {
             case WAITER_NOTIFIED -> event.getWaiterNotified().getEntry();
@@ -101,7 +101,10 @@ public final class ChangeCodec {
                 .orElseThrow(() -> new CorruptDataException("an event in the outbox has the unknown cause " + name));
     }
 
-    /** Of the causes that the first release knows, each is the only step that leads to its record, or from it. */
+    /**
+     * Reconstructs a change from its cause and one record. This works for the causes of level 0, because each of them
+     * determines the previous state.
+     */
     public static Changed only(Cause cause, StateRecord record) {
         return switch (cause) {
             case USER_REGISTERED, SEAT_ADDED, RESERVED, WAITLIST_JOINED -> Changed.added(cause, record);

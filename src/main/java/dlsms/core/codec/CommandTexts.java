@@ -25,7 +25,7 @@ import dlsms.core.seat.value.WaitlistId;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Requests in words: one line each, whatever a caller has put into them. */
+/** Describes requests for operators. A description is always one line, whatever text the caller has sent. */
 final class CommandTexts {
 
     private static final int TEXT_CHARS_MAX = 200;
@@ -75,7 +75,61 @@ final class CommandTexts {
                 days == 0 ? "keep history for ever" : "keep history for " + days + " days";
             case SeatCommand.DropHistory() -> "drop history";
             case SeatCommand.RaiseLevel(Level level, long asOf) -> "raise the cluster's level to " + level.number();
-            case SeatCommand.SinceOne newer -> describe(newer);
+            case SeatCommand.ChangeEnd(ReservationId id, Instant end) -> "end reservation " + id + " at " + end;
+            case SeatCommand.Move move ->
+                "move reservation " + move.reservation() + " to seat " + move.seat()
+                        + move.time()
+                                .map(time -> " from " + time.start() + " to " + time.end())
+                                .orElse("");
+            case SeatCommand.ReserveSeveral several ->
+                "reserve " + several.wanted().size() + " seats or times for user " + several.user();
+            case SeatCommand.SetTimeBack(Instant now) -> "set the time back to " + now;
+            case SeatCommand.SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) ->
+                "seat user " + user + " on seat " + seat + " until " + end + proof(proof);
+            case SeatCommand.StepAway(ReservationId id) -> "leave the seat of reservation " + id + " for a while";
+            case SeatCommand.End(ReservationId id) -> "end reservation " + id;
+            case SeatCommand.ChangeSeat change ->
+                "change seat " + change.seat() + ": " + line(ChangeTexts.of(change.change()));
+            case SeatCommand.SetPassword(UserId user, String hidden) -> "set the password of user " + user;
+            case SeatCommand.EraseUser(UserId user) -> "erase user " + user;
+            case SeatCommand.OwnMessages own -> describe(own);
+            case NamesCommand names -> NamesCodec.describe(names);
+            case MessagingCommand messages -> describe(messages);
+            case ImportReservations list -> "import " + list.rows().size() + " past reservations";
+            case AccountCommand accounts -> AccountEndCodec.describe(accounts);
+            case LendingCommand lending -> LendingCodec.describe(lending);
+            case PresenceCommand.Arrive arrive ->
+                "user " + arrive.user() + " scanned a screen" + place(arrive.place()) + " at " + arrive.time();
+            case PresenceCommand.PassGate(UserId user, Passage passage, var recent) ->
+                "user " + user + (passage.entered() ? " entered " : " left ") + line(passage.branch()) + " at "
+                        + passage.time();
+            case PresenceCommand.ReportEmpty report ->
+                "report seat " + report.seat() + " as empty" + proof(report.proof());
+            case PresenceCommand.SeeScreen(Scope place) -> "note that a screen works" + place(place);
+            case PresenceCommand.SuspendPresence(Scope area) -> "ask for no code" + place(area);
+            case PartyCommand.ChangeParty change ->
+                "change the party of reservation " + change.reservation() + party(change.party());
+            case PartyCommand.AnswerInvitation answer ->
+                (answer.accepted() ? "confirm" : "decline") + " reservation " + answer.reservation() + " for user "
+                        + answer.guest();
+            case PartyCommand.DecideApproval decide ->
+                (decide.approved() ? "approve" : "refuse") + " reservation " + decide.reservation();
+            case SeatCommand.LinkPerson link ->
+                "link " + line(link.studentId()) + " to " + line(link.identity().subject()) + " at "
+                        + line(link.identity().issuer());
+
+            case SeatCommand.SignOut(UserId user) -> "sign user " + user + " out everywhere";
+            case SeatCommand.SetCode code -> "let user " + code.user() + " set a password with a code";
+            case SeatCommand.ImportUsers users -> "import " + users.users().size() + " users";
+            case SeatCommand.ImportSeats seats -> "import " + seats.seats().size() + " seats";
+            case SeatCommand.ChangePlace change ->
+                "change the details" + place(change.scope()) + ": " + line(ChangeTexts.of(change.change()));
+            case SeatCommand.SetBookingRules rules ->
+                "set the rules for booking" + place(rules.scope()) + ": " + rules.values() + terms(rules.terms());
+            case SeatCommand.ChangeUser change ->
+                "change user " + change.user() + ": " + line(ChangeTexts.of(change.change()));
+            case SeatCommand.SetOpeningHours hours -> describe(hours);
+            case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> "renew the time zone " + line(zone.zone());
         };
     }
 
@@ -105,72 +159,6 @@ final class CommandTexts {
             case MessagingCommand.SetWebhook(Webhook webhook) ->
                 (webhook.isOn() ? "set" : "switch off") + " webhook " + line(webhook.name());
             case MessagingCommand.RemoveWebhook(String name) -> "remove webhook " + line(name);
-        };
-    }
-
-    private static String describe(SeatCommand.SinceOne command) {
-        return switch (command) {
-            case SeatCommand.ChangeEnd(ReservationId id, Instant end) -> "end reservation " + id + " at " + end;
-            case SeatCommand.Move move ->
-                "move reservation " + move.reservation() + " to seat " + move.seat()
-                        + move.time()
-                                .map(time -> " from " + time.start() + " to " + time.end())
-                                .orElse("");
-            case SeatCommand.ReserveSeveral several ->
-                "reserve " + several.wanted().size() + " seats or times for user " + several.user();
-            case SeatCommand.SetTimeBack(Instant now) -> "set the time back to " + now;
-            case SeatCommand.SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) ->
-                "seat user " + user + " on seat " + seat + " until " + end + proof(proof);
-            case SeatCommand.StepAway(ReservationId id) -> "leave the seat of reservation " + id + " for a while";
-            case SeatCommand.End(ReservationId id) -> "end reservation " + id;
-            case SeatCommand.ChangeSeat change ->
-                "change seat " + change.seat() + ": " + line(ChangeTexts.of(change.change()));
-            case SeatCommand.SetPassword(UserId user, String hidden) -> "set the password of user " + user;
-            case SeatCommand.EraseUser(UserId user) -> "erase user " + user;
-            case SeatCommand.SinceTwo newer -> describe(newer);
-            case SeatCommand.LinkPerson link ->
-                "link " + line(link.studentId()) + " to " + line(link.identity().subject()) + " at "
-                        + line(link.identity().issuer());
-
-            case SeatCommand.SignOut(UserId user) -> "sign user " + user + " out everywhere";
-            case SeatCommand.SetCode code -> "let user " + code.user() + " set a password with a code";
-            case SeatCommand.ImportUsers users -> "import " + users.users().size() + " users";
-            case SeatCommand.ImportSeats seats -> "import " + seats.seats().size() + " seats";
-            case SeatCommand.ChangePlace change ->
-                "change the details" + place(change.scope()) + ": " + line(ChangeTexts.of(change.change()));
-            case SeatCommand.SetBookingRules rules ->
-                "set the rules for booking" + place(rules.scope()) + ": " + rules.values() + terms(rules.terms());
-            case SeatCommand.ChangeUser change ->
-                "change user " + change.user() + ": " + line(ChangeTexts.of(change.change()));
-            case SeatCommand.SetOpeningHours hours -> describe(hours);
-            case SeatCommand.RenewTimeZone(ZoneOffsets zone) -> "renew the time zone " + line(zone.zone());
-        };
-    }
-
-    private static String describe(SeatCommand.SinceTwo command) {
-        return switch (command) {
-            case SeatCommand.OwnMessages own -> describe(own);
-            case NamesCommand names -> NamesCodec.describe(names);
-            case MessagingCommand messages -> describe(messages);
-            case ImportReservations list -> "import " + list.rows().size() + " past reservations";
-            case AccountCommand accounts -> AccountEndCodec.describe(accounts);
-            case LendingCommand lending -> LendingCodec.describe(lending);
-            case PresenceCommand.Arrive arrive ->
-                "user " + arrive.user() + " scanned a screen" + place(arrive.place()) + " at " + arrive.time();
-            case PresenceCommand.PassGate(UserId user, Passage passage, var recent) ->
-                "user " + user + (passage.entered() ? " entered " : " left ") + line(passage.branch()) + " at "
-                        + passage.time();
-            case PresenceCommand.ReportEmpty report ->
-                "report seat " + report.seat() + " as empty" + proof(report.proof());
-            case PresenceCommand.SeeScreen(Scope place) -> "note that a screen works" + place(place);
-            case PresenceCommand.SuspendPresence(Scope area) -> "ask for no code" + place(area);
-            case PartyCommand.ChangeParty change ->
-                "change the party of reservation " + change.reservation() + party(change.party());
-            case PartyCommand.AnswerInvitation answer ->
-                (answer.accepted() ? "confirm" : "decline") + " reservation " + answer.reservation() + " for user "
-                        + answer.guest();
-            case PartyCommand.DecideApproval decide ->
-                (decide.approved() ? "approve" : "refuse") + " reservation " + decide.reservation();
         };
     }
 

@@ -23,14 +23,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Events as protobuf, for the outbox, and back. The secret of tokens, the hashes of passwords and the reservations that
- * were dropped stay behind. Any thread.
+ * Encodes and decodes the events in the outbox. The token secret, password hashes and deleted reservations are left
+ * out. Thread-safe.
  */
 public final class EventCodec {
 
     private EventCodec() {}
 
-    /** What one entry made happen, as it goes to the outbox. */
+    /** Encodes the events of one log entry. */
     public static EventsRecord encode(LogPosition position, long stampMicros, Actor actor, List<SeatEvent> events) {
         var record = EventsRecord.newBuilder()
                 .setIndex(position.index())
@@ -76,10 +76,10 @@ public final class EventCodec {
     }
 
     /**
-     * What one entry made happen, as it came from the outbox: users have an empty hash, the cluster has an empty
-     * secret, and of dropped history there is only the number that is next.
+     * Decodes the events of one log entry. Password hashes and the token secret are empty, and an event about deleted
+     * history has only the next reservation number.
      *
-     * @throws CorruptDataException where it is no event that this version knows
+     * @throws CorruptDataException if an event is unknown to this release
      */
     public static OutboxEntry decode(EventsRecord record) {
         return new OutboxEntry(

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Opening hours, and the commands that change them. */
+/** Encodes and decodes opening hours and the commands that change them. */
 final class HoursCodec {
 
     private HoursCodec() {}
@@ -45,7 +45,7 @@ final class HoursCodec {
         return record.build();
     }
 
-    /** @throws CorruptDataException where no place can be open like that */
+    /** @throws CorruptDataException if the opening hours are invalid */
     static OpeningHours decode(dlsms.wire.command.OpeningHours record) {
         try {
             var week = new TreeMap<DayOfWeek, List<OpenSpan>>();

@@ -30,7 +30,7 @@ import dlsms.wire.command.WebhookRecords;
 import java.util.List;
 import java.util.Optional;
 
-/** Messages to people, and the commands that change them. */
+/** Encodes and decodes queued messages, webhooks and their commands. */
 public final class MessageCodec {
 
     private MessageCodec() {}

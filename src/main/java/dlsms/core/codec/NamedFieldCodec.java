@@ -40,10 +40,10 @@ public final class NamedFieldCodec {
     }
 
     /**
-     * The texts that the message has.
+     * Returns the text fields that are set in the message.
      *
-     * @param fields all that there can be
-     * @param message in a change its fields are optional: an empty text that is set removes the one before
+     * @param fields the fields to read
+     * @param message in a change request, a field that is set to an empty text clears the old value
      */
     public static <F extends Enum<F> & NamedField> SortedMap<F, String> read(F[] fields, Message message) {
         return read(List.of(fields), message);
@@ -63,7 +63,7 @@ public final class NamedFieldCodec {
         return read(List.of(SeatQuantity.values()), Integer.class, message);
     }
 
-    /** Writes every quantity of a seat, the usual ones too. */
+    /** Writes every quantity of a seat, including default values. */
     public static void writeQuantities(SeatDetails details, Message.Builder message) {
         for (SeatQuantity field : SeatQuantity.values()) {
             message.setField(descriptor(message, field), details.quantity(field));

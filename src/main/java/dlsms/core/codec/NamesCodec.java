@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Encodes the commands and events of {@code keep_names_days}, and the totals. */
+/** Encodes the commands and events of {@code keep_names_days}, and the daily totals that replace old reservations. */
 public final class NamesCodec {
 
     private NamesCodec() {}

@@ -7,10 +7,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The events of one committed entry. Users are without the hash of their password, the cluster without its secret.
+ * The events of one committed log entry, without password hashes or the token secret.
  *
- * <p>{@link SeatEvent.HistoryDropped} lists no reservations here, so that dropped data isn't stored again. No
- * reservation before its {@code next} exists any longer.
+ * <p>{@link SeatEvent.HistoryDropped} lists no reservations here, so that deleted data isn't stored again. All
+ * reservations before its {@code next} are gone.
  *
  * @param stamp the state's time at that entry, never earlier than that of the previous one
  * @param events the events in the order in which they happened; at least one

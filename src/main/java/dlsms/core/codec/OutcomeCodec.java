@@ -20,7 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Outcomes as protobuf, and back. Any thread. */
+/** Encodes and decodes the outcomes of commands. Thread-safe. */
 public final class OutcomeCodec {
 
     private OutcomeCodec() {}
@@ -72,7 +72,7 @@ public final class OutcomeCodec {
         return rejection.build();
     }
 
-    /** @throws CorruptDataException where the answer says nothing that is known */
+    /** @throws CorruptDataException if the outcome is unknown to this release */
     public static Outcome decode(Answer answer) {
         return switch (answer.getOutcomeCase()) {
             case DONE -> new Outcome.Done();
@@ -126,7 +126,7 @@ public final class OutcomeCodec {
                         .map(name -> new Refusal.Setting(name, rejection.getSetting())));
     }
 
-    // The first release names a limit only where the refusal has none of its own.
+    // Returns the limit's name. Level 0 stores the name only if the refusal doesn't imply it.
     private static String limitName(Rejection rejection, Refusal refusal) {
         return rejection.getLimitName().isEmpty() ? refusal.limitName() : rejection.getLimitName();
     }

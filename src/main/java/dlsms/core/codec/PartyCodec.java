@@ -15,7 +15,7 @@ import dlsms.wire.command.DecideApproval;
 import java.util.List;
 import java.util.Optional;
 
-/** The guests and the approval of reservations, and their commands. */
+/** Encodes and decodes the guests and the approval of a reservation, and their commands. */
 final class PartyCodec {
 
     private PartyCodec() {}

@@ -21,7 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** What staff have set for branches and areas, except for opening hours ({@link HoursCodec}). */
+/** Encodes and decodes the booking rules and details of branches and areas. */
 final class PlaceCodec {
 
     private PlaceCodec() {}
@@ -46,7 +46,7 @@ final class PlaceCodec {
         return encode(new BookingRules(0, command.scope(), command.values(), command.terms(), new TreeMap<>()));
     }
 
-    /** @throws CorruptDataException where a rule is none that is known */
+    /** @throws CorruptDataException if a rule is unknown */
     static BookingRules decode(dlsms.wire.command.BookingRules record) {
         Optional<RuleTerms.Days> days = record.hasFirstDay()
                 ? Optional.of(new RuleTerms.Days(
@@ -102,7 +102,7 @@ final class PlaceCodec {
                 NamedFieldCodec.read(LocalName.values(), record));
     }
 
-    /** @throws CorruptDataException where a detail is none that is known */
+    /** @throws CorruptDataException if a detail is unknown */
     private static SortedMap<LibraryDetail, String> library(Map<String, String> record) {
         var details = new TreeMap<LibraryDetail, String>();
         record.forEach((name, value) -> details.put(
@@ -124,7 +124,7 @@ final class PlaceCodec {
         return record.build();
     }
 
-    /** @throws CorruptDataException where a kind is none that is known */
+    /** @throws CorruptDataException if the kind of a shape is unknown */
     static List<PlanShape> decode(AreaPlan record) {
         return record.getShapesList().stream()
                 .map(shape -> new PlanShape(

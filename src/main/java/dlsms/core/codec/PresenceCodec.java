@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The commands of screens and gates, and proofs of presence. */
+/** Encodes and decodes proofs of presence and the commands of screens and gates. */
 final class PresenceCodec {
 
     private PresenceCodec() {}
@@ -28,7 +28,7 @@ final class PresenceCodec {
         return proof.map(Proof::name).orElse("");
     }
 
-    /** @throws CorruptDataException if the proof is none that is known */
+    /** @throws CorruptDataException if the proof is unknown */
     static Optional<Proof> proof(String name) {
         return name.isEmpty()
                 ? Optional.empty()
@@ -111,7 +111,7 @@ final class PresenceCodec {
         return new PresenceCommand.ReportEmpty(new SeatId(command.getSeatId()), proof(command.getProof()));
     }
 
-    /** Removes what the node has found out about presence, because it may differ between two tries of a request. */
+    /** Clears the proofs of presence that the node has added, because they may differ between retries. */
     static void clearProofs(Command.Builder target) {
         if (target.hasCheckIn()) {
             target.getCheckInBuilder().clearProof();

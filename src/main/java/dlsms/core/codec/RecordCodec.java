@@ -23,12 +23,12 @@ import dlsms.wire.command.StoredLoanPlace;
 import dlsms.wire.command.UserRecord;
 import dlsms.wire.command.WaitlistRecord;
 
-/** Records of any kind. */
+/** Encodes and decodes state records of any kind. */
 public final class RecordCodec {
 
     private RecordCodec() {}
 
-    /** As it lies on the disk. */
+    /** Encodes a record in its storage format. */
     public static Message encode(StateRecord record) {
         return switch (record) {
             case User user -> UserCodec.encode(user);
@@ -45,7 +45,7 @@ public final class RecordCodec {
         };
     }
 
-    /** From {@link #encode}. */
+    /** Decodes the result of {@link #encode}. */
     public static StateRecord decode(Message encoded) {
         return switch (encoded) {
             case UserRecord user -> UserCodec.decode(user);
@@ -63,7 +63,7 @@ public final class RecordCodec {
         };
     }
 
-    /** With the name of its kind around it. */
+    /** Encodes a record in a wrapper that identifies its kind. */
     public static AnyRecord encodeAny(StateRecord record) {
         var any = AnyRecord.newBuilder();
         switch (record) {

@@ -4,8 +4,8 @@ import dlsms.core.seat.Actor;
 import dlsms.core.seat.command.SeatCommand;
 
 /**
- * A command as it stands in the log.
+ * A command in the log, with its caller.
  *
- * @param requestId of the actor's choice, so that a repetition is applied once; empty: none
+ * @param requestId chosen by the caller so that a retry is applied only once; may be empty
  */
 public record Request(String requestId, Actor actor, SeatCommand command) {}

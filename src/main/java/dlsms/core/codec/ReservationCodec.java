@@ -18,7 +18,7 @@ import dlsms.wire.command.ReserveSeveral;
 import dlsms.wire.command.SitDown;
 import java.util.Optional;
 
-/** Reservations, and the commands that change them. */
+/** Encodes and decodes reservations and the commands that change them. */
 public final class ReservationCodec {
 
     private ReservationCodec() {}
@@ -51,7 +51,7 @@ public final class ReservationCodec {
         }
     }
 
-    /** @throws CorruptDataException where the status is none that is known */
+    /** @throws CorruptDataException if the status is unknown */
     public static Reservation decode(ReservationRecord reservation) {
         return new Reservation(
                 new ReservationId(reservation.getId()),
@@ -88,7 +88,7 @@ public final class ReservationCodec {
         };
     }
 
-    /** @throws CorruptDataException where the status is none that is known */
+    /** @throws CorruptDataException if the status is unknown */
     static Reservation.Status decode(ReservationStatus status) {
         return switch (status) {
             case CONFIRMED -> Reservation.Status.CONFIRMED;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Seats, and the commands that change them. */
+/** Encodes and decodes seats and the commands that change them. */
 public final class SeatCodec {
 
     private SeatCodec() {}
@@ -41,7 +41,7 @@ public final class SeatCodec {
         return record.build();
     }
 
-    /** @throws InvalidProtocolBufferException if they are none of {@link #bytes} */
+    /** Decodes the result of {@link #bytes}. */
     public static SeatDetails details(byte[] bytes) throws InvalidProtocolBufferException {
         return decode(dlsms.wire.command.SeatDetails.parseFrom(bytes));
     }
@@ -52,7 +52,7 @@ public final class SeatCodec {
 
     private static dlsms.wire.command.SeatDetails encode(SeatDetails details) {
         var encoded = dlsms.wire.command.SeatDetails.newBuilder()
-                .setPeople(details.people()) // level 1 stores it even if it is usual
+                .setPeople(details.people()) // level 1 also stores the default value
                 .setRetired(details.retired());
         details.features().forEach(feature -> encoded.addFeatures(feature.name()));
         details.closing().map(SeatCodec::encode).ifPresent(encoded::setClosing);
@@ -111,7 +111,7 @@ public final class SeatCodec {
         return new SeatDetails.Position(position.getX(), position.getY());
     }
 
-    /** A seat's number; 0 for none. */
+    /** Converts a seat number, in which 0 means no seat. */
     static Optional<SeatId> optionalSeat(int number) {
         return number == 0 ? Optional.empty() : Optional.of(new SeatId(number));
     }

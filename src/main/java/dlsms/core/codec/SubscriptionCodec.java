@@ -7,7 +7,7 @@ import dlsms.core.seat.value.UserId;
 import dlsms.wire.command.Subscribe;
 import java.util.Optional;
 
-/** Browsers that show notifications. */
+/** Encodes and decodes the push subscriptions of browsers. */
 final class SubscriptionCodec {
 
     private SubscriptionCodec() {}

@@ -24,12 +24,12 @@ import dlsms.wire.command.UserRecord;
 import java.util.List;
 import java.util.Optional;
 
-/** Accounts, and the commands that change them. */
+/** Encodes and decodes accounts and the commands that change them. */
 public final class UserCodec {
 
     private UserCodec() {}
 
-    /** As protobuf, with the hash of the password. */
+    /** Encodes an account, including its password hash. */
     public static UserRecord encode(User user) {
         var record = UserRecord.newBuilder()
                 .setId(user.id().value())

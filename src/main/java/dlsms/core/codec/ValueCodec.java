@@ -12,7 +12,7 @@ import dlsms.wire.command.Found;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Values that several records and commands have. */
+/** Encodes and decodes the values that several records and commands share. */
 public final class ValueCodec {
 
     private ValueCodec() {}
@@ -46,7 +46,7 @@ public final class ValueCodec {
                 actor.getReason());
     }
 
-    /** As protobuf, with its secret. */
+    /** Encodes the cluster's identity, including its token secret. */
     public static ClusterRecord encode(Cluster cluster) {
         return ClusterRecord.newBuilder()
                 .setClusterId(cluster.id())
@@ -69,7 +69,7 @@ public final class ValueCodec {
         return new Cluster(found.getClusterId(), found.getTokenSecret().toByteArray());
     }
 
-    /** A moment that may be absent. */
+    /** Decodes an optional time stamp. */
     public static Optional<Instant> optional(boolean present, long micros) {
         return present ? Optional.of(Micros.toInstant(micros)) : Optional.empty();
     }

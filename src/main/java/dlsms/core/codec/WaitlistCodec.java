@@ -11,7 +11,7 @@ import dlsms.wire.command.JoinWaitlist;
 import dlsms.wire.command.WaitlistRecord;
 import java.util.Optional;
 
-/** Entries of the waitlist, and the command that adds one. */
+/** Encodes and decodes waitlist entries and the command that adds one. */
 final class WaitlistCodec {
 
     private WaitlistCodec() {}

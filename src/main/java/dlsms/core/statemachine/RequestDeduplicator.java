@@ -1,6 +1,6 @@
 package dlsms.core.statemachine;
 
-import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.CommandIdentity;
 import dlsms.core.codec.Request;
 import dlsms.core.seat.Refusal;
 import dlsms.core.seat.command.NamesCommand;
@@ -145,7 +145,7 @@ final class RequestDeduplicator {
     }
 
     private byte[] commandHash(byte[] encoded, SeatCommand command) {
-        return Arrays.copyOf(sha256.digest(CommandCodec.identity(encoded, command)), COMMAND_HASH_BYTES);
+        return Arrays.copyOf(sha256.digest(CommandIdentity.of(encoded, command)), COMMAND_HASH_BYTES);
     }
 
     private static MessageDigest sha256() {

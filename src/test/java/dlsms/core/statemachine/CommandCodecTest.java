@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dlsms.core.codec.CommandCodec;
+import dlsms.core.codec.CommandIdentity;
 import dlsms.core.codec.CorruptDataException;
 import dlsms.core.codec.Request;
 import dlsms.core.rules.SeatCommands;
@@ -115,7 +116,7 @@ class CommandCodecTest {
     }
 
     private static byte[] identity(String requestId, Actor actor, SeatCommand command) {
-        return CommandCodec.identity(CommandCodec.encode(new Request(requestId, actor, command)), command);
+        return CommandIdentity.of(CommandCodec.encode(new Request(requestId, actor, command)), command);
     }
 
     @Test
