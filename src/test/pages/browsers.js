@@ -15,7 +15,7 @@ const optional = [
   'HTMLDialogElement.showModal', 'HTMLDialogElement.close', // staff/dialog.js
   'supportedValuesOf', // staff type the time zone
   'TouchEvent.touches', 'TouchList.length', // no event comes where nobody can touch
-  // student/phone.js looks for PushManager first, and nobody else makes notifications.
+  // student/messages/phone.js looks for PushManager first, and nobody else makes notifications.
   'Notification', 'Notification.permission', 'Notification.requestPermission', 'Notification.data',
   'PushManager.subscribe', 'PushManager.getSubscription', 'ServiceWorkerRegistration.pushManager',
   'PushSubscription.toJSON', 'PushSubscription.unsubscribe', 'PushSubscription.endpoint',

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 final class StaticPages {
 
     private static final String FOLDER = "/dlsms/pages/";
-    private static final Pattern PATH = Pattern.compile("/(?:[a-z0-9-]+/)?[a-z0-9-]+\\.[a-z]+");
+    private static final Pattern PATH = Pattern.compile("/(?:[a-z0-9-]+/){0,2}[a-z0-9-]+\\.[a-z]+");
 
     private static final Pattern DOC_COMMENT = Pattern.compile("/\\*\\*\\s.*?\\*/", Pattern.DOTALL);
 

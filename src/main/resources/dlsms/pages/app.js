@@ -7,8 +7,8 @@ import { comeBack, mayHaveSession } from './session.js';
 import { enter, refreshMine } from './student/data.js';
 import { keepPages, showKept } from './student/kept.js';
 import { arrive, drawWith, go, lazily, loadParts, page, show } from './student/page.js';
-import { asksDigits, scanNote, takeScan } from './student/proof.js';
-import { seatsTab, settle } from './student/seats.js';
+import { asksDigits, scanNote, takeScan } from './student/presence/proof.js';
+import { seatsTab, settle } from './student/seats/seats.js';
 import { say } from './words.js';
 
 const minute = 60_000;
@@ -30,13 +30,13 @@ const pages = { seats: seatsTab };
  * @type {Record<string, () => Promise<any>>}
  */
 const others = {
-  mine: async () => (await import('./student/mine.js')).mineTab,
-  scan: async () => (await import('./student/scan.js')).scanTab,
-  me: async () => (await import('./student/me.js')).meTab,
-  desk: async () => (await import('./student/desk.js')).deskPage,
-  here: async () => (await import('./student/here.js')).herePage,
-  digits: async () => (await import('./student/here.js')).digitsPage,
-  loans: async () => (await import('./student/loans.js')).loansPage,
+  mine: async () => (await import('./student/reservations/mine.js')).mineTab,
+  scan: async () => (await import('./student/presence/scan.js')).scanTab,
+  me: async () => (await import('./student/account/me.js')).meTab,
+  desk: async () => (await import('./student/presence/desk.js')).deskPage,
+  here: async () => (await import('./student/presence/here.js')).herePage,
+  digits: async () => (await import('./student/presence/here.js')).digitsPage,
+  loans: async () => (await import('./student/loans/loans.js')).loansPage,
 };
 
 /** @param {string} name */
@@ -58,7 +58,7 @@ function draw(name) {
   return pages[name]();
 }
 
-const entrance = lazily(() => import('./student/sign-in.js'));
+const entrance = lazily(() => import('./student/account/sign-in.js'));
 
 drawWith(() => {
   const title = say('seats.title');
@@ -109,7 +109,7 @@ const shell = () => html`
   }} aria-current=${!page.desk && page.tab === tab ? 'page' : 'false'}>${say(`nav.${tab}`)}</a>`)}
   </nav>`;
 
-const undo = lazily(() => import('./student/undo.js'));
+const undo = lazily(() => import('./student/reservations/undo.js'));
 
 const notice = () => (page.notice ? html`
   <div class="alert notice" role="alert"><p>${page.notice}</p>
@@ -128,7 +128,7 @@ async function prepare() {
 }
 
 /** Somebody else may have had notifications in this browser. */
-const lookAfterPhone = () => import('./student/phone.js').then((phone) => phone.lookAfterPhone(), () => {});
+const lookAfterPhone = () => import('./student/messages/phone.js').then((phone) => phone.lookAfterPhone(), () => {});
 
 // Begin --------------------------------------------------------------------------------------------------------------
 

@@ -31,7 +31,7 @@ class PageTextsTest {
     private static List<String> said() throws IOException {
         List<String> said = new ArrayList<>();
         try (Stream<Path> shared = Files.list(PAGES);
-                Stream<Path> own = Files.list(PAGES.resolve("student"))) {
+                Stream<Path> own = Files.walk(PAGES.resolve("student"))) {
             for (Path file : Stream.concat(shared, own)
                     .filter(each -> each.toString().endsWith(".js"))
                     .toList()) {

@@ -76,7 +76,7 @@ class StaffListsTest {
     @Test
     void whatAPageSavesIsAWorkbook() {
         String file = (String) browser.run("""
-                const { xlsx } = await import('/staff/xlsx.js');
+                const { xlsx } = await import('/staff/imports/xlsx.js');
                 const file = xlsx([['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
                 return btoa(String.fromCharCode(...new Uint8Array(await file.arrayBuffer())));""");
         Column id = Column.of("student_id");
@@ -103,7 +103,7 @@ class StaffListsTest {
                 .last()
                 .asString()
                 .contains("Lena Librarian");
-        assertThat(browser.run("return (await import('/staff/csv.js')).csv([['=1+1', \"'-2\", 'Ada']])"))
+        assertThat(browser.run("return (await import('/staff/imports/csv.js')).csv([['=1+1', \"'-2\", 'Ada']])"))
                 .isEqualTo("\"'=1+1\",\"''-2\",\"Ada\"\n");
     }
 

@@ -9,14 +9,14 @@ import {
 import { clock } from '../times.js';
 import { languages, language, say, speak } from '../words.js';
 import { attention, refreshAttention } from './attention.js';
-import { capacityNotice, refreshCapacity } from './capacity.js';
+import { capacityNotice, refreshCapacity } from './cluster/capacity.js';
 import {
   attempt, branchName, choose, close, desk, drawWith, enter, isOperator, isStaff, looked, show, signedOut,
 } from './desk.js';
 import { openDialog } from './dialog.js';
-import { firstSteps, refreshSteps, stepList, stepsLink } from './first-steps.js';
+import { firstSteps, refreshSteps, stepList, stepsLink } from './settings/first-steps.js';
 import { fields, problem, value } from './parts.js';
-import { today } from './today.js';
+import { today } from './reservations/today.js';
 
 /** @typedef {import('./desk.js').Page} Page */
 
@@ -42,27 +42,30 @@ const root = /** @type {HTMLElement} */ (document.getElementById('app'));
 const pages = {
   start: { title: 'steps.title', page: () => firstSteps },
   today: { title: 'staff.today', page: () => today, isForAll: true, isOfLibrary: true },
-  seats: { title: 'staff.seats', page: async () => (await import('./seats.js')).seatsPage, isForAll: true,
+  seats: { title: 'staff.seats', page: async () => (await import('./seats/seats.js')).seatsPage, isForAll: true,
     count: () => desk.live?.seats.size },
-  hours: { title: 'staff.hours', page: async () => (await import('./hours.js')).hours, isForAll: true,
+  hours: { title: 'staff.hours', page: async () => (await import('./settings/hours.js')).hours, isForAll: true,
     isOfLibrary: true },
-  rules: { title: 'staff.rules', page: async () => (await import('./rules.js')).rules, isForAll: true,
+  rules: { title: 'staff.rules', page: async () => (await import('./settings/rules.js')).rules, isForAll: true,
     isOfLibrary: true },
-  people: { title: 'staff.people', page: async () => (await import('./people.js')).people, isForAll: true },
-  accounts: { title: 'ends.title', page: async () => (await import('./account-ends.js')).accountEnds,
+  people: { title: 'staff.people', page: async () => (await import('./account/people.js')).people, isForAll: true },
+  accounts: { title: 'ends.title', page: async () => (await import('./account/account-ends.js')).accountEnds,
     isNeeded: () => false },
-  waiting: { title: 'staff.waiting', page: async () => (await import('./waiting.js')).waiting, isForAll: true,
-    isOfLibrary: true, count: () => desk.waiting },
-  approvals: { title: 'staff.approvals', page: async () => (await import('./approvals.js')).approvals, isForAll: true,
+  waiting: { title: 'staff.waiting', page: async () => (await import('./reservations/waiting.js')).waiting,
+    isForAll: true, isOfLibrary: true, count: () => desk.waiting },
+  approvals: { title: 'staff.approvals', page: async () => (await import('./reservations/approvals.js')).approvals,
+    isForAll: true,
     isOfLibrary: true, isNeeded: () => attention().needsApproval, count: () => attention().approvals?.length },
-  loans: { title: 'lending.title', page: async () => (await import('./lending.js')).lending, isForAll: true,
+  loans: { title: 'lending.title', page: async () => (await import('./loans/lending.js')).lending, isForAll: true,
     isOfLibrary: true },
-  reports: { title: 'staff.reports', page: async () => (await import('./reports.js')).reports, isForAll: true,
+  reports: { title: 'staff.reports', page: async () => (await import('./reports/reports.js')).reports, isForAll: true,
     isOfLibrary: true },
-  library: { title: 'staff.library', page: async () => (await import('./library.js')).library },
-  messages: { title: 'staff.messages', page: async () => (await import('./messages.js')).messages, isOfCluster: true },
-  log: { title: 'staff.log', page: async () => (await import('./log.js')).log, isOfCluster: true },
-  cluster: { title: 'staff.cluster', page: async () => (await import('./cluster.js')).cluster, isOfCluster: true },
+  library: { title: 'staff.library', page: async () => (await import('./settings/library.js')).library },
+  messages: { title: 'staff.messages', page: async () => (await import('./messages/messages.js')).messages,
+    isOfCluster: true },
+  log: { title: 'staff.log', page: async () => (await import('./audit/log.js')).log, isOfCluster: true },
+  cluster: { title: 'staff.cluster', page: async () => (await import('./cluster/cluster.js')).cluster,
+    isOfCluster: true },
 };
 
 /** @param {Entry} page */

@@ -4,9 +4,9 @@ import { html, nothing } from '../lib/lit-html.js';
 import { ask } from '../api.js';
 import { saveFile } from '../save-file.js';
 import { language, say } from '../words.js';
-import { csv } from './csv.js';
+import { csv } from './imports/csv.js';
 import { areaName, attempt, close, desk, seatName, seats } from './desk.js';
-import { xlsx } from './xlsx.js';
+import { xlsx } from './imports/xlsx.js';
 
 /** @typedef {import('./desk.js').Drawn} Drawn */
 

@@ -5,16 +5,16 @@ import { sentence } from '../refusals.js';
 import { clock, libraryNow, period, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
-import { rememberSeat } from './choice.js';
+import { rememberSeat } from './seats/choice.js';
 import { attempt, go, page, seatName, seatNames } from './page.js';
-import { isPending } from './party.js';
-import { withProof } from './proof.js';
-import { fromNow } from './wish.js';
+import { isPending } from './reservations/party.js';
+import { withProof } from './presence/proof.js';
+import { fromNow } from './reservations/wish.js';
 
 /** @typedef {import('./page.js').Seat} Seat */
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */
-/** @typedef {import('./party.js').People} People */
+/** @typedef {import('./reservations/party.js').People} People */
 /** @typedef {{seat_id?: number, start_time: Date, end_time: Date}} Wanted */
 
 /** @param {string} path @param {object} [body] */

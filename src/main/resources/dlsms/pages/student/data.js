@@ -8,8 +8,8 @@ import { clock, date, libraryNow, time, useZone } from '../times.js';
 import { say } from '../words.js';
 import { keep } from './kept.js';
 import { areasOf, names, page, seatAndArea, show, signedInAs } from './page.js';
-import { daysAfter } from './slots.js';
-import { daysMax } from './starts.js';
+import { daysAfter } from './reservations/slots.js';
+import { daysMax } from './reservations/starts.js';
 
 /** @typedef {import('./page.js').Reservation} Reservation */
 /** @typedef {import('./page.js').WaitlistEntry} WaitlistEntry */

@@ -4,7 +4,7 @@ import { Problem } from '../api.js';
 import { floorName } from '../library.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { nameOf } from '../standing.js';
-import { rememberSeat } from './choice.js';
+import { rememberSeat } from './seats/choice.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */

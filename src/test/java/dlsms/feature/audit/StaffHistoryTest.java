@@ -130,7 +130,7 @@ class StaffHistoryTest {
         String missing = """
                 const [language, needed, records, rows] = arguments;
                 const { texts } = await import(`/texts/${language}-history-staff.js`);
-                const { kinds, unlisted } = await import('/staff/happened.js');
+                const { kinds, unlisted } = await import('/staff/audit/happened.js');
                 const fields = rows.flatMap(row => Object.keys(JSON.parse(row)))
                   .filter(name => !unlisted.includes(name));
                 const english = (await import('/texts/en-history-staff.js')).texts;
@@ -159,7 +159,7 @@ class StaffHistoryTest {
         }
         open("log", "en");
         String told = browser.run("""
-                const { tell } = await import('/staff/happened.js');
+                const { tell } = await import('/staff/audit/happened.js');
                 return JSON.parse(arguments[0]).entries.map(entry => tell(entry, String))
                   .map(({ parts, details }) => [parts.map(part => part.text).join(''), ...details].join(' | '))
                   .join('\\n');

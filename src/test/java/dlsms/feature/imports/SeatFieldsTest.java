@@ -61,7 +61,7 @@ class SeatFieldsTest {
         assertThat(Path.of("src/main/java/dlsms/cli/SeatChanges.java"))
                 .content()
                 .contains("\"--" + field.replace('_', '-') + "\"");
-        assertThat(Path.of("src/main/resources/dlsms/pages/staff/seat-forms.js"))
+        assertThat(Path.of("src/main/resources/dlsms/pages/staff/seats/seat-forms.js"))
                 .content()
                 .contains(field);
     }

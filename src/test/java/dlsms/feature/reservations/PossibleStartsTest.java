@@ -17,7 +17,7 @@ class PossibleStartsTest {
     /** Zone, opening and closing, step, days ahead, now: what is offered. */
     private static final String OFFERED = """
             const { clock, useZone } = await import('/times.js');
-            const { starts } = await import('/student/starts.js');
+            const { starts } = await import('/student/reservations/starts.js');
             const [zone, start_time, end_time, step, days, now] = arguments;
             useZone(zone);
             const rules = { start_step_minutes: step ?? undefined, ahead_days_max: days ?? undefined };
@@ -87,7 +87,7 @@ class PossibleStartsTest {
             assertThat(browser.run("""
                     const { date, moment, useZone } = await import('/times.js');
                     const { page } = await import('/student/page.js');
-                    const { wanted } = await import('/student/wish.js');
+                    const { wanted } = await import('/student/reservations/wish.js');
                     const fromNoon = new Date().getUTCHours() - 12; // so it is midday there, whenever this runs
                     useZone(`Etc/GMT${fromNoon < 0 ? '' : '+'}${fromNoon}`);
                     const day = 24 * 3_600_000;

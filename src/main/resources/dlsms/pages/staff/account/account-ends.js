@@ -1,0 +1,165 @@
+/** Ends the accounts that are unused or missing from the university's list, and shows which are about to end. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { day, time } from '../../times.js';
+import { count, say } from '../../words.js';
+import { capacity, figure } from '../cluster/capacity.js';
+import { attempt, close, desk, look, open, show } from '../desk.js';
+import { fields, form, inBase64, save, select } from '../parts.js';
+
+/** @typedef {import('../desk.js').User} User */
+/** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
+
+const shownMax = 200;
+const usualMonths = [6, 12, 18, 24, 36, 48];
+const usualDays = [7, 14, 30, 60, 90];
+
+const state = {
+  /** @type {User[]} */
+  ending: [],
+  isKnown: false,
+};
+
+const refresh = () => look(async () => {
+  const [known, ending] = await Promise.all([ask('/v1/accountEnds'), ask('/v1/users:ending')]);
+  capacity.known = known;
+  state.ending = ending.users;
+  state.isKnown = true;
+});
+
+/** @type {import('../desk.js').Page} */
+export const accountEnds = {
+  enter: () => { refresh(); },
+  view: () => html`
+    <div class="title"><h1>${say('ends.title')}</h1></div>
+    <p class="lead">${say('ends.how')}</p>
+    ${state.isKnown && capacity.known ? html`
+      <div class="ends">${unused(capacity.known)}${missing()}${room(capacity.known)}</div>
+      ${endingList(capacity.known)}` : nothing}`,
+};
+
+/** @param {AccountEnds} known */
+function unused({ unused_months: months = 0 }) {
+  const choices = [...new Set([0, ...usualMonths, months])].sort((one, other) => one - other)
+    .map((id) => ({ id, text: id ? say('ends.after-months', { count: id }) : say('ends.never') }));
+  const send = (/** @type {SubmitEvent} */ event) => {
+    const body = { unused_months: Number(fields(event).months) };
+    return attempt(async () => {
+      capacity.known = await ask('/v1/accountEnds', { verb: 'PATCH', body });
+    }, say('ends.saved'));
+  };
+  return html`
+    <form class="card" @submit=${send}><h2>${say('ends.unused')}</h2>
+      <p>${say('ends.unused-how')}</p>
+      <div class="row">${select(say('ends.announce'), 'months', choices, months)}
+        <button>${say('staff.save')}</button></div></form>`;
+}
+
+const missing = () => html`
+  <section class="card"><h2>${say('ends.missing')}</h2>
+    <p>${say('ends.missing-how')}</p>
+    <div class="row"><button id="compare" @click=${compare}>${say('ends.compare')}</button></div></section>`;
+
+/** @param {AccountEnds} known */
+const room = (known) => html`
+  <section class="card"><h2>${say('ends.room')}</h2>
+    <p>${say('ends.expected', { count: figure(known.expected_count) })}</p>
+    <label class="filled">${say('ends.accounts', { count: figure(known.user_count), max: figure(known.users_max) })}
+      <progress max=${known.users_max ?? 1} value=${known.user_count ?? 0}></progress></label>
+    <label class="filled">${say('ends.seats', { count: figure(known.seat_count), max: figure(known.seats_max) })}
+      <progress max=${known.seats_max ?? 1} value=${known.seat_count ?? 0}></progress></label></section>`;
+
+/** @param {User[]} users @param {string} name */
+const saveButton = (users, name) => html`<button type="button" @click=${() => save(name, [
+  ['student_id', 'name', 'group', 'email'],
+  ...users.map((each) => [each.student_id ?? '', each.name ?? '', each.group ?? '', each.email ?? '']),
+])}>${say('ends.save-list')}</button>`;
+
+/** @param {number} total */
+const more = (total) => (total > shownMax
+  ? html`<p class="small">${say('ends.first-shown', { count: shownMax })}</p>` : nothing);
+
+/** @param {AccountEnds} known */
+const endingList = ({ ending_count: total = 0 }) => (state.ending.length ? html`
+  <div class="title ending"><h2 class="grow">${count('ends.ending-one', 'ends.ending-many', total)}</h2>
+    ${saveButton(state.ending, 'ending-accounts.xlsx')}
+    <button id="keep-all" @click=${() => keep(state.ending)}>${say('ends.keep-all')}</button></div>
+  <div class="sheets" tabindex="0" role="region" aria-label=${say('ends.title')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
+      <th scope="col">${say('staff.group')}</th><th scope="col">${say('ends.mail')}</th>
+      <th scope="col" colspan="2">${say('ends.on')}</th></tr></thead>
+    <tbody>${state.ending.slice(0, shownMax).map((each) => html`<tr>
+      <td>${each.name}</td><td>${each.student_id}</td><td>${each.group}</td>
+      <td>${each.email || say('ends.no-mail')}</td><td>${day(time(each.end_time))}</td>
+      <td><button aria-label=${say('ends.keep-of', { name: each.name ?? '' })} @click=${() => keep([each])}>
+        ${say('ends.keep')}</button></td></tr>`)}</tbody></table></div>
+  ${more(total)}` : html`<p class="lead ending">${say('ends.none-ending')}</p>`);
+
+/** @param {User[]} users */
+const keep = (users) => attempt(async () => {
+  await ask('/v1/users:keep', { verb: 'POST', body: { user_ids: users.map((each) => each.id) } });
+  await refresh();
+  document.getElementById('content')?.focus(); // The button is gone with its row.
+}, count('ends.kept-one', 'ends.kept-many', users.length));
+
+/** Shows who is missing from a file. Only the accounts that are ticked there end. */
+function compare() {
+  /** @type {{users: User[], total_count: number} | undefined} */
+  let found;
+  /** @type {Set<User>} */
+  let ticked = new Set();
+  const chosen = (/** @type {Event} */ event) => attempt(async () => {
+    const file = /** @type {HTMLInputElement} */ (event.target).files?.[0];
+    found = undefined;
+    if (file) {
+      found = await ask('/v1/users:findMissing', { verb: 'POST', body: { file: await inBase64(file) } });
+    }
+    ticked = new Set(found?.users);
+  });
+  const send = async (/** @type {Record<string, string>} */ values) => {
+    const body = { user_ids: [...ticked].map((each) => each.id), days: Number(values.days) };
+    await ask('/v1/users:end', { verb: 'POST', body });
+    desk.said = count('ends.ending-one', 'ends.ending-many', ticked.size);
+    close();
+    await refresh();
+  };
+  open(() => form(say('ends.missing'), html`
+    <p>${say('ends.file-how')}</p>
+    <label class="field">${say('staff.file')}
+      <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
+    ${found ? missingList(found, ticked) : nothing}`,
+  found && ticked.size ? { text: count('ends.end-one', 'ends.end-many', ticked.size), send } : undefined,
+  found?.users.length ? saveButton(found.users, 'missing-accounts.xlsx') : nothing));
+}
+
+/** A box that ticks these accounts. @param {string} label @param {User[]} users @param {Set<User>} ticked */
+const tick = (label, users, ticked) => html`
+  <label class="box"><input type="checkbox" .checked=${users.some((each) => ticked.has(each))}
+    @change=${(/** @type {Event} */ event) => {
+      const { checked } = /** @type {HTMLInputElement} */ (event.target);
+      users.forEach((each) => (checked ? ticked.add(each) : ticked.delete(each)));
+      show();
+    }}>${label}</label>`;
+
+/** @param {{users: User[], total_count: number}} found @param {Set<User>} ticked */
+function missingList({ users, total_count: total }, ticked) {
+  if (!users.length) {
+    return html`<p role="status"><b>${say('ends.nobody-missing')}</b></p>`;
+  }
+  const groups = [...new Set(users.map((each) => each.group))].map((group) => users.filter((u) => u.group === group));
+  const untold = [...ticked].filter((each) => !each.email).length;
+  return html`
+    <p role="status"><b>${count('ends.missing-one', 'ends.missing-many', total)}</b> ${say('ends.untick')}</p>
+    ${2 * total > (capacity.known?.user_count ?? 0) ? html`<p class="alert">${say('ends.most')}</p>` : nothing}
+    ${groups.length > 1 ? html`<div class="row groups">${groups.map((group) => tick(
+      `${group[0].group || say('ends.no-group')} (${figure(group.length)})`, group, ticked))}</div>` : nothing}
+    <div class="sheets preview" tabindex="0" role="region" aria-label=${say('staff.preview')}><table class="table">
+      <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
+        <th scope="col">${say('staff.group')}</th></tr></thead>
+      <tbody>${users.slice(0, shownMax).map((each) => html`<tr><td>${tick(each.name ?? '', [each], ticked)}</td>
+        <td>${each.student_id}</td><td>${each.group}</td></tr>`)}</tbody></table></div>
+    ${more(users.length)}
+    ${untold ? html`<p>${count('ends.untold-one', 'ends.untold-many', untold)}</p>` : nothing}
+    ${select(say('ends.when'), 'days', usualDays.map((id) => ({ id, text: say('ends.in-days', { count: id }) })), 30)}`;
+}

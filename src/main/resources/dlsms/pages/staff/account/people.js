@@ -1,0 +1,130 @@
+/** Finds people, adds them one by one or from a table, and prints their codes. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { addressField, printedAddress, slipWarning } from '../../hall/address.js';
+import { count, say } from '../../words.js';
+import { importOf } from '../imports/csv.js';
+import { close, desk, look, open, show } from '../desk.js';
+import { field, form, save, value } from '../parts.js';
+import { openPerson, roles } from './person.js';
+import { importTable } from '../imports/tables.js';
+
+/** @typedef {import('../desk.js').User} User */
+/** @typedef {import('../desk.js').Schemas['NewAccount']} NewAccount */
+
+const restMillis = 120;
+const pageSize = 50;
+
+const state = {
+  query: '',
+  /** @type {User[]} */
+  users: [],
+  more: '',
+  isKnown: false,
+  /** The codes of new people. Nobody can look them up later. @type {NewAccount[]} */
+  codes: [],
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  next: undefined,
+};
+
+const refresh = (token = '') => look(async () => {
+  const { query } = state;
+  const answer = await ask(
+    `/v1/users?page_size=${pageSize}&query=${encodeURIComponent(query)}&page_token=${encodeURIComponent(token)}`);
+  if (query === state.query) {
+    // Only a number is left of people whose data was erased.
+    const users = answer.users.filter((/** @type {User} */ each) => each.name);
+    state.users = token ? [...state.users, ...users] : users;
+    state.more = answer.next_page_token;
+    state.isKnown = true;
+  }
+});
+
+/** @type {import('../desk.js').Page} */
+export const people = {
+  enter: () => { refresh(); },
+  view: () => (state.codes.length ? codes() : html`
+    <div class="title"><h1>${say('staff.people')}</h1>
+      ${desk.user?.role === 'STAFF' ? html`
+        <button @click=${() => importTable('users', imported)}>${say('staff.import')}</button>
+        <a class="button" href="/v1/users:export?format=XLSX" download>${say('staff.export')}</a>
+        <a class="button" href="#accounts">${say('ends.title')}</a>
+        <button class="main" @click=${add}>${say('staff.add-person')}</button>` : nothing}</div>
+    <p><input type="search" class="search" aria-label=${say('staff.who-hint')} placeholder=${say('staff.who-hint')}
+      .value=${state.query} @input=${(/** @type {Event} */ event) => {
+        state.query = value(event).trim();
+        clearTimeout(state.next);
+        state.next = setTimeout(refresh, restMillis);
+      }}></p>
+    ${state.isKnown ? table() : nothing}`),
+};
+
+const table = () => (state.users.length ? html`
+  <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.people')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.id')}</th>
+      <th scope="col">${say('staff.card')}</th><th scope="col">${say('staff.group')}</th>
+      <th scope="col">${say('staff.standing')}</th></tr></thead>
+    <tbody>${state.users.map((each) => html`<tr>
+      <td><button class="name" @click=${() => openPerson(each)}>${each.name}</button></td>
+      <td>${each.student_id}</td><td>${each.card}</td><td>${each.group}</td><td>${standing(each)}</td></tr>`)}</tbody>
+  </table></div>
+  ${state.more ? html`<p><button @click=${() => refresh(state.more)}>${say('staff.more')}</button></p>` : nothing}`
+  : html`<p class="lead">${say('staff.nobody-found', { text: state.query })}</p>`);
+
+/** @param {User} each */
+const standing = (each) => [
+  each.role === 'STAFF' || each.staff_branches?.length ? say('staff.is-staff') : '',
+  each.role === 'OPERATOR' ? say('staff.role-operator') : '',
+  each.blocked ? say('staff.blocked') : '',
+  each.paused_until_time ? say('staff.paused') : '',
+  each.end_time ? say('ends.soon') : '',
+].filter(Boolean).join(', ');
+
+// The person is imported like one row of a table. They get a code instead of a password that others know.
+const add = () => open(() => form(say('staff.add-person'), html`
+  ${field(say('staff.name'), 'name', '', { isNeeded: true, focus: true })}
+  <div class="pair">${field(say('staff.id'), 'student_id', '', { isNeeded: true, max: 64 })}
+    ${field(say('staff.card'), 'card', '', { max: 64 })}</div>
+  <div class="pair">${field(say('staff.group'), 'group', '', { max: 50, hint: say('staff.group-hint') })}
+    ${roles()}</div>`, {
+  text: say('staff.add'),
+  send: async (values) => {
+    const columns = ['student_id', 'name', 'card', 'group'].filter((each) => values[each]);
+    const body = importOf([columns, columns.map((each) => values[each])]);
+    const report = await ask('/v1/users:import', { verb: 'POST', body });
+    if (!report.new_accounts?.length) {
+      desk.problem = report.problems?.[0]?.text ?? say('staff.is-there', { id: values.student_id });
+      return;
+    }
+    if (values.role !== 'STUDENT') {
+      const user = encodeURIComponent(`student:${values.student_id}`);
+      await ask(`/v1/users/${user}`, { verb: 'PATCH', body: { role: values.role } });
+    }
+    close();
+    imported(report);
+  },
+}));
+
+/** @param {import('../desk.js').Schemas['ImportReport']} report */
+function imported(report) {
+  state.codes = report.new_accounts ?? [];
+  refresh();
+}
+
+// Codes --------------------------------------------------------------------------------------------------------------
+
+const codesTable = () => [['student_id', 'name', 'code'],
+  ...state.codes.map((each) => [each.student_id ?? '', each.name ?? '', each.code ?? ''])];
+
+const codes = () => html`
+  <div class="title no-print"><h1>${count('staff.code-one', 'staff.code-many', state.codes.length)}</h1>
+    <button class="main" ?disabled=${!printedAddress()} @click=${() => print()}>${say('staff.print')}</button>
+    <button @click=${() => save('codes.xlsx', codesTable())}>${say('staff.save-codes')}</button>
+    <button @click=${() => { state.codes = []; show(); }}>${say('staff.done')}</button></div>
+  <p class="lead no-print">${say('staff.codes-how')}</p>
+  <div class="printed-address no-print">${addressField(show)}</div>
+  <ul class="codes">${state.codes.map((each) => html`<li>
+    <b>${each.name}</b><span>${each.student_id}</span><strong>${each.code}</strong>
+    <small>${say('staff.code-use', { address: printedAddress()?.host ?? '…' })}</small>${slipWarning()}</li>`)}</ul>`;
+

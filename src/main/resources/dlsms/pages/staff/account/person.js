@@ -1,0 +1,166 @@
+/** Shows one person with their reservations and long loans, and all that staff can do for them. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { personalData, saveData } from '../../personal-file.js';
+import { day, time } from '../../times.js';
+import { count, languages, say } from '../../words.js';
+import { bookFor } from '../reservations/booking.js';
+import { attempt, close, desk, glance, look, open, seatNameOf } from '../desk.js';
+import { box, field, form, reason, select } from '../parts.js';
+import { lentLists, loadLent } from '../loans/person-loans.js';
+import { checkIn, isOpen, openReservation, span, standing } from '../reservations/reservation.js';
+
+/** @typedef {import('../desk.js').User} User */
+/** @typedef {import('../desk.js').Reservation} Reservation */
+
+const shownMax = 6;
+
+/** @param {User} user */
+const post = (user, /** @type {string} */ what, body = {}) =>
+  ask(`/v1/users/${user.id}:${what}`, { verb: 'POST', body });
+
+/** @param {User} user */
+export function openPerson(user) {
+  /** @type {Reservation[] | undefined} */
+  let reservations;
+  /** @type {import('../loans/person-loans.js').Lent | undefined} */
+  let lent;
+  const isAdministrator = desk.user?.role === 'STAFF';
+  open(() => form(user.name ?? '', html`
+    <p>${user.student_id}${user.card ? ` · ${say('staff.card-number', { card: user.card })}` : ''}${user.group
+      ? ` · ${user.group}` : ''}</p>
+    ${standingOf(user)}
+    ${user.email_bounce_time ? bounced(user, isAdministrator) : nothing}
+    <h3>${say('staff.seats-of')}</h3>
+    ${reservations === undefined ? html`<ul class="seats-of waits"></ul>`
+      : reservations.length ? html`<ul class="seats-of">${reservations.map((each) => html`<li>
+        <b id="seat-${each.id}"><span class="unseen">${say('staff.seat')} </span>${seatNameOf(each.seat_id)}</b>
+        <span class="grow" id="when-${each.id}">${span(each)} <br><small>${standing(each)}</small></span>
+        ${isOpen(each) ? html`${each.status === 'CONFIRMED' || each.away ? html`
+          <button type="button" aria-describedby="seat-${each.id} when-${each.id}"
+            @click=${async () => { await checkIn(each); if (!desk.problem) { close(); } }}>
+            ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>` : nothing}
+          <button type="button" class="quiet" aria-describedby="seat-${each.id} when-${each.id}"
+            @click=${() => openReservation(each)}>${say('staff.change')}</button>`
+          : nothing}</li>`)}</ul>` : html`<p class="small">${say('staff.no-seats-of')}</p>`}
+    ${lentLists(lent)}`,
+  undefined, html`
+    <button type="button" class="main" @click=${() => bookFor({ user })}>${say('staff.book')}</button>
+    ${isAdministrator ? html`
+      <button type="button" @click=${() => edit(user)}>${say('staff.edit')}</button>
+      <button type="button" @click=${() => code(user)}>${say('staff.code')}</button>
+      <button type="button" @click=${() => saveStored(user)}>${say('staff.save-data')}</button>` : nothing}`));
+  glance(async () => { lent = await loadLent(user); });
+  look(async () => {
+    ({ reservations } = await ask(`/v1/users/${user.id}/reservations?page_size=${shownMax}`));
+  }).then(() => {
+    // People who were scanned usually want to check in: pressing Enter once more does it.
+    /** @type {HTMLElement | null} */ (document.querySelector('dialog .seats-of button'))?.focus();
+  });
+}
+
+/** @param {User} user */
+function standingOf(user) {
+  const missed = user.no_show_times?.length ?? 0;
+  return html`
+    ${user.blocked ? html`<p class="alert">${say('staff.is-blocked')}</p>` : nothing}
+    ${user.paused_until_time ? html`<p class="alert">${say('staff.is-paused',
+      { day: day(time(user.paused_until_time)) })}</p>` : nothing}
+    ${missed ? html`<p class="small">${count('staff.missed-once', 'staff.missed-often', missed)}</p>` : nothing}`;
+}
+
+/** @param {User} user @param {boolean} mayResume */
+const bounced = (user, mayResume) => html`
+  <p class="alert">${say('staff.bounced', { email: user.email ?? '', day: day(time(user.email_bounce_time)) })}</p>
+  ${mayResume ? html`
+    <p><button type="button" @click=${() => resumeMail(user)}>${say('staff.resume-mail')}</button></p>` : nothing}`;
+
+/** @param {User} user */
+const resumeMail = (user) => attempt(async () => {
+  await post(user, 'resumeMail');
+  close();
+  desk.page?.enter?.();
+}, say('staff.said-resumed', { email: user.email ?? '' }));
+
+/** The choice of a role. @param {User['role']} [role] */
+export const roles = (role) => select(say('staff.role'), 'role', [
+  { id: 'STUDENT', text: say('staff.role-student') }, { id: 'OPERATOR', text: say('staff.role-operator') },
+  { id: 'STAFF', text: say('staff.role-staff') }], role);
+
+/** An import may have set one in which there are no pages. @param {string} [known] */
+const languageChoices = (known = '') => [{ id: '', text: say('staff.language-unknown') },
+  ...Object.entries(languages).map(([id, text]) => ({ id, text })),
+  ...known && !(known in languages) ? [{ id: known, text: known }] : []];
+
+/** @param {string | undefined} before @param {string} now */
+const changed = (before, now) => (now === (before ?? '') ? undefined : now);
+
+/** @param {User} user */
+function edit(user) {
+  const branches = desk.branches.map((each) => ({ id: each.id ?? '', name: each.name || each.id || '' }));
+  open(() => form(say('staff.edit-person'), html`
+    ${field(say('staff.name'), 'name', user.name, { isNeeded: true, focus: true })}
+    <div class="pair">${field(say('staff.id'), 'student_id', user.student_id, { isNeeded: true, max: 64 })}
+      ${field(say('staff.card'), 'card', user.card, { max: 64 })}</div>
+    <div class="pair">${field(say('staff.group'), 'group', user.group, { max: 50, hint: say('staff.group-hint') })}
+      ${roles(user.role)}</div>
+    <div class="pair">${field(say('staff.email'), 'email', user.email, { type: 'email', max: 254 })}
+      ${select(say('staff.message-language'), 'language', languageChoices(user.language), user.language)}</div>
+    <fieldset><legend>${say('staff.staff-of')}</legend>${branches.map((each, at) =>
+      box(each.name, `branch-${at}`, user.staff_branches?.includes(each.id)))}</fieldset>
+    ${box(say('staff.block'), 'blocked', user.blocked)}
+    ${user.no_show_times?.length || user.paused_until_time ? box(say('staff.forgive'), 'forgive') : nothing}
+    ${user.linked_services?.length ? box(say('staff.unlink'), 'unlink') : nothing}
+    ${reason(say('staff.for-the-log'))}`, {
+    text: say('staff.save'),
+    said: say('staff.said-changed', { name: user.name ?? '' }),
+    send: async (values) => {
+      const body = {
+        name: values.name, student_id: values.student_id, card: values.card, group: values.group,
+        // Older nodes don't know these: during an upgrade only a new value has to wait.
+        email: changed(user.email, values.email), language: changed(user.language, values.language),
+        role: user.id === desk.user?.id ? undefined : values.role, // nobody can take their own rights away
+        blocked: Boolean(values.blocked), forgive_no_shows: Boolean(values.forgive),
+        unlink: Boolean(values.unlink) || undefined, reason: values.reason,
+        staff_of: { branches: branches.filter((_, at) => values[`branch-${at}`]).map((each) => each.id) },
+      };
+      await ask(`/v1/users/${user.id}`, { verb: 'PATCH', body });
+      close();
+      desk.page?.enter?.();
+    },
+  }, html`
+    <button type="button" @click=${() => attempt(async () => { await post(user, 'signOut'); },
+      say('staff.said-signed-out', { name: user.name ?? '' }))}>${say('staff.sign-out-user')}</button>
+    <button type="button" class="danger" @click=${() => erase(user)}>${say('staff.erase')}</button>`));
+}
+
+/** Answers a person who asks what is stored about them. @param {User} user */
+const saveStored = (user) => attempt(async () => {
+  const data = await personalData(user.id ?? 0);
+  saveData(data);
+  if (data.incomplete?.length) {
+    desk.problem = say('staff.data-incomplete');
+  }
+});
+
+/** @param {User} user */
+const code = (user) => attempt(async () => {
+  const made = await post(user, 'createCode');
+  open(() => form(say('staff.code'), html`
+    <p>${say('staff.code-for', { name: user.name ?? '', day: day(time(made.expire_time)) })}</p>
+    <p class="code">${made.code}</p>`));
+});
+
+/** @param {User} user */
+const erase = (user) => open(() => form(say('staff.erase'), html`
+  <p>${say('staff.erase-what', { name: user.name ?? '' })}</p>
+  ${reason(say('staff.for-the-log'))}`, {
+  text: say('staff.erase-now'),
+  said: say('staff.said-erased'),
+  send: async (values) => {
+    await post(user, 'erase', { reason: values.reason });
+    close();
+    desk.page?.enter?.();
+  },
+}));

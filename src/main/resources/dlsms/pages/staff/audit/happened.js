@@ -1,0 +1,253 @@
+/** Turns entries of the audit log into sentences. The texts are in texts/en-history-staff.js and its translations. */
+
+import { clock, date, shortDay, time } from '../../times.js';
+import { languages, say } from '../../words.js';
+import { seatName } from '../desk.js';
+import { calendarDay } from '../settings/rule-draft.js';
+import { ofDay, ruleNames, ruleText } from '../settings/rule-sentences.js';
+import { weekdayName, weekdays } from '../weekdays.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {Schemas['AuditEntry']} Entry */
+/** @typedef {import('../../words.js').Text} Text */
+/** @typedef {Record<string, any>} Row a record with the columns that it has in PostgreSQL */
+/** @typedef {(branch: string, area?: string) => string} PlaceName */
+
+/**
+ * @typedef {object} Told
+ * @property {{text: string, isName: boolean}[]} parts of the sentence
+ * @property {string} where the seat's area and branch
+ * @property {string[]} details what has changed, and what else the sentence leaves out
+ */
+
+/** Each kind of record, with a field that tells it from the kinds after it. */
+export const kinds = {
+  User: 'staff', Seat: 'has_power', Reservation: 'starts_at', WaitlistEntry: 'desired_at',
+  BookingRules: 'minutes_max', OpeningHours: 'week', PlaceDetails: 'contact',
+  LoanPlace: 'out_of_order', Allocation: 'apply_until_at', Loan: 'key_state', Application: 'left_because',
+};
+
+/** Changes of these fields are not listed: they never change, or another field stands for them. */
+export const unlisted = [
+  'id', 'created_at', 'branch', 'plan_y', 'lent', 'closed_from', 'closed_until', 'closed_reason',
+];
+
+/** Events that list the fields which they have changed. */
+const listing = ['UserChanged', 'MessagesChosen', 'SeatChanged', 'PlaceChanged', 'OpeningHoursSet'];
+
+/** The values of these fields mean nothing to readers, so the page only says that they have changed. */
+const opaque = ['plan', 'plan_x', 'messages'];
+
+/** These values of a sentence are names. */
+const names = ['actor', 'person', 'seat', 'from', 'lent'];
+
+/** These events follow from a change of somebody else's ticket, so its reason is not theirs. */
+const movingUp = ['PlacesComputed', 'PlaceOffered', 'PlaceImproved', 'LoanMoved', 'PlaceKept'];
+
+/**
+ * These events have a sentence for each case, which the changed record tells.
+ *
+ * @type {Record<string, (after: Row) => string | false>}
+ */
+const cases = {
+  LoanPlaceChanged: (after) => !after.out_of_order && 'repaired',
+  AllocationChanged: (after) => after.last_change?.startsWith('PUT_BACK') && 'back',
+  ApplicationLeft: (after) => !['DECLINED', 'GAVE_BACK', 'GAVE_BACK_AT_DESK'].includes(after.left_because)
+    && after.left_because,
+  KeyGiven: (after) => after.is_code && 'code',
+  KeyReturned: (after) => after.is_code && 'code',
+};
+
+/** Returns a text, or an empty string if there is none. @param {string} key @param {Record<string, string>} [values] */
+function optional(key, values) {
+  const text = say(/** @type {Text} */ (key), values);
+  return text === key ? '' : text;
+}
+
+/** @param {Partial<Schemas['NamedPerson']>} person */
+export const personName = ({ id = 0, name, student_id: studentId, erased }) =>
+  (erased ? say('did.erased-person', { id }) : name || studentId || '');
+
+/** @param {Entry} entry */
+function actorName({ actor = '', actor_id: id = 0 }) {
+  if (id) {
+    return actor || say('did.erased-person', { id });
+  }
+  return optional(`did.actor-${actor}`) || actor || say('did.somebody');
+}
+
+/** @param {string} moment */
+const dayAndTime = (moment) => `${shortDay(time(moment))}, ${clock(time(moment))}`;
+
+/** Writes the day only if it is not that of the event. @param {string} moment @param {string} [near] */
+const timeNear = (moment, near) => (date(time(moment)) === date(time(near)) ? clock(time(moment)) : dayAndTime(moment));
+
+/** @param {string} start @param {string} end @param {string} [near] */
+const period = (start, end, near) => `${timeNear(start, near)} – ${timeNear(end, start)}`;
+
+/**
+ * Returns the name of the sentence for an event, and the fields whose change that sentence says.
+ *
+ * @param {string} event @param {Row} before @param {Row} after
+ * @returns {string[]}
+ */
+function sentenceFor(event, before, after) {
+  const isNew = (/** @type {string} */ name) => before[name] !== after[name];
+  if (event === 'SeatChanged' && isNew('retired') && after.retired) {
+    return ['SeatRetired', 'retired', 'maintenance'];
+  }
+  if (event === 'SeatChanged' && after.closed_from && (isNew('closed_from') || isNew('closed_until'))) {
+    return ['SeatClosedFor'];
+  }
+  if (event === 'SeatChanged' && (isNew('maintenance') || isNew('closed_from'))) {
+    return [after.maintenance ? 'SeatClosed' : 'SeatOpened', 'maintenance'];
+  }
+  if (event === 'UserChanged' && isNew('blocked')) {
+    return [after.blocked ? 'UserBlocked' : 'UserUnblocked', 'blocked'];
+  }
+  if (event === 'PlaceChanged' && !(after.branch ?? before.branch)) {
+    return ['LibraryChanged'];
+  }
+  if (event === 'NamesKept' && !after.days) {
+    return ['NamesKeptForEver'];
+  }
+  if (event in cases) {
+    return [[event, cases[event](after)].filter(Boolean).join('-')];
+  }
+  return [event === 'RetentionSet' && !after.days ? 'RetentionOff' : event];
+}
+
+/** @param {Entry} entry @param {Row} row @param {PlaceName} placeName @returns {Record<string, string>} */
+function valuesOf(entry, row, placeName) {
+  const near = entry.create_time;
+  const at = (/** @type {string | undefined} */ moment) => (moment ? timeNear(moment, near) : '');
+  const place = row.branch ? placeName(row.branch, row.area) : say('staff.all-libraries');
+  const seat = seatName(entry.seat);
+  const [start, end] = [row.starts_at ?? row.closed_from, row.ends_at ?? row.closed_until];
+  return {
+    actor: actorName(entry),
+    person: entry.person ? personName(entry.person) : say('did.somebody'),
+    seat,
+    from: seatName(entry.previous_seat),
+    place,
+    wish: row.seat_id ? seat : say('did.any-seat', { place }),
+    when: start ? period(start, end, near) : '',
+    end: at(end),
+    release: at(row.release_at),
+    time: row.time ? dayAndTime(row.time) : '',
+    number: String(row.days ?? row.level ?? ''),
+    text: row.text ?? '',
+    ...loanValues(entry, row),
+  };
+}
+
+/** @param {Entry} entry @param {Row} row */
+function loanValues(entry, row) {
+  const { area, label } = 'out_of_order' in row ? row : entry.loan_place ?? {};
+  return {
+    lent: label ? `${area} / ${label}` : say('did.removed-place'),
+    title: entry.allocation_title ?? '',
+    days: row.last_day ? `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}` : '',
+    last: row.last_day ? calendarDay(row.last_day) : '',
+    deadline: row.answer_by_at ? dayAndTime(row.answer_by_at) : '',
+  };
+}
+
+/** @param {string} name @param {any} value @param {(area: string) => string} areaName @returns {string} */
+function valueInWords(name, value, areaName) {
+  if (typeof value === 'boolean') {
+    return say(value ? 'staff.choice-true' : 'staff.choice-false');
+  }
+  if (value === null || value === undefined || value === '') {
+    return say('did.nothing');
+  }
+  /** @type {Record<string, () => string>} */
+  const special = {
+    area: () => areaName(value),
+    features: () => value.split(',').map((/** @type {string} */ each) => optional(`staff.has-${each}`)).join(', '),
+    language: () => languages[/** @type {'en'} */ (value)] ?? value,
+    presence: () => optional(`staff.choice-${value}`),
+    ends_at: () => dayAndTime(value),
+    paused_until_at: () => dayAndTime(value),
+    staff_branches: () => value.split('\n').join(', '),
+  };
+  return special[name]?.() ?? String(value);
+}
+
+/** Lists the days whose hours have changed. @param {string | null} before @param {string | null} after */
+function daysChanged(before, after) {
+  const [old, now] = [before, after].map((text) => new Map((text ? text.split(', ') : [])
+    .map((day) => [day.split(' ')[0], day.slice(day.indexOf(' ') + 1)])));
+  return [...new Set([...now.keys(), ...old.keys()])].filter((day) => old.get(day) !== now.get(day)).map((day) => {
+    const weekday = weekdays.indexOf(/** @type {'MONDAY'} */ (day));
+    const hours = now.get(day)?.replace('closed', say('did.closed')).replace(/-/g, '–') ?? say('did.as-usual');
+    return say('did.value', { name: weekday < 0 ? calendarDay(day) : weekdayName(weekday), value: hours });
+  });
+}
+
+/** @param {Row} before @param {Row} after @param {string[]} said @param {PlaceName} placeName */
+function fieldsChanged(before, after, said, placeName) {
+  const isNew = (/** @type {string} */ name) => (before[name] || '') !== (after[name] || '');
+  const branch = after.branch ?? before.branch;
+  const inWords = (/** @type {string} */ name, /** @type {Row} */ row) =>
+    valueInWords(name, row[name], (area) => placeName(branch, area));
+  return Object.keys({ ...before, ...after })
+    .filter((name) => !unlisted.includes(name) && !said.includes(name) && (name !== 'area' || 'has_power' in after))
+    .filter((name) => isNew(name) || name === 'plan_x' && isNew('plan_y'))
+    .flatMap((name) => {
+      const title = optional(`field.${name}`);
+      if (name === 'week' || name === 'special_days') {
+        return daysChanged(before[name], after[name]);
+      }
+      const from = before[name] && typeof before[name] !== 'boolean' ? `${inWords(name, before)} → ` : '';
+      const value = opaque.includes(name) ? say('did.changed') : from + inWords(name, after);
+      return title ? [say('did.value', { name: title, value })] : [];
+    });
+}
+
+/** @param {Row} before @param {Row} after */
+function rulesChanged(before, after) {
+  const row = { ...before, ...after };
+  const inWords = (/** @type {string} */ name, /** @type {any} */ value) => (ofDay.includes(name)
+    ? say(/** @type {Text} */ (`did.rule-${name}`), { value: new Date(value * 60_000).toISOString().slice(11, 16) })
+    : ruleText(name, valueInWords(name, value, String)));
+  return [
+    row.user_group && say('staff.group-named', { group: row.user_group }),
+    row.first_day && `${calendarDay(row.first_day)} – ${calendarDay(row.last_day)}`,
+    ...ruleNames.filter((name) => (before[name] ?? null) !== (after[name] ?? null)).map((name) =>
+      ((after[name] ?? null) === null ? say('did.rule-removed', { rule: inWords(name, before[name]) })
+        : inWords(name, after[name]))),
+    after.explanation !== before.explanation && after.explanation,
+  ];
+}
+
+/** @param {Entry} entry @param {PlaceName} placeName @returns {Told} */
+export function tell(entry, placeName) {
+  const [before, after] = [entry.before, entry.after].map((json) => /** @type {Row} */ (JSON.parse(json || '{}')));
+  const row = { ...before, ...after };
+  const event = entry.event ?? '';
+  const values = valuesOf(entry, row, placeName);
+  const isRetimed = event === 'Moved' && entry.previous_seat && entry.previous_seat.id === entry.seat?.id;
+  const [name, ...said] = isRetimed ? ['Retimed'] : sentenceFor(event, before, after);
+  const isByOther = entry.actor_id ? entry.actor_id !== entry.person?.id
+    : !['system', 'anonymous', ''].includes(entry.actor ?? '');
+  const kind = Object.entries(kinds).find(([, field]) => field in row)?.[0];
+  // A newer server may know events that this page doesn't.
+  const sentence = (isByOther && optional(`did.${name}-by`)) || optional(`did.${name}`)
+    || optional(`did.some-${kind}`) || say('did.something');
+  const whole = entry.reason && !movingUp.includes(event) ? say('did.because', { what: sentence }) : sentence;
+  const parts = whole.split(/\{(\w+)\}/).map((text, at) => (at % 2
+    ? { text: text === 'reason' ? entry.reason ?? '' : values[text], isName: names.includes(text) }
+    : { text, isName: false }));
+  const details = [
+    ...(listing.includes(event) ? fieldsChanged(before, after, said, placeName) : []),
+    ...(event === 'BookingRulesSet' ? rulesChanged(before, after) : []),
+    event === 'AllocationFrozen' && `SHA-256: ${row.list_sha256}`,
+    event === 'AllocationDrawn' && row.public_number,
+    event.startsWith('Key') && row.key_name && say('did.key', { key: row.key_name }),
+    isByOther && !sentence.includes('{actor}') && say('did.set-off-by', { actor: values.actor }),
+  ];
+  const where = entry.seat ? placeName(entry.seat.branch ?? '', entry.seat.area)
+    : entry.loan_place ? placeName(entry.loan_place.branch ?? '') : '';
+  return { parts, where, details: details.filter(Boolean) };
+}

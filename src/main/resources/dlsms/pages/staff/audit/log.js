@@ -1,0 +1,230 @@
+/** Shows what happened in sentences, and finds it by person, seat and day. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { clock, date, day, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { count, plain, say } from '../../words.js';
+import { areaName, attempt, desk, isOperator, look, path, seatName, seats } from '../desk.js';
+import { tell } from './happened.js';
+import { field, fields, findPeople, save } from '../parts.js';
+import { serverLog } from './server-log.js';
+
+/** @typedef {import('../desk.js').Schemas['AuditEntry']} Entry */
+/** @typedef {import('./happened.js').Told & {entry: Entry}} Line */
+/** @typedef {{id: number, text: string}} Choice */
+
+const pageSize = 200;
+
+/** More entries would make the page slow; a narrower search finds the others. */
+const entriesMax = 5_000;
+
+/** A search without a day goes back so far. */
+const usualDays = 31;
+const dayMillis = 86_400_000;
+
+const state = {
+  /** What was typed into the form. @type {Record<string, string>} */
+  typed: {},
+  /** The person and seat that the search is about. @type {{user?: Choice, seat_id?: Choice}} */
+  chosen: {},
+  /** The people or seats that fit what was typed. @type {{of: 'user' | 'seat_id', all: Choice[]} | undefined} */
+  choices: undefined,
+  /** Why nothing was searched. */
+  hint: '',
+  /** The parameters of the current search. */
+  search: new URLSearchParams(),
+  /** @type {Line[] | undefined} the newest first */
+  lines: undefined,
+  next: '',
+  keptSince: '',
+  /** The areas of the branches that entries have named. @type {Map<string, {id?: string, name?: string}[]>} */
+  areas: new Map(),
+};
+
+/** @type {import('./happened.js').PlaceName} */
+const placeName = (branch, area) => [
+  area && (state.areas.get(branch)?.find((each) => each.id === area)?.name ?? area),
+  desk.branches.find((each) => each.id === branch)?.name ?? branch,
+].filter(Boolean).join(' · ');
+
+/** @param {Entry[]} entries */
+function loadAreas(entries) {
+  const named = new Set(entries
+    .map((each) => each.seat?.branch ?? JSON.parse(each.after || each.before || '{}').branch));
+  return Promise.all(desk.branches.map(({ id = '' }) => id).filter((id) => named.has(id) && !state.areas.has(id))
+    .map(async (id) => state.areas.set(id, (await ask(`${path(id)}/areas`)).areas)));
+}
+
+/** A move has an entry for each seat, and one sentence says both. @param {Entry} one @param {Entry} [other] */
+const isSameMove = (one, other) => Boolean(one.previous_seat) && one.index === other?.index && Boolean(one.before)
+  && !other?.before && one.previous_seat?.id === other?.previous_seat?.id && one.person?.id === other?.person?.id;
+
+/** @param {Line[]} shown the lines that stay */
+async function load(shown) {
+  const { search } = state;
+  const token = shown.length ? state.next : '';
+  const page = await ask(`/v1/auditEntries?${search}&page_token=${token}`, { millisMax: 60_000 });
+  /** @type {Entry[]} */
+  const entries = page.entries;
+  await loadAreas(entries);
+  if (search === state.search) {
+    const fresh = entries.filter((each, at) => !isSameMove(each, entries[at - 1] ?? shown[shown.length - 1]?.entry));
+    state.lines = [...shown, ...fresh.map((entry) => ({ entry, ...tell(entry, placeName) }))];
+    Object.assign(state, { next: page.next_page_token, keptSince: page.kept_since ?? '' });
+  }
+}
+
+/** @param {string} typed @returns {Promise<Choice[]>} */
+async function peopleCalled(typed) {
+  const found = await findPeople(typed);
+  const exact = found.filter((each) => [each.student_id, each.card].some((id) => plain(id ?? '') === plain(typed)));
+  return (exact.length ? exact : found)
+    .map((each) => ({ id: each.id ?? 0, text: `${each.name} (${each.student_id})` }));
+}
+
+/** @param {string} typed @returns {Choice[]} */
+const seatsCalled = (typed) => seats().filter((seat) => plain(seatName(seat)) === plain(typed))
+  .map((seat) => ({ id: seat.id ?? 0, text: `${seatName(seat)} · ${areaName(seat.area)}` }));
+
+/** Searches, unless what was typed fits nobody and no seat, or several. */
+async function search() {
+  const { typed, chosen } = state;
+  Object.assign(state, { choices: undefined, hint: '', search: new URLSearchParams() });
+  for (const [of, text] of /** @type {const} */ ([['user', typed.who], ['seat_id', typed.seat]])) {
+    if (text && !chosen[of]) {
+      const all = of === 'user' ? await peopleCalled(text) : seatsCalled(text);
+      if (all.length !== 1) {
+        const none = say(of === 'user' ? 'log.no-person' : 'log.no-seat', { text, branch: placeName(desk.branch) });
+        Object.assign(state, { lines: undefined, choices: { of, all }, hint: all.length ? say('log.which') : none });
+        return;
+      }
+      chosen[of] = all[0];
+    }
+  }
+  const end = typed.last || typed.first ? moment(typed.last || typed.first, '24:00') : undefined;
+  const start = typed.first ? moment(typed.first, '00:00')
+    : new Date((end ?? libraryNow()).getTime() - usualDays * dayMillis);
+  if (end && end <= start) {
+    Object.assign(state, { lines: undefined, hint: say('log.days-reversed') });
+    return;
+  }
+  state.search = new URLSearchParams({
+    page_size: String(pageSize), query: typed.query ?? '', user: String(chosen.user?.id ?? ''),
+    seat_id: String(chosen.seat_id?.id ?? 0), start_time: start.toISOString(),
+    end_time: (end ?? new Date(libraryNow().getTime() + dayMillis)).toISOString(),
+  });
+  await load([]);
+}
+
+/** @param {Record<string, string>} typed */
+function searchFor(typed) {
+  Object.assign(state, { typed, chosen: {} });
+  return search();
+}
+
+const searchForm = () => html`
+  <form class="card log-search" role="search" @reset=${() => attempt(() => searchFor({}))}
+      @submit=${(/** @type {SubmitEvent} */ event) => {
+    const typed = fields(event);
+    return attempt(() => searchFor(typed));
+  }}>
+    ${field(say('log.person'), 'who', '', { max: 100, hint: say('staff.who-hint') })}
+    ${field(say('staff.seat'), 'seat', '', { max: 20, hint: 'A5' })}
+    ${field(say('staff.day'), 'first', '', { type: 'date' })}
+    ${field(say('log.last-day'), 'last', '', { type: 'date' })}
+    ${field(say('log.words'), 'query')}
+    <div class="row"><button class="main">${say('staff.log-search')}</button>
+      <button type="reset" class="quiet">${say('log.show-all')}</button></div></form>`;
+
+/** Says what was searched and how much was found. */
+function summary() {
+  const { lines, chosen, typed } = state;
+  if (!lines) {
+    return state.hint;
+  }
+  const found = state.next ? say('log.newest', { count: lines.length })
+    : lines.length ? count('log.found-one', 'log.found-many', lines.length) : say('log.none');
+  const days = [typed.first, typed.last].filter(Boolean).map((each) => day(moment(each, '12:00'))).join(' – ');
+  const before = typed.last ? say('log.days-until', { count: usualDays, day: days })
+    : say('log.last-days', { count: usualDays });
+  return [found, chosen.user?.text, chosen.seat_id?.text, typed.first ? days : before].filter(Boolean).join(' · ');
+}
+
+/** @param {{of: 'user' | 'seat_id', all: Choice[]}} choices */
+const choiceButtons = ({ of, all }) => html`<div class="tools log-choices">${all.map((each) => html`
+  <button @click=${() => attempt(() => {
+    state.chosen[of] = each;
+    document.getElementById('log-summary')?.focus(); // the button is about to go
+    return search();
+  })}>${each.text}</button>`)}</div>`;
+
+/** The colours of the dots. They only help the eye, because the sentence says the same. */
+const tones = {
+  came: /^(CheckedIn|SatDown|CameBack|GivenAgain|Approved)$/,
+  booked: /^(Reserved|Moved|Extended|Shortened|OfferTaken|WaiterNotified)$/,
+  missed: /^(NoShow|NoShowCounted|StayedAway|NotConfirmed|NotApproved|ApprovalRefused|ReportedEmpty|Gap)$/,
+};
+
+/** @param {Line} line */
+const row = ({ entry, parts, where, details }) => html`
+  <li class=${Object.entries(tones).find(([, events]) => events.test(entry.event ?? ''))?.[0] ?? ''}>
+    <time datetime=${entry.create_time}>${clock(time(entry.create_time))}</time>
+    <div><p>${parts.map(({ text, isName }) => (isName ? html`<b><bdi>${text}</bdi></b>` : text))}
+      ${where ? html`<small>${where}</small>` : nothing}</p>
+      ${details.map((each) => html`<small>${each}</small>`)}</div></li>`;
+
+/** @param {Line[]} lines */
+function byDay(lines) {
+  /** @type {Map<string, Line[]>} */
+  const days = new Map();
+  for (const line of lines) {
+    const key = date(time(line.entry.create_time));
+    days.set(key, days.get(key) ?? []).get(key)?.push(line);
+  }
+  return [...days.values()].map((those) => html`
+    <section class="card happened"><h2>${day(time(those[0].entry.create_time))}</h2>
+      <ol>${those.map(row)}</ol></section>`);
+}
+
+/** The lines are drawn anew only when they have changed, not with each change of a seat. */
+let drawn = { lines: /** @type {Line[]} */ ([]), days: byDay([]) };
+
+/** @param {Line[]} lines */
+function list(lines) {
+  drawn = drawn.lines === lines ? drawn : { lines, days: byDay(lines) };
+  const isCut = state.keptSince && !state.next && time(state.keptSince) > time(state.search.get('start_time') ?? '');
+  return html`${drawn.days}
+    ${isCut ? html`<p class="lead">${say('log.kept-since', { day: day(time(state.keptSince)) })}</p>` : nothing}
+    ${!state.next ? nothing : lines.length < entriesMax
+      ? html`<p><button @click=${() => attempt(() => load(lines))}>${say('staff.more')}</button></p>`
+      : html`<p class="lead">${say('log.too-many')}</p>`}`;
+}
+
+const table = () => [
+  [say('staff.day'), say('staff.time'), say('staff.what'), say('log.details'), say('staff.entry')],
+  ...(state.lines ?? []).map(({ entry, parts, where, details }) => [
+    date(time(entry.create_time)), timeOfDay(time(entry.create_time)), parts.map((each) => each.text).join(''),
+    [where, ...details].filter(Boolean).join(' · '), entry.index ?? '']),
+];
+
+/** @type {import('../desk.js').Page} */
+export const log = {
+  enter() {
+    if (isOperator(desk.user)) {
+      serverLog.enter?.();
+      return;
+    }
+    // Another branch has other seats, but the form stays. A form that is drawn anew is empty.
+    const typed = document.querySelector('.log-search') ? state.typed : {};
+    Object.assign(state, { lines: undefined, hint: '', areas: new Map() });
+    look(() => searchFor(typed));
+  },
+  view: () => (isOperator(desk.user) ? serverLog.view() : html`
+    <div class="title"><h1>${say('staff.log')}</h1>
+      <button @click=${() => save('log.csv', table())}>${say('staff.save-codes')}</button>
+      <button @click=${() => look(search)}>${say('staff.look-again')}</button></div>
+    ${searchForm()}
+    <p id="log-summary" role="status" tabindex="-1">${summary()}</p>
+    ${state.choices?.all.length ? choiceButtons(state.choices) : nothing}
+    ${state.lines ? list(state.lines) : nothing}`),
+};

@@ -1,0 +1,56 @@
+/** Shows operators the newest entries of a server's log. They may not read the library's audit log. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { clock, shortDay, time } from '../../times.js';
+import { plain, say } from '../../words.js';
+import { look, show } from '../desk.js';
+import { save, value } from '../parts.js';
+
+const [few, many] = [200, 1000];
+
+/** @typedef {{index?: string, create_time?: string, text?: string}} Entry */
+
+const state = {
+  /** @type {Entry[] | undefined} the newest first */
+  entries: undefined,
+  size: few,
+  words: '',
+};
+
+const refresh = (size = state.size) => look(async () => {
+  state.entries = (await ask(`/v1/node/log?page_size=${size}`)).entries.reverse();
+  state.size = size;
+});
+
+/** @param {Entry[]} those */
+const table = (those) => [['index', 'time', 'text'],
+  ...those.map((each) => [each.index ?? '', each.create_time ?? '', each.text ?? ''])];
+
+/** @type {import('../desk.js').Page} */
+export const serverLog = {
+  enter() {
+    refresh(few);
+  },
+  view() {
+    const words = plain(state.words).split(' ');
+    const found = state.entries?.filter((each) => words.every((word) => plain(each.text ?? '').includes(word)));
+    return html`
+      <div class="title"><h1>${say('staff.log')}</h1>
+        <button @click=${() => save('log.csv', table(found ?? []))}>${say('staff.save-codes')}</button>
+        <button @click=${() => refresh()}>${say('staff.look-again')}</button></div>
+      <p class="lead">${say('staff.log-how')}</p>
+      <p><input type="search" class="search" aria-label=${say('staff.log-find')} placeholder=${say('staff.log-find')}
+        .value=${state.words} @input=${(/** @type {Event} */ event) => { state.words = value(event); show(); }}></p>
+      ${found ? html`
+        <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.log')}><table class="table log">
+          <thead><tr><th scope="col">${say('staff.time')}</th><th scope="col">${say('staff.what')}</th>
+            <th scope="col" class="number">${say('staff.entry')}</th></tr></thead>
+          <tbody>${found.map((each) => html`<tr>
+            <td>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</td>
+            <td lang="en">${each.text}</td><td class="number">${each.index}</td></tr>`)}</tbody></table></div>`
+        : nothing}
+      ${state.entries?.length === few && state.size === few ? html`
+        <p><button @click=${() => refresh(many)}>${say('staff.more')}</button></p>` : nothing}`;
+  },
+};

@@ -1,0 +1,130 @@
+/** Shows who sat at a seat at a certain time, and who was there before and after: staff need it for lost property. */
+
+import { html, nothing, svg } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { lentAt } from '../../standing.js';
+import { clock, date, day, libraryNow, moment, shortDay, time, timeOfDay } from '../../times.js';
+import { say } from '../../words.js';
+import { areaName, desk, look, open, seatName, show } from '../desk.js';
+import { personName } from './happened.js';
+import { form, value } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas['SeatStay']} Stay */
+/** @typedef {{start_time: string, end_time: string}} Period */
+
+const minuteMillis = 60_000;
+
+/** @param {string} from such as `2026-12-24` @param {number} days */
+const daysAfter = (from, days) => new Date(Date.parse(from) + days * 86_400_000).toISOString().slice(0, 10);
+
+/** People choose a minute, so each period that touches the minute counts. @param {Period} period @param {Date} at */
+const covers = (period, at) =>
+  time(period.start_time).getTime() < at.getTime() + minuteMillis && time(period.end_time) > at;
+
+/** A stay that goes on reaches only up to now. @param {Stay} stay @returns {Period} */
+const timeOf = (stay) => (stay.ending === 'STILL_THERE' && time(stay.end_time) > libraryNow()
+  ? { start_time: stay.start_time, end_time: new Date(libraryNow().getTime() + minuteMillis).toISOString() } : stay);
+
+/** @param {import('../desk.js').Seat} seat */
+export function whoSatHere(seat) {
+  const asked = { day: date(libraryNow()), time: timeOfDay(libraryNow()) };
+  // The fields get only their first values, because a browser forgets a half-typed date when a script sets it.
+  const first = { ...asked };
+  /** @type {{day: string, stays: Stay[], incomplete: boolean} | undefined} */
+  let found;
+  const chooseDay = (/** @type {string} */ wanted) => {
+    asked.day = wanted;
+    show();
+    // A year that is typed passes through 0002 and 0020.
+    return /^2\d{3}-/.test(wanted) && look(async () => {
+      // The days around it are loaded too, because the person before or after may have come then.
+      const period = new URLSearchParams({
+        start_time: moment(daysAfter(wanted, -1), '00:00').toISOString(),
+        end_time: moment(daysAfter(wanted, 2), '00:00').toISOString(),
+      });
+      const answer = await ask(`/v1/seats/${seat.id}/stays?${period}`, { millisMax: 60_000 });
+      found = asked.day === wanted ? { day: wanted, ...answer } : found;
+    });
+  };
+  open(() => form(say('sat.title', { seat: seatName(seat) }), html`
+    <p class="small">${areaName(seat.area)}</p>
+    <div class="sat-when">
+      <label class="field">${say('staff.day')}
+        <input type="date" name="day" required max=${date(libraryNow())} .value=${first.day}
+          @change=${(/** @type {Event} */ event) => chooseDay(value(event))}></label>
+      <label class="field">${say('staff.time')}
+        <input type="time" name="time" required .value=${first.time}
+          @change=${(/** @type {Event} */ event) => { asked.time = value(event); show(); }}></label>
+      <button type="button" @click=${() => {
+        const input = /** @type {HTMLInputElement} */ (document.querySelector('.sat-when [name=day]'));
+        input.value = daysAfter(date(libraryNow()), -1);
+        return chooseDay(input.value);
+      }}>${say('sat.yesterday')}</button>
+    </div>
+    <div class="sat" role="status">${found?.day === asked.day && asked.time
+      ? answerAt(seat, found, moment(asked.day, asked.time))
+      : html`<p class="small">${desk.problem ? nothing
+        : say(/^2\d{3}-/.test(asked.day) && asked.time ? 'sat.looking' : 'sat.choose')}</p>`}</div>
+    ${found?.day === asked.day && asked.time ? wholeDay(found.stays, moment(asked.day, asked.time)) : nothing}`));
+  chooseDay(asked.day);
+}
+
+/** @param {import('../desk.js').Seat} seat @param {{stays: Stay[], incomplete: boolean}} found @param {Date} at */
+function answerAt(seat, { stays, incomplete: isIncomplete }, at) {
+  const then = stays.filter((stay) => covers(timeOf(stay), at));
+  const others = stays.filter((stay) => !then.includes(stay));
+  const before = others.filter((stay) => time(stay.start_time) < at).pop();
+  const after = others.find((stay) => time(stay.start_time) >= at);
+  const around = (/** @type {string} */ title, /** @type {Stay | undefined} */ stay) => html`
+    <section><h3>${title}</h3>
+      ${stay ? described(stay, at) : html`<p class="small">${say('sat.nobody')}</p>`}</section>`;
+  return html`
+    ${isIncomplete ? html`<p class="alert">${say('sat.incomplete')}</p>` : nothing}
+    <section class="then ${then.length ? '' : 'nobody'}"><h3>${day(at)}, ${clock(at)}</h3>
+      ${then.length ? then.map((stay) => described(stay, at))
+        : html`<p>${say(lentAt(seat, at) ? 'sat.lent' : 'sat.nobody-then')}</p>`}</section>
+    <div class="pair">${around(say('sat.before'), before)}${around(say('sat.after'), after)}</div>`;
+}
+
+/** @param {Stay} stay @param {Date} at the day of this moment is not written */
+function described(stay, at) {
+  const when = (/** @type {string} */ text) =>
+    (date(time(text)) === date(at) ? clock(time(text)) : `${shortDay(time(text))}, ${clock(time(text))}`);
+  const isOpen = stay.ending === 'STILL_THERE';
+  const times = { from: when(stay.start_time), until: clock(time(stay.end_time)) };
+  /** @type {Record<string, string>} */
+  const endings = {
+    LEFT_EARLY: say('sat.left-early'), STAYED_AWAY: say('sat.stayed-away'), UNKNOWN: say('sat.end-unknown'),
+    MOVED: stay.next_seat ? say('sat.moved-to', { seat: seatName(stay.next_seat) }) : '',
+  };
+  const facts = [
+    stay.previous_seat && say('sat.came-from', { seat: seatName(stay.previous_seat) }),
+    ...(stay.breaks ?? []).map((each) => say(isOpen && each.end_time === stay.end_time ? 'sat.away-since' : 'sat.away',
+      { from: clock(time(each.start_time)), until: clock(time(each.end_time)) })),
+    endings[stay.ending ?? ''],
+    stay.guests?.length && say('sat.with', { guests: stay.guests.map(personName).join(', ') }),
+  ].filter(Boolean);
+  return html`
+    <p class="who"><b>${personName(stay.person)}</b> <small>${stay.person.student_id}</small></p>
+    <p>${isOpen ? say('sat.since', times) : `${times.from} – ${times.until}`}</p>
+    ${facts.length ? html`<p class="small">${facts.join(' · ')}</p>` : nothing}`;
+}
+
+/** Draws the day as a bar, and lists everybody who came on it. @param {Stay[]} stays @param {Date} at */
+function wholeDay(stays, at) {
+  const [start, end] = [moment(date(at), '00:00').getTime(), moment(date(at), '24:00').getTime()];
+  const share = (/** @type {Date} */ when) =>
+    Math.min(100, Math.max(0, (when.getTime() - start) / (end - start) * 100));
+  const those = stays.filter((stay) => share(time(stay.start_time)) < 100 && share(time(timeOf(stay).end_time)) > 0);
+  return those.length ? html`
+    <svg class="sat-bar" aria-hidden="true" width="100%" height="44">
+      <rect class="ground" width="100%" y="4" height="20" rx="6"></rect>
+      ${those.map(timeOf).map((each) => svg`<rect class=${covers(each, at) ? 'then' : ''} y="4" height="20" rx="4"
+        x="${share(time(each.start_time))}%"
+        width="${Math.max(0.5, share(time(each.end_time)) - share(time(each.start_time)))}%"></rect>`)}
+      <line x1="${share(at)}%" x2="${share(at)}%" y2="28"></line>
+      ${['06:00', '12:00', '18:00'].map((hour) => moment(date(at), hour)).map((hour) => svg`
+        <text x="${share(hour)}%" y="41">${clock(hour)}</text>`)}</svg>
+    <details class="sat-day"><summary>${say('sat.whole-day', { count: those.length })}</summary>
+      <ol>${those.map((stay) => html`<li>${described(stay, at)}</li>`)}</ol></details>` : nothing;
+}

@@ -1,0 +1,37 @@
+/** Knows how full the cluster is, and says on every page when it is nearly full. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { locale, say } from '../../words.js';
+import { desk, glance } from '../desk.js';
+
+/** @typedef {import('../desk.js').Schemas['AccountEnds']} AccountEnds */
+
+const everyMillis = 600_000;
+
+export const capacity = {
+  /** @type {AccountEnds | undefined} */
+  known: undefined,
+  askedAt: 0,
+};
+
+/** @param {number | undefined} value */
+export const figure = (value) => (value ?? 0).toLocaleString(locale);
+
+export function refreshCapacity() {
+  if (desk.user?.role === 'STAFF' && Date.now() - capacity.askedAt > everyMillis) {
+    capacity.askedAt = Date.now();
+    glance(async () => { capacity.known = await ask('/v1/accountEnds'); });
+  }
+}
+
+export function capacityNotice() {
+  const known = desk.user?.role === 'STAFF' ? capacity.known : undefined;
+  return html`
+    ${known?.users_nearly_full ? html`<p class="alert full no-print">
+      ${say('ends.users-full', { count: figure(known.user_count), max: figure(known.users_max) })}
+      ${location.hash === '#accounts' ? nothing
+        : html`<a href="#accounts">${say('ends.make-room')}</a>`}</p>` : nothing}
+    ${known?.seats_nearly_full ? html`<p class="alert full no-print">
+      ${say('ends.seats-full', { count: figure(known.seat_count), max: figure(known.seats_max) })}</p>` : nothing}`;
+}

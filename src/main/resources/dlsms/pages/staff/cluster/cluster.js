@@ -1,0 +1,88 @@
+/** Describes the state of the servers in sentences. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { count, say } from '../../words.js';
+import { attempt, desk, look } from '../desk.js';
+import { keepNames } from '../privacy/keep-names.js';
+import { field, fields } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+
+const everyMillis = 5_000;
+
+const state = {
+  /** @type {Schemas['Node'] | undefined} */
+  node: undefined,
+  /** @type {Schemas['Member'][]} */
+  members: [],
+  /** @type {number | undefined} */
+  retention: undefined,
+  keepNamesDays: 0,
+};
+
+const refresh = () => look(async () => {
+  const [node, members, settings] = await Promise.all([ask('/v1/node'), ask('/v1/members'), ask('/v1/settings')]);
+  Object.assign(state, { node, members: members.members, retention: settings.retention_days });
+  state.keepNamesDays = settings.keep_names_days ?? 0;
+});
+
+setInterval(() => desk.page === cluster && !document.hidden && !desk.isBusy && refresh(), everyMillis);
+
+/** @type {import('../desk.js').Page} */
+export const cluster = {
+  enter: () => { refresh(); },
+  view: () => html`
+    <div class="title"><h1>${say('staff.cluster')}</h1>
+      <a class="button" href="/v1/node/backup" download="dlsms.backup">${say('staff.backup')}</a></div>
+    ${state.node ? html`
+      <ul class="states">${sentences(state.node).map(([isGood, text]) => html`
+        <li class="card ${isGood ? '' : 'bad'}"><b aria-hidden="true">${isGood ? '✓' : '!'}</b> ${text}</li>`)}</ul>
+      ${table(state.node)}
+      ${keepNames(state.keepNamesDays, refresh)}${history()}` : nothing}`,
+};
+
+/** @param {Schemas['Node']} node @returns {[boolean, string][]} whether all is well, and the sentence */
+function sentences(node) {
+  const { answering = 0, needed = 0, total = 0, away = [] } = node.voters ?? {};
+  const projection = node.projection;
+  const isBehind = Boolean(projection?.alarm || projection?.problem);
+  return [
+    answering === total ? [true, count('staff.node-answers', 'staff.nodes-answer', total)]
+      : answering >= needed ? [false, say('staff.nodes-away', { away: away.join(', '), answering, total })]
+        : [false, say('staff.nodes-few', { away: away.join(', '), answering, needed })],
+    node.leader ? [true, say('staff.leads', { node: node.leader })] : [false, say('staff.leads-nobody')],
+    node.disk_health === 'good' ? [true, say('staff.disk-good')]
+      : [false, say(node.disk_health === 'full' ? 'staff.disk-full' : 'staff.disk-sick', { node: node.id ?? '' })],
+    node.clock?.agreed === 'apart' ? [false, say('staff.clocks-apart')] : [true, say('staff.clocks-good')],
+    ...(projection ? [/** @type {[boolean, string]} */ ([!isBehind, isBehind
+      ? say('staff.copy-bad', { problem: projection.problem ?? '' }) : say('staff.copy-good')])] : []),
+    ...(node.upgrade?.held ? [/** @type {[boolean, string]} */ ([false, say('staff.upgrade-held')])] : []),
+  ];
+}
+
+/** @param {Schemas['Node']} node */
+const table = (node) => html`
+  <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.cluster')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.node')}</th><th scope="col">${say('staff.address')}</th>
+      <th scope="col">${say('staff.standing')}</th></tr></thead>
+    <tbody>${state.members.map((each) => html`<tr><th scope="row">${each.id}</th><td>${each.address}</td>
+      <td>${[each.id === node.leader ? say('staff.is-leader') : '', node.voters?.away?.includes(each.id ?? '')
+        ? say('staff.does-not-answer') : say('staff.answers'), each.role === 'voter' ? '' : say('staff.catches-up')]
+        .filter(Boolean).join(', ')}</td></tr>`)}</tbody></table></div>`;
+
+/** @param {SubmitEvent} event */
+function keep(event) {
+  const days = Number(fields(event).days);
+  return attempt(async () => {
+    await ask('/v1/settings', { verb: 'PATCH', body: { retention_days: days } });
+    await refresh();
+  }, say('staff.said-history'));
+}
+
+const history = () => html`
+  <form class="card history" @submit=${keep}><h2>${say('staff.history')}</h2>
+    <p class="small">${say('staff.history-how')}</p>
+    <div class="row">${field(say('staff.days'), 'days', state.retention ?? 0, { type: 'number', least: 0 })}
+      <button>${say('staff.save')}</button></div></form>`;
+

@@ -1,0 +1,150 @@
+/** Imports a table. The result and every wrong row are shown first. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { count, say } from '../../words.js';
+import { attempt, close, desk, open, refreshAreas, refreshBranches, show } from '../desk.js';
+import { box, form, inBase64, select, value } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas['ImportReport']} ImportReport */
+/** @typedef {'users' | 'seats' | 'openingHours'} Kind */
+
+/** The names of columns on this page. @type {Record<string, import('../../words.js').Text>} */
+const columns = {
+  branch: 'staff.column-branch',
+  area: 'staff.column-area',
+  date: 'staff.column-date',
+  last_day: 'staff.column-last-day',
+  day: 'staff.column-day',
+  weekday: 'staff.column-weekday',
+  opens: 'staff.opens',
+  closes: 'staff.closes',
+  reason: 'staff.why',
+};
+
+const rowsShownMax = 200;
+
+/**
+ * @param {Kind} kind
+ * @param {(report: ImportReport) => void} done gets the codes of those who are new
+ */
+export function importTable(kind, done) {
+  let file = '';
+  /** @type {ImportReport | undefined} */
+  let report;
+  /** The names that staff have chosen for columns, by title. @type {Record<string, string>} */
+  let said = {};
+  /** Whether reservations in closed times are cancelled. Otherwise they prevent the import. */
+  let cancels = false;
+  const send = async (/** @type {boolean} */ isTrial) =>
+    ask(`/v1/${kind}:import`, { verb: 'POST', body: {
+      file, validate_only: isTrial, ...(kind === 'openingHours' ? {
+        cancel_reservations: cancels,
+        columns: Object.entries(said).map(([title, name]) => ({ title, name })),
+      } : {}) } });
+  const chosen = (/** @type {Event} */ event) => attempt(async () => {
+    const input = /** @type {HTMLInputElement} */ (event.target);
+    report = undefined;
+    said = {};
+    cancels = false;
+    if (input.files?.[0]) {
+      file = await inBase64(input.files[0]);
+      report = await send(true);
+    }
+  });
+  const choose = (/** @type {string} */ title, /** @type {string} */ name) => attempt(async () => {
+    said = { ...said, [title]: name };
+    report = await send(true);
+  });
+  const chooseCancels = (/** @type {Event} */ event) => {
+    const { checked } = /** @type {HTMLInputElement} */ (event.target);
+    return attempt(async () => {
+      cancels = checked;
+      report = await send(true);
+    });
+  };
+  open(() => form(say(`staff.import-${kind}`), html`
+    <p>${say(`staff.import-${kind}-how`)}</p>
+    <label class="field">${say('staff.file')}
+      <input type="file" id="table" accept=".xlsx,.csv,.txt" required @change=${chosen}></label>
+    ${report?.columns?.length ? columnChoices(report, choose) : nothing}
+    ${report ? preview(report) : nothing}
+    ${kind === 'openingHours' && report
+      ? box(say('staff.cancel-those'), 'cancel_reservations', cancels, chooseCancels) : nothing}`,
+  report && !report.problem_count && hasWork(report) ? {
+    text: say('staff.import'),
+    send: async () => {
+      const made = await send(false);
+      if (!made.done) {
+        report = made;
+        show();
+        return;
+      }
+      desk.said = summary(made);
+      if (kind === 'seats') {
+        await refreshBranches();
+        await refreshAreas();
+      }
+      close();
+      done(made);
+    },
+  } : undefined));
+}
+
+/** @param {ImportReport} report */
+const hasWork = (report) => Boolean(report.added || report.changed);
+
+/** @param {ImportReport} report */
+const summary = (report) => say('staff.import-sum', {
+  added: report.added ?? 0, changed: report.changed ?? 0, unchanged: report.unchanged ?? 0 });
+
+/**
+ * Lets staff choose what a column means if its title doesn't say it.
+ *
+ * @param {ImportReport} report
+ * @param {(title: string, name: string) => void} choose
+ */
+const columnChoices = (report, choose) => html`
+  <details class="columns" ?open=${Boolean(report.problem_count) && report.columns?.some((each) => !each.name)}>
+    <summary>${say('staff.which-column')}</summary>
+    ${report.columns?.map(({ title = '', name = '' }) => select(title, '', [
+      { id: '', text: say('staff.column-none') },
+      ...(report.known_columns ?? []).map((id) => ({ id, text: columns[id] ? say(columns[id]) : id })),
+    ], name, (event) => choose(title, value(event))))}
+  </details>`;
+
+/** Whether a problem follows from a column that nobody has named yet. @param {ImportReport} report */
+function lacksColumns({ columns: found = [], known_columns: names = [], problems = [] }) {
+  const unknown = found.filter((each) => !each.name).map((each) => each.title);
+  const missing = names.filter((name) => found.every((each) => each.name !== name));
+  return unknown.length > 0
+    && problems.some((each) => !each.row || [...unknown, ...missing].includes(each.column ?? ''));
+}
+
+/** The API names places in English. @param {string} [title] */
+const place = (title) => (title === 'all seats' ? say('staff.all-libraries') : title);
+
+/** @param {ImportReport} report */
+function preview(report) {
+  const problems = report.problems ?? [];
+  const rows = (report.rows ?? []).filter((each) => each.change !== 'MISSING');
+  return html`
+    <p><b>${summary(report)}</b> <span class="small">${report.format}</span></p>
+    ${report.ignored_columns?.length ? html`
+      <p class="small">${say('staff.ignored', { columns: report.ignored_columns.join(', ') })}</p>` : nothing}
+    ${problems.length ? html`
+      <div class="alert" role="alert"><b>${lacksColumns(report) ? say('staff.wrong-columns')
+        : count('staff.wrong-one', 'staff.wrong-many', report.problem_count ?? 0)}</b>
+        <ul class="hit">${problems.slice(0, rowsShownMax).map((each) => html`<li>
+          ${each.row ? say('staff.row', { row: each.row }) : ''} 
+          ${each.text?.includes(each.column ?? '') ? '' : each.column} ${each.text}</li>`)}</ul></div>`
+      : nothing}
+    ${rows.length ? html`
+      <div class="sheets preview" tabindex="0" role="region" aria-label=${say('staff.preview')}>
+        <table class="table"><thead><tr><th scope="col">${say('staff.row-title')}</th>
+          <th scope="col" colspan="2">${say('staff.what')}</th></tr></thead>
+          <tbody>${rows.slice(0, rowsShownMax).map((each) => html`<tr><td class="number">${each.row}</td>
+            <td><b>${place(each.title)}</b>
+              <small>${say(each.change === 'ADDED' ? 'staff.new' : 'staff.changed')}</small></td>
+            <td>${each.details}</td></tr>`)}</tbody></table></div>` : nothing}`;
+}

@@ -1,0 +1,186 @@
+/** Shows one allocation: how far it has come, its applicants after the draw, and what staff can still change. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { say } from '../../words.js';
+import { termFacts } from './allocations.js';
+import { acceptAction, applicationState, removeAction } from './application.js';
+import { areaName, choose, desk, glance, look, open } from '../desk.js';
+import { actionButton } from './loan.js';
+import {
+  change, facts, filters, holderName, inGroups, Listing, momentName, placeInArea, placeName, publicReason, table,
+  wordFor,
+} from './loan-parts.js';
+import { numberEntry } from './number-entry.js';
+import { form, select } from '../parts.js';
+
+/** @typedef {import('./allocations.js').Allocation} Allocation */
+/** @typedef {import('./application.js').Application} Application */
+
+const everyMillis = 15_000;
+const beforeDraw = ['OPEN', 'FROZEN', 'AWAITS_NUMBER'];
+
+const state = {
+  id: 0,
+  /** @type {Allocation | undefined} */
+  allocation: undefined,
+  /** @type {import('./number-entry.js').Entries} */
+  entries: [],
+  /** Requests are numbered, so that a late answer doesn't replace a newer one. */
+  asked: 0,
+};
+
+/** @type {Listing<Application>} */
+const applicants = new Listing('applications', 'ALL', (filter) =>
+  `/v1/allocations/${state.id}/applications?${filter === 'ALL' ? '' : `status=${filter}&`}`);
+
+/** @param {Allocation} allocation */
+const isRunning = ({ stage }) => stage === 'DRAWN' || beforeDraw.includes(stage);
+
+/** @param {Allocation} allocation */
+const hasApplicants = (allocation) => Boolean(allocation.draw_time) && allocation.stage !== 'ARCHIVED';
+
+async function load() {
+  const number = ++state.asked;
+  const address = `/v1/allocations/${state.id}`;
+  /** @type {Allocation} */
+  const allocation = await ask(address);
+  if (number !== state.asked) {
+    return;
+  }
+  if (allocation.terms.branch !== desk.branch) {
+    await leaveBranch(allocation.terms.branch);
+    return;
+  }
+  const { entries } = allocation.stage === 'AWAITS_NUMBER' ? await ask(`${address}/numberEntries`) : { entries: [] };
+  if (number === state.asked) {
+    Object.assign(state, { allocation, entries });
+    if (hasApplicants(allocation)) {
+      applicants.refresh();
+    }
+  }
+}
+
+/** Follows a link to the allocation's branch. Whoever has chosen another branch sees its list instead. */
+async function leaveBranch(/** @type {string} */ branch) {
+  if (!state.allocation && desk.branches.some((each) => each.id === branch)) {
+    await choose(branch);
+  } else {
+    location.replace('#loans/allocations');
+  }
+}
+
+// Until the draw the stage changes with the time, and colleagues enter the number.
+setInterval(() => {
+  const isShown = desk.user && !document.hidden && location.hash === `#loans/allocations/${state.id}`;
+  return isShown && beforeDraw.includes(state.allocation?.stage ?? '') && glance(load);
+}, everyMillis);
+
+/** @type {import('./lending.js').Part} */
+export const allocationPage = {
+  arrive(detail) {
+    Object.assign(state, { id: Number(detail), allocation: undefined });
+    Object.assign(applicants, { query: '', filter: 'ALL' });
+  },
+  load: () => look(load),
+  title: () => state.allocation?.terms.title ?? say('lending.allocation-number', { number: state.id }),
+  buttons: () => html`<a class="button" href="/draw/${state.id}">${say('lending.public-page')}</a>`,
+  view: () => (state.allocation ? view(state.allocation) : nothing),
+};
+
+/** @param {Allocation} allocation */
+const view = (allocation) => html`<div class="allocation" data-stage=${allocation.stage}>
+  ${standing(allocation)}
+  ${allocation.stage === 'AWAITS_NUMBER' ? numberEntry(allocation, state.entries) : nothing}
+  ${hasApplicants(allocation) ? applicantList(allocation) : nothing}
+  <section class="card"><h2>${say('lending.terms')}</h2>${facts(termFacts(allocation.terms))}</section>
+  ${isRunning(allocation) ? changes(allocation) : nothing}</div>`;
+
+/** @param {Allocation} allocation */
+function standing(allocation) {
+  const { terms } = allocation;
+  const times = {
+    deadline: momentName(terms.apply_until_time), number: momentName(terms.number.time),
+    cancelled: momentName(allocation.cancel_time), reason: allocation.cancel_reason,
+  };
+  const drawn = (/** @type {number} */ count) => (allocation.stage === 'DRAWN' ? String(count) : '');
+  return html`<section class="card"><h2>${wordFor('stage', allocation.stage)}</h2>
+    <p>${say(/** @type {import('../../words.js').Text} */ (`lending.now-${allocation.stage}`), times)}</p>
+    <div class="counts">${facts([
+      ['lending.places', String(allocation.place_count - allocation.out_place_ids.length)],
+      ['lending.tickets', String(allocation.ticket_count)],
+      ['lending.ticket-OFFERED', drawn(allocation.offered_count)],
+      ['lending.ticket-ACCEPTED', drawn(allocation.accepted_count)],
+      ['lending.ticket-WAITING', drawn(allocation.waiting_count)],
+    ])}</div>
+    ${allocation.list_sha256 ? facts([
+      ['lending.sha', html`<code>${allocation.list_sha256}</code>`],
+      [allocation.substituted ? 'lending.substitute' : 'lending.number',
+        allocation.number && html`<code>${allocation.number}</code>`],
+      ['lending.drawn-at', allocation.draw_time ? momentName(allocation.draw_time) : ''],
+    ]) : nothing}</section>`;
+}
+
+/** @param {Allocation} allocation */
+const applicantList = (allocation) => html`<section class="applicants"><h2>${say('lending.applicants')}</h2>
+  ${applicants.search(say('lending.find-applicant'))}
+  ${filters('ticket', ['ALL', 'OFFERED', 'ACCEPTED', 'WAITING', 'LEFT'], applicants.filter,
+    (each) => applicants.choose(each))}
+  ${applicants.isKnown && applicants.items.length ? table(say('lending.applicants'),
+    ['lending.rank', 'staff.name', 'lending.ticket', 'lending.place', 'staff.standing'],
+    applicants.items.map((each) => row(each, isRunning(allocation)))) : nothing}
+  ${applicants.end(say('lending.no-applicant-found'))}</section>`;
+
+/** @param {Application} each @param {boolean} mayChange */
+const row = (each, mayChange) => html`<tr data-holder=${each.student_id} data-status=${each.status}>
+  <td class="rank">${each.rank}</td>
+  <td><b>${holderName(each)}</b><br><small>${each.student_id}</small></td>
+  <td><code>${each.ticket}</code>${each.weight > 1 ? html`<br><small>× ${each.weight}</small>` : nothing}</td>
+  <td>${each.place ? html`${placeName(each.place)}<br><small>${areaName(each.place.area)}</small>` : nothing}</td>
+  <td>${applicationState(each)}</td>
+  <td class="number">${mayChange ? [acceptAction(each), removeAction(each)].map((action) =>
+    actionButton(action, holderName(each))) : nothing}</td></tr>`;
+
+// Changes ------------------------------------------------------------------------------------------------------------
+
+/** @param {Allocation} allocation */
+function changes(allocation) {
+  const isOut = (/** @type {{id: number}} */ place) => allocation.out_place_ids.includes(place.id);
+  const out = allocation.places.filter(isOut);
+  const others = allocation.places.filter((place) => !isOut(place));
+  return html`<section class="card"><h2>${say('lending.changes')}</h2>
+    <p>${say('lending.changes-how')}</p>
+    ${out.length ? html`<h3>${say('lending.taken-out')}</h3><ul class="loans-of">${out.map((place) => html`<li>
+      <span class="grow">${placeInArea(place)}</span>
+      ${place.out_of_order ? html`<a href="#loans/places">${wordFor('place', 'broken')}</a>` : actionButton(
+        { name: 'put-back', text: say('lending.put-back'), act: () => move([place], true) }, placeName(place))}
+      </li>`)}</ul>` : nothing}
+    <p class="row">
+      <button id="take-out" ?disabled=${!others.length} @click=${() => move(others, false)}>${
+        say('lending.take-out')}</button>
+      <button id="cancel" class="danger" @click=${cancel}>${say('lending.cancel')}</button></p></section>`;
+}
+
+/** @param {import('./loan-parts.js').Place[]} places staff choose one of them @param {boolean} putBack */
+function move(places, putBack) {
+  const text = say(putBack ? 'lending.put-back' : 'lending.take-out');
+  const choices = inGroups(places).flatMap((group) => group.places)
+    .map((each) => ({ id: each.id, text: placeInArea(each) }));
+  open(() => form(text, html`
+    ${select(say('lending.place'), 'place', choices)}
+    <p>${say(putBack ? 'lending.put-back-what' : 'lending.take-out-what')}</p>
+    ${publicReason()}`, {
+    text,
+    said: say(putBack ? 'lending.said-put-back' : 'lending.said-taken-out'),
+    send: (values) => change(`/v1/allocations/${state.id}:takeOut`,
+      { place_id: Number(values.place), put_back: putBack, reason: values.reason }),
+  }));
+}
+
+const cancel = () => open(() => form(say('lending.cancel'), html`
+  <p>${say('lending.cancel-what')}</p>
+  ${publicReason()}`, {
+  text: say('lending.cancel'),
+  said: say('lending.said-cancelled'),
+  send: (values) => change(`/v1/allocations/${state.id}:cancel`, { reason: values.reason }),
+}));

@@ -1,0 +1,55 @@
+/** Lists the allocations of a branch, and describes their terms. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { count, say } from '../../words.js';
+import { desk, look } from '../desk.js';
+import { momentName, table, termName, wordFor } from './loan-parts.js';
+import { sourceFact } from './number-source.js';
+
+/** @typedef {import('../desk.js').Schemas['Allocation']} Allocation */
+
+/** The allocations of all branches; absent until they are loaded. @type {Allocation[] | undefined} */
+let known;
+
+/** @type {import('./lending.js').Part} */
+export const allocations = {
+  load: () => look(async () => { known = (await ask('/v1/allocations')).allocations; }),
+  buttons: () => html`<a class="button" href="#loans/announce">${say('lending.announce')}</a>`,
+  view() {
+    const own = known?.filter((each) => each.terms.branch === desk.branch);
+    return html`
+      <p class="lead">${say('lending.allocations-how')}</p>
+      ${!own ? nothing : own.length ? table(say('lending.allocations'),
+        ['lending.title-field', 'staff.standing', 'lending.places', 'lending.tickets'], own.map(row))
+        : html`<p>${say('lending.no-allocations')}</p>`}`;
+  },
+};
+
+/** @param {Allocation} each */
+const row = (each) => html`<tr>
+  <td><a href="#loans/allocations/${each.id}">${each.terms.title}</a><br><small>${termName(each.terms)}</small></td>
+  <td class=${each.stage === 'AWAITS_NUMBER' ? 'overdue' : nothing}>${wordFor('stage', each.stage)}</td>
+  <td>${each.place_count}</td><td>${each.ticket_count}</td>
+  <td class="number"><a href="/draw/${each.id}">${say('lending.public-page')}<span class="unseen">: ${
+    each.terms.title}</span></a></td></tr>`;
+
+/**
+ * Returns the terms as rows of facts. The summary before the announcement and the allocation's page show the same.
+ *
+ * @param {Allocation['terms']} terms
+ * @returns {[import('../../words.js').Text, import('../desk.js').Drawn | string][]}
+ */
+export const termFacts = (terms) => [
+  ['lending.term', termName(terms)],
+  ['lending.deadline', momentName(terms.apply_until_time)],
+  ['lending.accounts', say(terms.unconfirmed_accounts ? 'lending.all-accounts' : 'lending.confirmed-only')],
+  ['lending.groups', terms.groups.join(', ') || say('lending.everybody')],
+  ['lending.weights', terms.weights.map((each) => `${each.group} × ${each.weight}`).join(', ') || say('lending.equal')],
+  ['lending.number', sourceFact(terms.number)],
+  ['lending.substitute', sourceFact(terms.substitute)],
+  ['lending.answer-hours', String(terms.answer_hours)],
+  ['lending.extension', terms.extension_days
+    ? count('lending.extension-one', 'lending.extension-many', terms.extension_days) : say('lending.no-extension')],
+  ['lending.note', terms.note],
+];

@@ -1,0 +1,91 @@
+/** Lets staff choose the places of a new allocation, by area and kind or one by one. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { say } from '../../words.js';
+import { all, desk, look, path, show } from '../desk.js';
+import { branchPlaces } from './lend.js';
+import { inGroups } from './loan-parts.js';
+import { box } from '../parts.js';
+
+/** @typedef {import('./loan-parts.js').Place} Place */
+/** @typedef {import('./loan-parts.js').Group} Group */
+/** @typedef {{first_day: string, last_day: string}} Term */
+
+const state = {
+  /** The branch whose places are loaded. */
+  branch: '',
+  /** @type {Group[]} */
+  groups: [],
+  /** The days of loans and of allocations, by their numbers. @type {Map<number, Term>} */
+  loans: new Map(),
+  /** @type {Map<number, Term>} */
+  allocations: new Map(),
+  /** @type {Set<number>} */
+  ticked: new Set(),
+  /** The names of the groups that show their single places. @type {Set<string>} */
+  unfolded: new Set(),
+};
+
+export function forgetPlaces() {
+  Object.assign(state, { branch: '', ticked: new Set(), unfolded: new Set() });
+}
+
+export const loadPlaces = () => look(async () => {
+  const { branch } = desk;
+  /** @type {[Place[], import('./loan.js').Loan[], {allocations: import('./allocations.js').Allocation[]}]} */
+  const [places, loans, { allocations }] = await Promise.all([
+    branchPlaces(), all(`${path(branch)}/loans?page_size=2000`, 'loans'), ask('/v1/allocations')]);
+  if (branch === desk.branch) {
+    state.branch = branch;
+    state.groups = inGroups(places);
+    state.loans = new Map(loans.map((each) => [each.id, each]));
+    state.allocations = new Map(allocations.map((each) => [each.id, each.terms]));
+  }
+});
+
+/** The API refuses an allocation if one place is promised in its period, so such places aren't offered. */
+function isFree(/** @type {Place} */ place, /** @type {Term} */ term) {
+  const promised = [...place.loan_ids.map((id) => state.loans.get(id)),
+    ...place.allocation_ids.map((id) => state.allocations.get(id))];
+  return !place.out_of_order && !promised.some((each) =>
+    each && each.last_day >= term.first_day && (!term.last_day || each.first_day <= term.last_day));
+}
+
+/** Returns the groups with those places that are ticked and free. @param {Term} term @returns {Group[]} */
+export const chosenGroups = (term) => (state.branch === desk.branch ? state.groups : [])
+  .map(({ name, places }) => (
+    { name, places: places.filter((each) => state.ticked.has(each.id) && isFree(each, term)) }))
+  .filter((group) => group.places.length);
+
+/** @param {Term} term */
+export const placeChoice = (term) => (state.branch !== desk.branch ? nothing
+  : state.groups.length ? state.groups.map((group) => groupChoice(group, term))
+    : html`<p>${say('lending.no-places')} <a href="#loans/places">${say('lending.add-places')}</a></p>`);
+
+/** @param {Place[]} places */
+const tick = (places) => (/** @type {Event} */ event) => {
+  const { checked } = /** @type {HTMLInputElement} */ (event.target);
+  places.forEach((each) => state.ticked[checked ? 'add' : 'delete'](each.id));
+  show();
+};
+
+/** @param {Group} group @param {Term} term */
+function groupChoice(group, term) {
+  const free = group.places.filter((each) => isFree(each, term));
+  const ticked = free.filter((each) => state.ticked.has(each.id)).length;
+  const others = group.places.length - free.length;
+  const isUnfolded = state.unfolded.has(group.name);
+  return html`<div class="group-choice">
+    <div class="row">
+      <label class="box grow"><input type="checkbox" data-group=${group.name} ?disabled=${!free.length}
+          .checked=${ticked > 0 && ticked === free.length} .indeterminate=${ticked > 0 && ticked < free.length}
+          @change=${tick(group.places)}>
+        <span>${group.name}<br><small>${say('lending.ticked', { count: ticked, all: free.length })}${
+          others ? ` · ${say('lending.not-free', { count: others })}` : ''}</small></span></label>
+      <button type="button" class="quiet" aria-expanded=${isUnfolded} ?disabled=${!free.length}
+        @click=${() => { state.unfolded[isUnfolded ? 'delete' : 'add'](group.name); show(); }}>${
+        say('lending.one-by-one')}<span class="unseen">: ${group.name}</span></button></div>
+    ${isUnfolded ? html`<div class="singles" role="group" aria-label=${group.name}>${free.map((each) =>
+      box(each.label, `place-${each.id}`, state.ticked.has(each.id), tick([each])))}</div>` : nothing}</div>`;
+}

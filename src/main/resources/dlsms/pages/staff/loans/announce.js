@@ -1,0 +1,227 @@
+/** The form for a new allocation. Staff read a summary before they announce it, because nobody can change it later. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { signInWays } from '../../session.js';
+import { date, libraryNow, moment, time, zoneNow } from '../../times.js';
+import { plain, say } from '../../words.js';
+import { termFacts } from './allocations.js';
+import { chosenGroups, forgetPlaces, loadPlaces, placeChoice } from './announce-places.js';
+import { close, desk, open, show } from '../desk.js';
+import {
+  dayMillis, daysAfter, extensionField, facts, numberField, post, reservationsBox, termFields, termProblem,
+} from './loan-parts.js';
+import { momentField, momentOf, sourceFields, sourceOf } from './number-source.js';
+import { field, fields, form, select, valuesOf } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas['AllocationTerms']} Terms */
+/** @typedef {import('./loan-parts.js').Group} Group */
+/** @typedef {Record<string, string>} Values */
+
+const hourMillis = 3_600_000;
+
+/** The days that the form proposes. The substitute leaves staff a long weekend to enter the first number. */
+const usual = { applyDays: 14, beginDays: 28, substituteDays: 4, answerHours: 72 };
+
+/** The limits of the API. */
+const groupsMax = 20;
+const weightMax = 10;
+const answerHoursMax = 720;
+
+/** The summary names the labels of a group if it has no more places. */
+const namedMax = 30;
+
+const state = {
+  /** The day on which the form was opened. */
+  today: '',
+  /** @type {Values} */
+  values: {},
+  weightRows: 0,
+  /** The proposed times follow the deadline until somebody changes them. @type {Record<string, Date | undefined>} */
+  proposed: {},
+  /** The names of the fields that somebody has changed. @type {Set<string>} */
+  touched: new Set(),
+};
+
+/** @type {import('./lending.js').Part} */
+export const announcement = {
+  arrive() {
+    const today = date(libraryNow());
+    const deadline = moment(daysAfter(today, usual.applyDays), '12:00');
+    Object.assign(state, { today, values: {}, weightRows: 0, proposed: { deadline }, touched: new Set() });
+    forgetPlaces();
+  },
+  load: loadPlaces,
+  title: () => say('lending.announce'),
+  view: () => html`
+    <p class="lead">${say('lending.announce-how')}</p>
+    <form class="announcement" @input=${typed} @submit=${review}>
+      ${what()}${who()}${when()}
+      <p><button id="review" class="main">${say('lending.review')}</button></p>
+    </form>`,
+  drawn: follow,
+};
+
+/** @param {Event} event */
+function typed(event) {
+  desk.problem = ''; // the sentence would cover the fields while somebody corrects them
+  state.touched.add(/** @type {HTMLInputElement} */ (event.target).name);
+  follow();
+}
+
+/** Reads the form, and draws it again if a value has changed: hints and proposed times follow from the values. */
+function follow() {
+  const shown = /** @type {HTMLFormElement | null} */ (document.querySelector('form.announcement'));
+  const values = shown ? valuesOf(shown) : state.values;
+  if (JSON.stringify(values) !== JSON.stringify(state.values)) {
+    state.values = values;
+    propose('number', values.deadline, 1);
+    propose('substitute', values['number-time'], usual.substituteDays);
+    show();
+  }
+}
+
+/**
+ * Proposes the time of a round of drand. A lottery gets none: a time later than its real draw would let people know the
+ * number too early.
+ *
+ * @param {string} name @param {string} earlier the value of the field before @param {number} days
+ */
+function propose(name, earlier, days) {
+  const start = momentOf(earlier);
+  if (!state.touched.has(`${name}-time`)) {
+    const isRound = state.values[`${name}-from`] === 'drand';
+    state.proposed[name] = start && isRound ? new Date(start.getTime() + days * dayMillis) : undefined;
+  }
+}
+
+/** @param {Values} values */
+const termOf = (values) => ({ first_day: values.first_day ?? '', last_day: values.last_day ?? '' });
+
+const what = () => html`
+  <section class="card"><h2>${say('lending.what')}</h2>
+    ${field(say('lending.title-field'), 'title', '', { isNeeded: true, max: 120, hint: say('lending.title-hint') })}
+    ${termFields(daysAfter(state.today, usual.beginDays))}
+    <fieldset><legend>${say('lending.places')}</legend>${placeChoice(termOf(state.values))}</fieldset>
+    <div class="pair">
+      ${numberField(say('lending.answer-hours'), 'answer_hours', usual.answerHours, [1, answerHoursMax])}
+      ${extensionField()}</div>
+    <label class="field">${say('lending.note')}
+      <textarea name="note" rows="3" maxlength="1000" placeholder=${say('lending.note-hint')}></textarea></label>
+  </section>`;
+
+const who = () => html`
+  <section class="card"><h2>${say('lending.who')}</h2>
+    ${select(say('lending.accounts'), 'accounts', [
+      { id: 'confirmed', text: say('lending.confirmed-only') }, { id: 'all', text: say('lending.all-accounts') }])}
+    <div role="status">${state.values.accounts === 'all'
+      ? html`<p class="small">${say('lending.all-accounts-risk')}</p>` : nobodyCanApply()}</div>
+    ${field(say('lending.groups-field'), 'groups', '', { max: 1_100, hint: say('lending.everybody') })}
+    <p class="small">${say('lending.weights-how')}</p>
+    ${Array.from({ length: state.weightRows }, (_, at) => html`<div class="pair">
+      ${field(`${say('staff.group')} ${at + 1}`, `group-${at}`, '', { max: 50, hint: say('staff.group-hint') })}
+      ${numberField(`${say('lending.weight')} ${at + 1}`, `weight-${at}`, 2, [1, weightMax])}</div>`)}
+    ${state.weightRows < groupsMax ? html`
+      <p><button type="button" id="add-weight" @click=${addWeight}>${say('lending.add-weight')}</button></p>` : nothing}
+  </section>`;
+
+function addWeight() {
+  state.weightRows += 1;
+  show();
+  /** @type {HTMLElement | null} */ (document.querySelector(`[name=group-${state.weightRows - 1}]`))?.focus();
+}
+
+function nobodyCanApply() {
+  const ways = signInWays(show);
+  return ways?.university === false && !ways.directory
+    ? html`<p class="alert no-applicants">${say('lending.no-university')}</p>` : nothing;
+}
+
+const when = () => html`
+  <section class="card"><h2>${say('lending.when')}</h2>
+    <p class="small">${say('lending.number-how', { zone: zoneNow() ?? '' })}</p>
+    ${momentField(say('lending.deadline'), 'deadline', state.proposed.deadline)}
+    <fieldset><legend>${say('lending.number')}</legend>
+      ${sourceFields('number', state.values, state.proposed.number)}</fieldset>
+    <fieldset><legend>${say('lending.substitute')}</legend>
+      <p class="small">${say('lending.substitute-how')}</p>
+      ${sourceFields('substitute', state.values, state.proposed.substitute)}</fieldset>
+  </section>`;
+
+// The summary --------------------------------------------------------------------------------------------------------
+
+/** @param {SubmitEvent} event */
+function review(event) {
+  const values = fields(event);
+  const terms = termsOf(values);
+  const groups = chosenGroups(terms);
+  desk.problem = termProblem(values) || (groups.length ? problemOf(terms) : say('lending.place-missing'));
+  if (desk.problem) {
+    show();
+  } else {
+    open(() => summary(terms, groups));
+    // The reading begins at the top, and a second Enter must not announce it.
+    /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
+  }
+}
+
+/** @param {Values} values @returns {Terms} */
+function termsOf(values) {
+  const at = (/** @type {string} */ name) => momentOf(values[name]) ?? new Date(0);
+  return {
+    ...termOf(values),
+    title: values.title,
+    note: values.note,
+    branch: desk.branch,
+    apply_until_time: at('deadline').toISOString(),
+    groups: values.groups.split(/[,，、]/).map((each) => each.trim()).filter(Boolean),
+    unconfirmed_accounts: values.accounts === 'all',
+    weights: Array.from({ length: state.weightRows }, (_, row) => (
+      { group: values[`group-${row}`], weight: Number(values[`weight-${row}`]) })).filter((each) => each.group),
+    number: sourceOf('number', values, at('number-time')),
+    substitute: sourceOf('substitute', values, at('substitute-time')),
+    answer_hours: Number(values.answer_hours),
+    extension_days: Number(values.extension_days),
+  };
+}
+
+/** Says in the reader's language what the API would refuse; empty: nothing. @param {Terms} terms */
+function problemOf(terms) {
+  const [deadline, number, substitute] = [terms.apply_until_time, terms.number.time, terms.substitute.time]
+    .map((each) => time(each).getTime());
+  const answered = new Date(substitute + dayMillis + terms.answer_hours * hourMillis).toISOString().slice(0, 10);
+  /** @type {[boolean, import('../../words.js').Text][]} */
+  const problems = [
+    [new Set(terms.weights.map((each) => plain(each.group))).size < terms.weights.length, 'lending.bad-weights'],
+    [deadline <= libraryNow().getTime(), 'lending.bad-deadline'],
+    [number < deadline + dayMillis, 'lending.bad-number'],
+    [substitute < number + dayMillis, 'lending.bad-substitute'],
+    [answered >= terms.last_day, 'lending.bad-last-day'],
+  ];
+  const found = problems.find(([isThere]) => isThere);
+  return found ? say(found[1]) : '';
+}
+
+/** @param {Group} group */
+const groupFact = ({ name, places }) => html`<p>${name}: ${places.length}${
+  places.length <= namedMax ? ` (${places.map((each) => each.label).join(', ')})` : ''}</p>`;
+
+/** @param {Terms} terms @param {Group[]} groups */
+const summary = (terms, groups) => form(terms.title, html`
+  <p class="warning">${say('lending.is-final')}</p>
+  ${terms.unconfirmed_accounts ? nothing : nobodyCanApply()}
+  ${date(time(terms.number.time)) >= terms.first_day ? html`
+    <p class="warning">${say('lending.begins-early')}</p>` : nothing}
+  ${facts([['lending.places', html`${groups.map(groupFact)}`], ...termFacts(terms)])}
+  ${reservationsBox()}`, {
+  text: say('lending.announce-now'),
+  said: say('lending.said-announced'),
+  send: async (values) => {
+    const body = {
+      terms, place_ids: groups.flatMap((group) => group.places.map((each) => each.id)),
+      cancel_reservations: Boolean(values.cancel_reservations),
+    };
+    const { id } = await post('/v1/allocations', body);
+    close();
+    location.hash = `loans/allocations/${id}`;
+  },
+}, html`<button type="button" @click=${close}>${say('staff.back')}</button>`);

@@ -1,0 +1,56 @@
+/** Describes an application after the draw, and lets staff accept its offer or remove its ticket. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { open } from '../desk.js';
+import { change, holderName, momentName, placeInArea, placeName, publicReason, wordFor } from './loan-parts.js';
+import { form } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas['Application']} Application */
+/** @typedef {import('./loan.js').Action} Action */
+
+/** @param {Application} application */
+export function applicationState({ status, leaving, answer_by_time: answerBy }) {
+  if (leaving) {
+    return [wordFor('left', leaving.why), leaving.reason].filter(Boolean).join(': ');
+  }
+  return status === 'OFFERED' ? say('lending.offered-until', { time: momentName(answerBy) })
+    : wordFor('ticket', status);
+}
+
+/** @param {Application} application @returns {Action | undefined} */
+export function acceptAction(application) {
+  const { place } = application;
+  return place && application.status === 'OFFERED'
+    ? { name: 'accept', text: say('lending.accept-for'), act: () => accept(application, place) } : undefined;
+}
+
+/** @param {Application} application @returns {Action | undefined} */
+export const removeAction = (application) => (application.leaving ? undefined
+  : { name: 'remove-ticket', text: say('lending.remove-ticket'), act: () => remove(application) });
+
+/** @param {Application} application */
+const subject = (application) => html`
+  <p><b>${holderName(application)}</b> <small>${application.student_id}</small>
+    ${application.place ? html`<br>${placeInArea(application.place)}` : nothing}</p>`;
+
+/** @param {Application} application @param {import('./loan-parts.js').Place} place */
+const accept = (application, place) => open(() => form(say('lending.accept-for'), html`
+  ${subject(application)}
+  <p>${say('lending.accept-what')}</p>`, {
+  text: say('lending.accept'),
+  said: say('lending.said-lent', { name: holderName(application), place: placeName(place) }),
+  send: () => change(`/v1/allocations/${application.allocation_id}:accept`,
+    { user: String(application.user_id), place_id: place.id }),
+}));
+
+/** @param {Application} application */
+const remove = (application) => open(() => form(say('lending.remove-ticket'), html`
+  ${subject(application)}
+  <p>${say('lending.remove-ticket-what')}</p>
+  ${publicReason()}`, {
+  text: say('lending.remove-ticket'),
+  said: say('lending.said-ticket-removed'),
+  send: (values) => change(`/v1/allocations/${application.allocation_id}:removeTicket`,
+    { ticket: application.ticket, reason: values.reason }),
+}));

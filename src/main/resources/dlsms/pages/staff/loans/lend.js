@@ -1,0 +1,62 @@
+/** Lends a place to somebody without a draw. */
+
+import { html } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { date, libraryNow } from '../../times.js';
+import { say } from '../../words.js';
+import { attempt, desk, open, path } from '../desk.js';
+import {
+  change, extensionField, inGroups, placeInArea, placeName, reservationsBox, termFields, termProblem,
+} from './loan-parts.js';
+import { form, reason } from '../parts.js';
+import { choosePerson, chosenPerson, who } from '../who.js';
+
+/** @typedef {import('./loan-parts.js').Place} Place */
+
+/** @returns {Promise<Place[]>} */
+export const branchPlaces = async () => (await ask(`${path(desk.branch)}/loanPlaces`)).places;
+
+/** @param {Place} place */
+export const placeState = (place) => (place.out_of_order ? 'broken'
+  : place.loan_ids.length ? 'lent' : place.allocation_ids.length ? 'aside' : 'free');
+
+/** Offers the places that are free. Others can be lent for a later time from the list of places. */
+export const lendAny = () => attempt(async () => {
+  const free = (await branchPlaces()).filter((place) => placeState(place) === 'free');
+  if (free.length) {
+    lend(free);
+  } else {
+    desk.problem = say('lending.none-free');
+  }
+});
+
+/** People who lose their reservations would read the reason too, so the form never asks for both. */
+const reservationsOrReason = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS' ? reservationsBox() : reason());
+
+/** @param {Place[]} places staff choose one of them */
+export function lend(places) {
+  const groups = inGroups(places);
+  choosePerson(undefined);
+  open(() => form(say('lending.lend'), html`
+    ${who()}
+    <label class="field">${say('lending.place')}
+      <select name="place">${groups.map((group) => html`<optgroup label=${group.name}>${group.places.map((each) => html`
+        <option value=${each.id}>${placeInArea(each)}</option>`)}</optgroup>`)}</select></label>
+    ${termFields(date(libraryNow()))}
+    ${extensionField()}
+    ${reservationsOrReason()}`, { text: say('lending.lend-now'), send }));
+}
+
+/** @param {Record<string, string>} values */
+async function send(values) {
+  const user = chosenPerson();
+  desk.problem = user ? termProblem(values) : say('lending.whom-missing');
+  if (user && !desk.problem) {
+    const loan = await change('/v1/loans', {
+      place_id: Number(values.place), user: String(user.id), first_day: values.first_day, last_day: values.last_day,
+      extension_days: Number(values.extension_days), reason: values.reason,
+      cancel_reservations: Boolean(values.cancel_reservations),
+    });
+    desk.said = say('lending.said-lent', { name: loan.user_name, place: placeName(loan.place) });
+  }
+}

@@ -1,0 +1,229 @@
+/** The names and elements that the pages of long loans and allocations share. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask, Problem } from '../../api.js';
+import { clock, date, time } from '../../times.js';
+import { byName, say } from '../../words.js';
+import { refreshAttention } from '../attention.js';
+import { areaName, close, desk, look, show } from '../desk.js';
+import { box, field, value } from '../parts.js';
+import { calendarDay } from '../settings/rule-draft.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('../desk.js').Drawn} Drawn */
+/** @typedef {import('../../words.js').Text} Text */
+/** @typedef {Schemas['LoanPlace']} Place */
+/** @typedef {{name: string, places: Place[]}} Group the places of one kind in one area */
+
+export const dayMillis = 86_400_000;
+
+/** The limits of the API. */
+const loanDaysMax = 731;
+const extensionDaysMax = 366;
+const pageSizeMax = 2_000;
+
+const pageSize = 50;
+const restMillis = 120;
+
+/** @param {string} day @param {number} days */
+export const daysAfter = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
+
+/** @param {{first_day: string, last_day: string}} term */
+export const termName = (term) => `${calendarDay(term.first_day)} – ${calendarDay(term.last_day)}`;
+
+/** @param {string | undefined} text a time of the API */
+export const momentName = (text) => `${calendarDay(date(time(text)))}, ${clock(time(text))}`;
+
+/** Returns the text for a constant of the API. @param {string} list @param {string} constant */
+export const wordFor = (list, constant) => say(/** @type {Text} */ (`lending.${list}-${constant}`));
+
+/** @param {Place} place */
+export const placeName = (place) => `${wordFor('kind', place.kind)} ${place.label}`;
+
+/** @param {Place} place */
+export const placeInArea = (place) => `${placeName(place)} · ${areaName(place.area)}`;
+
+/** @param {{user_name: string}} record a loan or an application */
+export const holderName = (record) => record.user_name || say('lending.no-name');
+
+/** Sorts places by area, kind and label. @param {Place[]} places @returns {Group[]} */
+export function inGroups(places) {
+  /** @type {Map<string, Group>} */
+  const groups = new Map();
+  for (const place of [...places].sort((one, other) => byName(one.label, other.label))) {
+    const name = `${areaName(place.area)} · ${wordFor('kinds', place.kind)}`;
+    const group = groups.get(name) ?? { name, places: [] };
+    group.places.push(place);
+    groups.set(name, group);
+  }
+  return [...groups.values()].sort((one, other) => byName(one.name, other.name));
+}
+
+/** Sends a change, closes the dialog, and loads the page again. @param {string} address @param {object} body */
+export async function change(address, body = {}) {
+  const answer = await post(address, body);
+  changed();
+  return answer;
+}
+
+/** @param {string} address @param {object} body */
+export const post = (address, body) => ask(address, { verb: 'POST', body }).catch((error) => {
+  if (error instanceof Problem && error.reason === 'SEAT_HAS_RESERVATIONS') {
+    error.message = say('lending.are-reserved', error.details); // the usual sentence is about closing a seat
+  }
+  throw error;
+});
+
+export function changed() {
+  if (desk.dialog) {
+    close();
+  }
+  desk.page?.enter?.();
+  refreshAttention();
+}
+
+// Forms --------------------------------------------------------------------------------------------------------------
+
+/** The field for a reason that stands on an allocation's public page. The warning is a part of its label. */
+export const publicReason = () => html`
+  <label class="field">${say('staff.reason')}
+    <span class="warning">${say('lending.reason-public')}</span>
+    <input name="reason" required maxlength="200" autocomplete="off"></label>`;
+
+/** @param {string} label @param {string} name @param {number} usual @param {[number, number]} range */
+export const numberField = (label, name, usual, [least, most]) => html`
+  <label class="field">${label}
+    <input name=${name} type="number" required value=${usual} min=${least} max=${most}></label>`;
+
+export const extensionField = () =>
+  numberField(say('lending.extension-days'), 'extension_days', 0, [0, extensionDaysMax]);
+
+/** @param {string} first the day that is proposed */
+export const termFields = (first) => html`
+  <div class="pair">${field(say('lending.first-day'), 'first_day', first, { type: 'date', isNeeded: true })}
+    ${field(say('lending.last-day'), 'last_day', '', { type: 'date', isNeeded: true })}</div>`;
+
+/** Says what is wrong with the days of a loan; empty: nothing is. @param {Record<string, string>} values */
+export const termProblem = ({ first_day: first, last_day: last }) =>
+  (last < first || last >= daysAfter(first, loanDaysMax) ? say('lending.bad-term', { days: loanDaysMax }) : '');
+
+/** Asks whether to cancel reservations, once the API has said that they are in the way. */
+export const reservationsBox = () => (desk.refusal === 'SEAT_HAS_RESERVATIONS'
+  ? box(say('lending.cancel-reservations'), 'cancel_reservations') : nothing);
+
+/** A list of names and values. Rows without a value are left out. @param {[Text, Drawn | string][]} rows */
+export const facts = (rows) => html`
+  <dl class="facts">${rows.filter(([, fact]) => fact).map(([name, fact]) => html`
+    <div><dt>${say(name)}</dt><dd>${fact}</dd></div>`)}</dl>`;
+
+/**
+ * Buttons of which one is pressed.
+ *
+ * @param {string} list names the texts
+ * @param {string[]} choices
+ * @param {string} chosen
+ * @param {(choice: string) => void} choose
+ */
+export const filters = (list, choices, chosen, choose) => html`
+  <div class="scopes" role="group" aria-label=${say('lending.filter')}>${choices.map((each) => html`
+    <button data-filter=${each} aria-pressed=${each === chosen} @click=${() => choose(each)}>${
+      wordFor(list, each)}</button>`)}</div>`;
+
+/** A table whose last column has buttons. @param {string} label @param {Text[]} titles @param {Drawn[]} rows */
+export const table = (label, titles, rows) => html`
+  <div class="sheets" tabindex="0" role="region" aria-label=${label}><table class="table lent">
+    <thead><tr>${titles.map((title) => html`<th scope="col">${say(title)}</th>`)}
+      <th scope="col"><span class="unseen">${say('staff.what-to-do')}</span></th></tr></thead>
+    <tbody>${rows}</tbody></table></div>`;
+
+/**
+ * A list that the API searches, filters, and sends page by page.
+ *
+ * @template Item
+ */
+export class Listing {
+  query = '';
+  /** @type {Item[]} */
+  items = [];
+  more = '';
+  /** The address from which the items have come. */
+  loaded = '';
+  /** Requests are numbered, so that a late answer doesn't replace a newer one. */
+  asked = 0;
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  next = undefined;
+
+  /**
+   * @param {string} name the name of the list in the answer
+   * @param {string} filter
+   * @param {(filter: string) => string} source returns the address, which ends in ? or &
+   */
+  constructor(name, filter, source) {
+    this.name = name;
+    this.filter = filter;
+    this.source = source;
+  }
+
+  get address() {
+    return `${this.source(this.filter)}query=${encodeURIComponent(this.query.trim())}`;
+  }
+
+  /** Whether the items belong to the branch or allocation that is shown, perhaps with another search or filter. */
+  get isKnown() {
+    return this.loaded.split('?')[0] === this.address.split('?')[0];
+  }
+
+  /** Loads as many items as are shown, or with a token the next page. */
+  refresh(token = '') {
+    clearTimeout(this.next);
+    const { address } = this;
+    const number = ++this.asked;
+    const isSame = address === this.loaded;
+    const size = isSame && !token ? Math.min(Math.max(this.items.length, pageSize), pageSizeMax) : pageSize;
+    return look(async () => {
+      const answer = await ask(`${address}&page_size=${size}&page_token=${encodeURIComponent(isSame ? token : '')}`);
+      if (number === this.asked) {
+        this.items = isSame && token ? [...this.items, ...answer[this.name]] : answer[this.name];
+        this.more = answer.next_page_token;
+        this.loaded = address;
+      }
+    });
+  }
+
+  /** @param {string} filter */
+  choose(filter) {
+    this.filter = filter;
+    this.refresh();
+  }
+
+  /** @param {string} label @param {(item: Item) => void} [openOnly] Enter opens the item if only one is found */
+  search(label, openOnly) {
+    const typed = (/** @type {Event} */ event) => {
+      this.query = value(event);
+      clearTimeout(this.next);
+      this.next = setTimeout(() => this.refresh(), restMillis);
+      show();
+    };
+    // A scanner types the card and then presses Enter. The text is selected, so that the next scan replaces it.
+    const pressed = async (/** @type {KeyboardEvent} */ event) => {
+      if (event.key === 'Enter' && !event.isComposing) {
+        /** @type {HTMLInputElement} */ (event.target).select();
+        await this.refresh();
+        if (this.loaded === this.address && this.items.length === 1) {
+          openOnly?.(this.items[0]);
+        }
+      }
+    };
+    return html`<label class="field search">${label}
+      <input type="search" maxlength="100" .value=${this.query} @input=${typed} @keydown=${pressed}></label>`;
+  }
+
+  /** Says how many items are shown, and offers the next page. @param {string} none the text for an empty list */
+  end(none) {
+    const found = say(this.more ? 'lending.shown-first' : 'lending.shown-all', { count: this.items.length });
+    return html`<div class="row list-end" aria-busy=${this.loaded !== this.address}>
+      <p class="small" role="status">${!this.isKnown ? '' : this.items.length ? found : none}</p>
+      ${this.isKnown && this.more ? html`
+        <button id="more" @click=${() => this.refresh(this.more)}>${say('staff.more')}</button>` : nothing}</div>`;
+  }
+}

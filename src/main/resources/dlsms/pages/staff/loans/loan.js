@@ -1,0 +1,166 @@
+/** Shows one long loan, and all that staff can do with it and its key. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { date, time } from '../../times.js';
+import { say } from '../../words.js';
+import { attempt, desk, open, show } from '../desk.js';
+import {
+  change, daysAfter, facts, holderName, momentName, placeInArea, placeName, publicReason, termName, wordFor,
+} from './loan-parts.js';
+import { box, field, form } from '../parts.js';
+import { calendarDay } from '../settings/rule-draft.js';
+
+/** @typedef {import('../desk.js').Schemas['Loan']} Loan */
+
+/**
+ * @typedef {object} Action
+ * @property {string} name
+ * @property {string} text
+ * @property {() => unknown} act
+ */
+
+const keyCharsMax = 20;
+
+/** @param {Loan} loan @param {string} what @param {object} [body] */
+const post = (loan, what, body) => change(`/v1/loans/${loan.id}:${what}`, body);
+
+/** @param {Loan} loan */
+const names = (loan) => ({ name: holderName(loan), place: placeName(loan.place) });
+
+/** Says where the key is, or what became of the code. @param {Loan} loan */
+export function keyState(loan) {
+  const isCode = loan.is_code && loan.key_state !== 'NOT_GIVEN';
+  const state = wordFor(isCode ? 'code' : 'key', loan.overdue ? 'OVERDUE' : loan.key_state);
+  return loan.key ? `${state} (${loan.key})` : state;
+}
+
+/** @param {Loan} loan */
+export const loanState = (loan) => (loan.ended_time
+  ? say('lending.ended-on', { day: calendarDay(date(time(loan.ended_time))) }) : wordFor('loan', loan.state));
+
+/** Returns what staff most likely do next at the desk. @param {Loan} loan @returns {Action | undefined} */
+export function nextAction(loan) {
+  if (loan.state !== 'OVER' && loan.key_state !== 'OUT') {
+    return { name: 'hand-over', text: say('lending.hand-over'), act: () => handOver(loan) };
+  }
+  return loan.overdue ? takeBack(loan) : undefined;
+}
+
+/** @param {Loan} loan @returns {Action} */
+const takeBack = (loan) => ({
+  name: 'take-back',
+  text: say(loan.is_code ? 'lending.code-changed' : 'lending.key-back'),
+  act: () => attempt(() => post(loan, 'takeBack'),
+    say(loan.is_code ? 'lending.said-code-changed' : 'lending.said-key-back', names(loan))),
+});
+
+/** @param {Loan} loan @returns {Action[]} */
+function actions(loan) {
+  const lasts = loan.state !== 'OVER';
+  const mayExtend = loan.state === 'ACTIVE' && Boolean(loan.extend_until_day);
+  const isOut = loan.key_state === 'OUT';
+  const hasKey = isOut && !loan.is_code;
+  const remind = () => attempt(() => post(loan, 'remind'), say('lending.said-reminded', names(loan)));
+  return [
+    isOut ? takeBack(loan) : nextAction(loan),
+    hasKey && { name: 'lost', text: say('lending.key-lost'), act: () => lose(loan) },
+    hasKey && loan.overdue && { name: 'remind', text: say('lending.remind'), act: remind },
+    mayExtend && { name: 'extend', text: say('lending.extend'), act: () => extend(loan) },
+    lasts && { name: 'give-back', text: say('lending.give-back'), act: () => giveBack(loan) },
+    lasts && { name: 'end', text: say('lending.end'), act: () => end(loan) },
+  ].flatMap((each) => each || []);
+}
+
+/** @param {Action | undefined} action @param {string} [subject] tells the buttons of a list apart */
+export const actionButton = (action, subject) => (action ? html`
+  <button type="button" data-does=${action.name} class=${action.name === 'end' ? 'danger' : nothing}
+    aria-label=${subject ? `${action.text}: ${subject}` : nothing} @click=${action.act}>${action.text}</button>`
+  : nothing);
+
+/** @param {Loan} loan */
+export function openLoan(loan) {
+  open(() => form(placeInArea(loan.place), facts([
+    ['lending.holder', [holderName(loan), loan.student_id].filter(Boolean).join(' · ')],
+    ['lending.term', termName(loan)],
+    ['staff.standing', loan.extended ? `${loanState(loan)} · ${say('lending.is-extended')}` : loanState(loan)],
+    ['lending.key', loan.key_time ? `${keyState(loan)} · ${momentName(loan.key_time)}` : keyState(loan)],
+    ['lending.reminded', loan.remind_times.map(momentName).join('; ')],
+    ['lending.given-by', loan.allocation_id ? allocationLink(loan.allocation_id) : say('lending.given-directly')],
+  ]), undefined, html`${actions(loan).map((each) => actionButton(each))}`));
+  // A scanner's second Enter must not take a key back, so no action has the focus.
+  /** @type {HTMLElement | null} */ (document.querySelector('dialog .close'))?.focus();
+}
+
+/** @param {number} id */
+export const allocationLink = (id) => html`
+  <a href="#loans/allocations/${id}">${say('lending.allocation-number', { number: id })}</a>`;
+
+/** @param {Loan} loan */
+const subject = (loan) => html`<p><b>${holderName(loan)}</b> <small>${loan.student_id}</small><br>
+  ${placeInArea(loan.place)}<br>${termName(loan)}</p>`;
+
+/** @param {Loan} loan */
+function handOver(loan) {
+  let isCode = loan.is_code;
+  open(() => form(say('lending.hand-over'), html`
+    ${subject(loan)}
+    ${isCode ? html`<p>${say('lending.code-how')}</p>`
+      : field(say('lending.key-number'), 'key', '', { max: keyCharsMax, focus: true })}
+    ${box(say('lending.is-code'), 'is_code', isCode, () => { isCode = !isCode; show(); })}
+    ${loan.allocation_id ? html`<p class="small">${say('lending.key-settles')}</p>` : nothing}`, {
+    text: say('lending.hand-over-now'),
+    send: async (values) => {
+      const now = await post(loan, 'handOver', { key: values.key, is_code: isCode });
+      // The holder may have moved to a better wish since the list was loaded.
+      if (now.place.id === loan.place.id) {
+        desk.said = say(isCode ? 'lending.said-code-given' : 'lending.said-key-given', names(loan));
+      } else {
+        desk.problem = say('lending.has-moved', names(now));
+      }
+    },
+  }));
+}
+
+/** @param {Loan} loan */
+const lose = (loan) => open(() => form(say('lending.key-lost'), html`
+  ${subject(loan)}<p>${say('lending.key-lost-what')}</p>`, {
+  text: say('lending.key-lost'),
+  said: say('lending.said-key-lost', names(loan)),
+  send: () => post(loan, 'takeBack', { lost: true }),
+}));
+
+/** @param {Loan} loan */
+const extend = (loan) => open(() => form(say('lending.extend'), html`
+  ${subject(loan)}
+  <p>${say('lending.extend-what', { day: calendarDay(loan.extend_until_day) })}</p>
+  <label class="field">${say('lending.last-day')}
+    <input name="last_day" type="date" required value=${loan.extend_until_day} min=${daysAfter(loan.last_day, 1)}
+      max=${loan.extend_until_day}></label>`, {
+  text: say('lending.extend'),
+  said: say('lending.said-extended', names(loan)),
+  send: (values) => post(loan, 'extend', { last_day: values.last_day }),
+}));
+
+/** @param {Loan} loan */
+const consequence = (loan) => html`<p>${say(loan.allocation_id ? 'lending.ends-for-next' : 'lending.ends-now')}</p>`;
+
+/** @param {Loan} loan */
+const giveBack = (loan) => open(() => form(say('lending.give-back'), html`
+  ${subject(loan)}${consequence(loan)}
+  ${loan.key_state === 'OUT' ? html`
+    <p class="warning">${say(loan.is_code ? 'lending.with-code' : 'lending.with-key')}</p>` : nothing}`, {
+  text: say('lending.give-back-now'),
+  said: say('lending.said-ended', names(loan)),
+  send: () => post(loan, 'end', { at_desk: true }),
+}));
+
+/** @param {Loan} loan */
+const end = (loan) => open(() => form(say('lending.end'), html`
+  ${subject(loan)}${consequence(loan)}
+  ${loan.key_state === 'OUT' ? html`<p>${say('lending.key-stays-out')}</p>` : nothing}
+  ${loan.allocation_id ? publicReason()
+    : field(say('staff.reason'), 'reason', '', { isNeeded: true, hint: say('staff.reason-hint') })}`, {
+  text: say('lending.end'),
+  said: say('lending.said-ended', names(loan)),
+  send: (values) => post(loan, 'end', { reason: values.reason }),
+}));

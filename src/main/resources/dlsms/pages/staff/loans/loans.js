@@ -1,0 +1,54 @@
+/** Finds the long loans of a branch, for the work at the desk. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { all, areaName, attempt, desk, path } from '../desk.js';
+import { lendAny } from './lend.js';
+import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
+import { filters, holderName, Listing, placeName, table, termName, wordFor } from './loan-parts.js';
+import { save } from '../parts.js';
+
+/** @typedef {import('./loan.js').Loan} Loan */
+
+/** @type {Listing<Loan>} */
+const list = new Listing('loans', 'CURRENT', (filter) =>
+  `${path(desk.branch)}/loans?${filter === 'CURRENT' ? '' : `filter=${filter}&`}`);
+
+/** @type {import('./lending.js').Part} */
+export const loans = {
+  arrive(detail) {
+    list.query = '';
+    list.filter = detail === 'overdue' ? 'OVERDUE' : 'CURRENT';
+  },
+  load: () => list.refresh(),
+  buttons: () => html`
+    <button id="save" @click=${saveList}>${say('staff.export')}</button>
+    <button id="lend" class="main" @click=${lendAny}>${say('lending.lend')}</button>`,
+  view: () => html`
+    ${list.search(say('lending.find-loan'), openLoan)}
+    ${filters('loans', ['CURRENT', 'WITHOUT_KEY', 'OVERDUE', 'ALL'], list.filter, (each) => list.choose(each))}
+    ${list.isKnown && list.items.length ? table(say('lending.loans'),
+      ['lending.holder', 'lending.place', 'lending.term', 'lending.key'], list.items.map(row)) : nothing}
+    ${list.end(say(list.query || list.filter !== 'CURRENT' ? 'lending.no-loan-found' : 'lending.no-loans'))}`,
+};
+
+/** @param {Loan} loan */
+const row = (loan) => html`<tr data-holder=${loan.student_id}>
+  <td><button class="name" @click=${() => openLoan(loan)}>${holderName(loan)}</button><br>
+    <small>${loan.student_id}</small></td>
+  <td>${placeName(loan.place)}<br><small>${areaName(loan.place.area)}</small></td>
+  <td>${termName(loan)}<br><small>${loanState(loan)}</small></td>
+  <td class=${loan.overdue ? 'overdue' : nothing} data-key=${loan.key_state}>${keyState(loan)}</td>
+  <td class="number">${actionButton(nextAction(loan), placeName(loan.place))}</td></tr>`;
+
+/** Saves all loans that the search and the filter find, also those that aren't shown yet. */
+const saveList = () => attempt(async () => {
+  /** @type {Loan[]} */
+  const found = await all(`${list.address}&page_size=2000`, 'loans');
+  /** @type {import('../../words.js').Text[]} */
+  const titles = ['staff.name', 'staff.id', 'staff.area', 'lending.kind', 'lending.place', 'lending.first-day',
+    'lending.last-day', 'staff.standing', 'lending.key'];
+  save('loans.xlsx', [titles.map((each) => say(each)), ...found.map((loan) => [
+    holderName(loan), loan.student_id, areaName(loan.place.area), wordFor('kind', loan.place.kind), loan.place.label,
+    loan.first_day, loan.last_day, loanState(loan), keyState(loan)])]);
+});

@@ -1,0 +1,66 @@
+/** Lets a member of staff enter the public number of an allocation. Two of them must enter the same one. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { time } from '../../times.js';
+import { say } from '../../words.js';
+import { attempt, desk } from '../desk.js';
+import { change, momentName } from './loan-parts.js';
+import { isOtherRound, sourceLink } from './number-source.js';
+import { fields } from '../parts.js';
+
+/** @typedef {import('./allocations.js').Allocation} Allocation */
+/** @typedef {import('../desk.js').Schemas['NumberEntries']['entries']} Entries */
+
+/** @param {Allocation} allocation */
+const decidingSource = ({ terms, substituted }) => (substituted ? terms.substitute : terms.number);
+
+/** @param {Allocation} allocation @param {Entries} entries */
+export function numberEntry(allocation, entries) {
+  if (time(allocation.freeze_time) >= time(allocation.terms.substitute.time)) {
+    return html`<p class="alert">${say('lending.frozen-too-late')}</p>`;
+  }
+  const source = decidingSource(allocation);
+  const substituteTime = momentName(allocation.terms.substitute.time);
+  return html`<section class="card number-entry"><h2>${say('lending.enter-number')}</h2>
+    ${allocation.substituted ? html`
+      <p class="warning substituted">${say('lending.is-substituted')}</p>` : nothing}
+    <p>${say('lending.look-up')} ${sourceLink(source)} · ${momentName(source.time)}</p>
+    <form @submit=${(/** @type {SubmitEvent} */ event) => enter(allocation, event)}>
+      <label class="field">
+        ${source.count ? say('lending.paste-numbers', { count: source.count }) : say('lending.paste')}
+        <textarea name="number" required rows="2" maxlength="2000" spellcheck="false"></textarea></label>
+      <p><button class="main">${say('lending.enter-now')}</button></p>
+    </form>
+    <div role="status">${advice(entries)}</div>
+    ${entries.length ? html`<ul class="entries">${entries.map((each) => html`<li>
+      ${each.user_name} · ${momentName(each.time)}
+      ${each.number ? html`<code class="device-key">${each.number}</code>` : nothing}</li>`)}</ul>` : nothing}
+    <p class="small">${allocation.substituted ? say('lending.substitute-late')
+      : say('lending.number-late', { time: substituteTime })}</p>
+  </section>`;
+}
+
+/** Entries that agree would have drawn the allocation, so two or more always differ. @param {Entries} entries */
+function advice(entries) {
+  if (entries.length > 1) {
+    return html`<p class="alert differ">${say('lending.entries-differ')}</p>`;
+  }
+  const [first] = entries;
+  return html`<p>${say(!first ? 'lending.no-entry' : first.number ? 'lending.own-entry' : 'lending.other-entry')}</p>`;
+}
+
+/** @param {Allocation} allocation @param {SubmitEvent} event */
+function enter(allocation, event) {
+  const { number } = fields(event);
+  const filled = /** @type {HTMLFormElement} */ (event.target);
+  return attempt(async () => {
+    if (isOtherRound(decidingSource(allocation), number)) {
+      desk.problem = say('lending.other-round');
+      return;
+    }
+    const { drawn } = await change(`/v1/allocations/${allocation.id}:enterNumber`,
+      { number, substitute: allocation.substituted });
+    filled.reset();
+    desk.said = say(drawn ? 'lending.said-drawn' : 'lending.said-entered');
+  });
+}

@@ -1,0 +1,90 @@
+/** Lets staff name a public number: a round of drand, which the page computes, or the draw of a lottery. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { date, moment, timeOfDay } from '../../times.js';
+import { say } from '../../words.js';
+import { momentName, numberField } from './loan-parts.js';
+import { field, select } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas['NumberSource']} Source */
+
+/**
+ * The League of Entropy's chain "default", as https://drand.love/developer/http-api/ describes it. Round 1 has the
+ * time of the genesis. The answer for a round has the field `randomness`. Neither pages nor nodes ever ask for it.
+ */
+const drand = {
+  rounds: 'https://api.drand.sh/8990e7a9aaed2ffed73dbd7092123d6f289930540d7651336225dc172e51b2ce/public/',
+  genesisMillis: 1_595_431_050_000,
+  periodMillis: 30_000,
+};
+
+/** The API's limits for the count of a lottery's numbers. @type {[number, number]} */
+const counts = [5, 20];
+
+/** Returns the first round that is not earlier than a moment. @param {Date} earliest @returns {Source} */
+function drandRound(earliest) {
+  const periods = Math.ceil((earliest.getTime() - drand.genesisMillis) / drand.periodMillis);
+  const time = new Date(drand.genesisMillis + periods * drand.periodMillis).toISOString();
+  return { name: `drand #${periods + 1}`, url: drand.rounds + (periods + 1), time, count: 0 };
+}
+
+/** Whether a text is drand's answer for another round than the announced one. @param {Source} source */
+export function isOtherRound(source, /** @type {string} */ pasted) {
+  const round = pasted.match(/"round"\s*:\s*(\d+)/)?.[1];
+  return Boolean(round) && source.url.startsWith(drand.rounds) && source.url !== drand.rounds + round;
+}
+
+/** Parses the value of a field for a day with a time. @param {string | undefined} text */
+export const momentOf = (text = '') =>
+  (/^\d{4}-\d\d-\d\dT\d\d:\d\d/.test(text) ? moment(text.slice(0, 10), text.slice(11, 16)) : undefined);
+
+/** @param {string} label @param {string} name @param {Date | undefined} proposed */
+export const momentField = (label, name, proposed) => field(label, name,
+  proposed ? `${date(proposed)}T${timeOfDay(proposed)}` : '', { type: 'datetime-local', isNeeded: true });
+
+/**
+ * Returns the source that the form names.
+ *
+ * @param {string} name begins the names of its fields
+ * @param {Record<string, string>} values
+ * @param {Date} time
+ * @returns {Source}
+ */
+export const sourceOf = (name, values, time) => (values[`${name}-from`] === 'lottery' ? {
+  name: values[`${name}-name`], url: values[`${name}-url`], time: time.toISOString(),
+  count: Number(values[`${name}-count`]),
+} : drandRound(time));
+
+/**
+ * @param {string} name
+ * @param {Record<string, string>} values
+ * @param {Date | undefined} proposed the time in the field, until somebody changes it
+ */
+export function sourceFields(name, values, proposed) {
+  const time = momentOf(values[`${name}-time`]);
+  const choices = [
+    { id: 'drand', text: say('lending.from-drand') }, { id: 'lottery', text: say('lending.from-lottery') }];
+  return html`
+    <div class="pair">${select(say('lending.source'), `${name}-from`, choices)}
+      ${momentField(say('lending.number-time'), `${name}-time`, proposed)}</div>
+    ${values[`${name}-from`] === 'lottery' ? lotteryFields(name) : time ? html`
+      <p class="small" data-round=${name}>${say('lending.drand-round', { name: drandRound(time).name })}</p>`
+      : nothing}`;
+}
+
+/** @param {string} name */
+const lotteryFields = (name) => html`
+  <p class="small">${say('lending.lottery-how')}</p>
+  ${field(say('lending.lottery-name'), `${name}-name`, '', { isNeeded: true, max: 120 })}
+  <div class="pair">
+    <label class="field">${say('lending.lottery-url')}
+      <input name="${name}-url" type="url" required pattern="https://.+" placeholder="https://"></label>
+    ${numberField(say('lending.lottery-count'), `${name}-count`, 6, counts)}</div>`;
+
+/** @param {Source} source */
+export const sourceLink = (source) => html`
+  <a href=${source.url} target="_blank" rel="noopener noreferrer">${source.name}</a>`;
+
+/** @param {Source} source */
+export const sourceFact = (source) => html`${sourceLink(source)} · ${momentName(source.time)}${
+  source.count ? ` · ${say('lending.numbers', { count: source.count })}` : ''}`;

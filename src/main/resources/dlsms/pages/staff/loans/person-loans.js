@@ -1,0 +1,55 @@
+/** Shows the long loans and the drawn applications of one person, in the branches at whose desks the user works. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { say } from '../../words.js';
+import { acceptAction, applicationState } from './application.js';
+import { desk } from '../desk.js';
+import { actionButton, keyState, loanState, nextAction, openLoan } from './loan.js';
+import { placeInArea, placeName, termName } from './loan-parts.js';
+
+/** @typedef {import('./loan.js').Loan} Loan */
+/** @typedef {import('./application.js').Application & {title: string}} Application */
+/** @typedef {{loans: Loan[], applications: Application[]}} Lent */
+
+/** Loans that need nothing more are shown only as long as the list stays this short. */
+const shownMax = 3;
+
+/** @param {string} branch */
+const isOwn = (branch) => desk.branches.some((each) => each.id === branch);
+
+/** @param {import('../desk.js').User} user @returns {Promise<Lent>} */
+export async function loadLent(user) {
+  /** @type {[Lent, Lent, {allocations: import('./allocations.js').Allocation[]}]} */
+  const [{ loans }, { applications }, { allocations }] = await Promise.all([
+    ask(`/v1/users/${user.id}/loans`), ask(`/v1/users/${user.id}/applications`), ask('/v1/allocations')]);
+  const drawn = allocations.filter((each) => each.stage === 'DRAWN' && isOwn(each.terms.branch));
+  return {
+    loans: loans.filter((each) => isOwn(each.place.branch))
+      .filter((each, at) => at < shownMax || each.state !== 'OVER' || each.overdue),
+    applications: drawn.flatMap(({ id, terms }) => applications.filter((each) => each.allocation_id === id)
+      .map((each) => ({ ...each, title: terms.title }))),
+  };
+}
+
+/** @param {Lent | undefined} lent */
+export const lentLists = (lent) => html`
+  ${lent?.loans.length ? html`
+    <h3>${say('lending.title')}</h3><ul class="loans-of">${lent.loans.map(loanItem)}</ul>` : nothing}
+  ${lent?.applications.length ? html`
+    <h3>${say('lending.allocations')}</h3><ul class="loans-of">${lent.applications.map(applicationItem)}</ul>`
+    : nothing}`;
+
+/** @param {Loan} loan */
+const loanItem = (loan) => html`<li>
+  <span class="grow"><b>${placeInArea(loan.place)}</b><br>${termName(loan)}<br>
+    <small class=${loan.overdue ? 'overdue' : nothing}>${loanState(loan)} · ${keyState(loan)}</small></span>
+  ${actionButton(nextAction(loan), placeName(loan.place))}
+  ${actionButton({ name: 'open', text: say('staff.change'), act: () => openLoan(loan) }, placeName(loan.place))}</li>`;
+
+/** @param {Application} application */
+const applicationItem = (application) => html`<li>
+  <span class="grow"><b>${application.title}</b><br>${say('lending.rank')} ${application.rank}${
+    application.place ? ` · ${placeInArea(application.place)}` : ''}<br>
+    <small>${applicationState(application)}</small></span>
+  ${actionButton(acceptAction(application), application.title)}</li>`;

@@ -1,0 +1,126 @@
+/** Shows messages to people that wait to be sent, and the systems of the university that are told what happens. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask, Problem } from '../../api.js';
+import { clock, moment, shortDay, time } from '../../times.js';
+import { count, say } from '../../words.js';
+import { attempt, close, look, open } from '../desk.js';
+import { field, form } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {Schemas['Webhook']} Webhook */
+
+const state = {
+  /** @type {Schemas['WaitingMessage'][]} */
+  waiting: [],
+  total: 0,
+  sent: 0,
+  dropped: 0,
+  /** @type {Webhook[]} */
+  webhooks: [],
+  isKnown: false,
+};
+
+const refresh = () => look(async () => {
+  const [queue, known] = await Promise.all([ask('/v1/waitingMessages'), ask('/v1/webhooks')]);
+  Object.assign(state, { waiting: queue.messages, total: queue.total, webhooks: known.webhooks, isKnown: true });
+  Object.assign(state, { sent: Number(queue.sent ?? 0), dropped: Number(queue.dropped ?? 0) });
+});
+
+/** @type {import('../desk.js').Page} */
+export const messages = {
+  enter: () => { refresh(); },
+  view: () => html`
+    <div class="title"><h1>${say('staff.messages')}</h1>
+      ${failed().length ? html`<button class="main" @click=${retry}>${say('staff.messages-retry')}</button>` : nothing}
+    </div>
+    ${state.isKnown ? html`
+      <p class="lead">${state.total ? count('staff.message-waits', 'staff.messages-wait', state.total)
+    : say('staff.messages-none')}</p>
+      <p class="totals">${say('staff.messages-totals', { sent: state.sent, dropped: state.dropped })}</p>
+      ${failed().length ? queue() : nothing}
+      ${webhooks()}` : nothing}`,
+};
+
+const failed = () => state.waiting.filter((each) => each.attempts);
+
+const retry = () => attempt(async () => {
+  let sent;
+  do {
+    sent = (await ask('/v1/waitingMessages:retry', { verb: 'POST', body: {} })).messages;
+  } while (sent);
+  await refresh();
+}, say('staff.said-retry'));
+
+/** @param {string | undefined} text */
+const when = (text) => `${shortDay(time(text))} ${clock(time(text))}`;
+
+const queue = () => html`
+  <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.messages')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.message-by')}</th><th scope="col">${say('staff.message-next')}</th>
+      <th scope="col">${say('staff.message-problem')}</th></tr></thead>
+    <tbody>${failed().map((each) => html`<tr><td>${each.channel}</td><td>${when(each.next_attempt_time)}</td>
+      <td>${each.problem}</td></tr>`)}</tbody></table></div>`;
+
+const webhooks = () => html`
+  <section class="webhooks"><div class="title"><h2 class="grow">${say('staff.webhooks')}</h2>
+    <button @click=${() => open(newWebhook)}>${say('staff.webhook-add')}</button></div>
+    <p class="small">${say('staff.webhooks-how')}</p>
+    <ul class="states">${state.webhooks.map((each) => html`
+      <li class="card ${each.problem ? 'bad' : ''}"><div class="grow"><strong>${each.name}</strong>
+        <p class="small">${each.url}</p>
+        ${each.problem ? html`<p>${say('staff.webhook-off', { problem: each.problem })}</p>` : nothing}</div>
+        <div class="row"><button @click=${() => test(each)}>${say('staff.webhook-test')}</button>
+          <button @click=${() => open(() => replay(each))}>${say('staff.webhook-replay')}</button>
+          <button @click=${() => open(() => removal(each))}>${say('staff.remove')}</button></div></li>`)}</ul>
+  </section>`;
+
+/** @param {Webhook} webhook */
+const path = (webhook) => `/v1/webhooks/${encodeURIComponent(webhook.name ?? '')}`;
+
+/** @param {Webhook} webhook */
+const test = (webhook) => attempt(async () => {
+  const { problem } = await ask(`${path(webhook)}:test`, { verb: 'POST', body: {} });
+  if (problem) {
+    throw new Problem(400, { detail: problem });
+  }
+}, say('staff.said-test'));
+
+const newWebhook = () => form(say('staff.webhook-add'), [
+  field(say('staff.name'), 'name', '', { isNeeded: true, max: 50, focus: true, hint: 'sms' }),
+  field(say('staff.address'), 'url', '', { isNeeded: true, type: 'url', max: 500, hint: 'https://' }),
+], {
+  text: say('staff.webhook-add'),
+  send: async (body) => {
+    const added = await ask('/v1/webhooks', { verb: 'POST', body });
+    await refresh();
+    open(() => form(say('staff.webhook-key'), html`
+      <p>${say('staff.webhook-key-how')}</p><p><code>${added.secret}</code></p>`));
+  },
+});
+
+/** @param {Webhook} webhook */
+const replay = (webhook) => form(say('staff.webhook-replay'), [
+  field(say('staff.from'), 'day', '', { isNeeded: true, type: 'date', focus: true }),
+], {
+  text: say('staff.webhook-replay'),
+  send: async ({ day }) => {
+    /** @type {string | undefined} */
+    let from = moment(day, '00:00').toISOString();
+    while (from) {
+      from = (await ask(`${path(webhook)}:replay`, { verb: 'POST', body: { from_time: from } })).next_time;
+    }
+    close();
+  },
+  said: say('staff.said-retry'),
+});
+
+/** @param {Webhook} webhook */
+const removal = (webhook) => form(say('staff.webhook-remove', { name: webhook.name ?? '' }), nothing, {
+  text: say('staff.remove'),
+  send: async () => {
+    await ask(path(webhook), { verb: 'DELETE' });
+    close();
+    await refresh();
+  },
+});

@@ -1,0 +1,65 @@
+/** Shows how many people have been told of the last steps of staff, such as closing a day. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { clock, shortDay, time } from '../../times.js';
+import { locale, say } from '../../words.js';
+import { desk, look, show } from '../desk.js';
+
+/** @typedef {import('../desk.js').Schemas['Announcement']} Announcement */
+
+const path = '/v1/announcements';
+const everyMillis = 3_000;
+const shownMax = 3;
+
+/** @type {Announcement[]} */
+let steps = [];
+
+/** @type {ReturnType<typeof setTimeout> | undefined} */
+let timer;
+
+/** Keeps the numbers up to date while the present page is shown. */
+export function watchTold() {
+  const { page } = desk;
+  look(async () => {
+    const answer = await ask(path).catch(() => undefined);
+    steps = answer?.announcements ?? [];
+    if (!answer || answer.sends_messages) {
+      later(page);
+    }
+  });
+}
+
+/** @param {import('../desk.js').Page | undefined} page */
+function later(page) {
+  if (page !== desk.page) {
+    return;
+  }
+  clearTimeout(timer);
+  timer = setTimeout(async () => {
+    if (page === desk.page && desk.user) {
+      const answer = document.hidden ? undefined : await ask(path).catch(() => undefined);
+      if (answer && JSON.stringify(answer.announcements) !== JSON.stringify(steps)) {
+        steps = answer.announcements;
+        show();
+      }
+      later(page);
+    }
+  }, everyMillis);
+}
+
+export const whoWasTold = () => (steps.length ? html`
+  <section class="card announced" aria-live="polite">${steps.slice(0, shownMax).map(step)}</section>` : nothing);
+
+/** @param {number} value */
+const number = (value) => value.toLocaleString(locale);
+
+/** @param {Announcement} announcement */
+function step({ time: at, reason, people = 0, told = 0, waiting = 0 }) {
+  const rest = people - told - waiting;
+  return html`
+    <p><small>${shortDay(time(at))} ${clock(time(at))}${reason ? html` · <bdi>${reason}</bdi>` : nothing}</small><br>
+      <b>${say('staff.told-count', { told: number(told), people: number(people) })}</b>
+      ${waiting ? say('staff.told-soon', { people: number(waiting) }) : nothing}
+      ${rest ? say('staff.told-not', { people: number(rest) }) : nothing}</p>`;
+}

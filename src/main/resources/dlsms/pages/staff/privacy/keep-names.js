@@ -1,0 +1,38 @@
+/** Lets staff say how long the library knows who sat where. */
+
+import { html } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { count, say } from '../../words.js';
+import { attempt, close, open } from '../desk.js';
+import { fields, form } from '../parts.js';
+
+const daysMax = 36_500;
+
+/** @param {number} days is 0 if names are kept for ever @param {() => Promise<unknown>} refresh */
+export const keepNames = (days, refresh) => html`
+  <form class="card history keep-names" @submit=${(/** @type {SubmitEvent} */ event) =>
+    change(days, Number(fields(event).keep_names_days), refresh)}><h2>${say('names.title')}</h2>
+    <p class="now">${days ? count('names.kept-one', 'names.kept-many', days) : say('names.for-ever')}</p>
+    <p class="small">${say('names.how')}</p>
+    <div class="row"><label class="field">${say('names.days')}
+      <input name="keep_names_days" type="number" min="0" max=${daysMax} required .value=${String(days)}></label>
+      <button>${say('staff.save')}</button></div></form>`;
+
+/**
+ * Asks first if the new value deletes something.
+ *
+ * @param {number} before @param {number} days @param {() => Promise<unknown>} refresh
+ */
+function change(before, days, refresh) {
+  const send = async () => {
+    await ask('/v1/settings', { verb: 'PATCH', body: { keep_names_days: days } });
+    close();
+    await refresh();
+  };
+  if (days && (!before || days < before)) {
+    open(() => form(say('names.title'), html`<p>${count('names.sure-one', 'names.sure-many', days)}</p>`,
+      { text: say('names.delete'), said: say('names.said'), send }));
+  } else {
+    attempt(send, say('names.said'));
+  }
+}

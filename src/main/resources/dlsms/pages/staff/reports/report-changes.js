@@ -1,0 +1,96 @@
+/** Answers what a shorter time to check in, or another number of seats, would have changed in the period. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { count, say } from '../../words.js';
+import { areaName, show } from '../desk.js';
+import { select, value } from '../parts.js';
+import { rankedAreas } from './report-answers.js';
+import { bar, bars, question } from './report-charts.js';
+import {
+  hours, minutesBeyond, minutesWith, number, percent, seatHours, share, totals,
+} from './report-figures.js';
+
+/** @typedef {import('./report-figures.js').Report} Report */
+/** @typedef {import('./report-figures.js').Area} Area */
+
+/** A cluster has no more seats than this. */
+const seatsMax = 20_000;
+
+/** The area and the number of seats that staff try. Both are absent until staff change them. */
+let tried = /** @type {{area?: string, seats?: string, isNoNumber?: boolean}} */ ({});
+
+export function forgetTrial() {
+  tried = {};
+}
+
+/** @param {Report} report */
+export function changes(report) {
+  const all = totals(report).used;
+  const trials = report.check_in_trials.filter((each) => Number(each.freed_minutes) || each.late_check_ins);
+  // The answer names the mildest limit that would have freed a seat.
+  const mildest = trials.filter((each) => Number(each.freed_minutes)).pop();
+  const answer = mildest ? say('report.change-answer', {
+    minutes: mildest.minutes, freed: seatHours(mildest.freed_minutes), late: number(mildest.late_check_ins),
+    all: number(all),
+  }) : say('report.change-none');
+  return question('change', answer, html`
+    ${mildest ? html`
+      ${bars(say('report.limit'), [say('report.limit'), say('report.hours-freed'), say('report.late'),
+        say('report.late-share')], trials.map((each) => [say('report.minutes', { minutes: each.minutes }),
+        bar(Number(each.freed_minutes), hours(each.freed_minutes), Number(trials[0].freed_minutes)),
+        number(each.late_check_ins), percent(share(each.late_check_ins, all))]))}
+      <p class="small">${say('report.limit-method')}</p>` : nothing}
+    ${otherSeats(rankedAreas(report).filter((each) => each.seats))}
+    <p class="no-print"><a href="#rules">${say('report.try-rules')}</a></p>`);
+}
+
+/** @param {Area[]} areas the fullest first */
+function otherSeats(areas) {
+  if (!areas.length) {
+    return nothing;
+  }
+  const area = areas.find((each) => each.area === tried.area) ?? areas[0];
+  const typed = tried.seats ?? String(Math.floor(area.seats * 0.8));
+  const isValid = !tried.isNoNumber && /^\d+$/.test(typed) && Number(typed) <= seatsMax;
+  const choices = areas.map((each) => ({ id: each.area, text: areaName(each.area) }));
+  return html`
+    <h3>${say('report.seats')}</h3>
+    <div class="trial">
+      ${select(say('staff.area'), 'area', choices, area.area, (event) => { tried = { area: value(event) }; show(); })}
+      <label class="field">${say('report.seats-instead', { seats: number(area.seats) })}
+        <input name="seats" type="number" min="0" max=${seatsMax} .value=${typed} aria-invalid=${!isValid}
+          aria-describedby="seats-effect" @input=${trySeats}></label>
+      <p id="seats-effect" role="status">${isValid ? effect(area, Number(typed))
+        : say('report.seats-invalid', { max: number(seatsMax) })}</p></div>
+    ${bars(say('report.seats'),
+      [say('staff.area'), say('report.most-reserved'), say('report.spare'), say('report.hours-full')],
+      areas.map((each) => {
+        const most = each.minutes_by_reserved_seats.length;
+        return [areaName(each.area), bar(most, `${number(most)} / ${number(each.seats)}`, each.seats),
+          number(Math.max(each.seats - most, 0)), hours(minutesWith(each, each.seats))];
+      }))}
+    <p class="small">${say('report.seats-method')}</p>`;
+}
+
+/** A field without a number has an empty value. Drawing that would delete what was typed. @param {Event} event */
+function trySeats(event) {
+  tried.isNoNumber = /** @type {HTMLInputElement} */ (event.target).validity.badInput;
+  tried.seats = tried.isNoNumber ? tried.seats : value(event);
+  show();
+}
+
+/** @param {Area} area @param {number} seats */
+function effect(area, seats) {
+  if (seats === area.seats) {
+    return say('report.seats-same');
+  }
+  if (seats < area.seats) {
+    const beyond = minutesBeyond(area, seats);
+    return beyond ? say('report.seats-fewer', {
+      beyond: seatHours(beyond), share: percent(share(beyond, minutesBeyond(area, 0))),
+    }) : say('report.seats-enough');
+  }
+  const full = minutesWith(area, area.seats);
+  return full ? count('report.seats-more-one', 'report.seats-more-many', seats - area.seats,
+    { hours: hours(full), gain: seatHours(full * (seats - area.seats)) }) : say('report.seats-never-full');
+}

@@ -1,0 +1,100 @@
+/** The charts of the reports. Each is a table, or has one, so that screen readers can read it. */
+
+import { html, nothing, svg } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { dayName, hourName, hours, percent, shortDayName, use, wasOpen } from './report-figures.js';
+import { weekdayName } from '../weekdays.js';
+
+/** @typedef {import('../desk.js').Drawn} Drawn */
+/** @typedef {ReturnType<typeof import('./report-figures.js').everyDay>} Days */
+/** @typedef {ReturnType<typeof import('./report-figures.js').week>} Week */
+
+const shades = 5;
+
+/**
+ * A question with its answer in one sentence, and the figures behind it.
+ *
+ * @param {'full' | 'when' | 'where' | 'away' | 'change' | 'board' | 'lent' | 'picture'} name
+ * @param {string} answer @param {Drawn} content
+ */
+export const question = (name, answer, content) => html`
+  <section class="card question" data-question=${name}><h2>${say(`report.${name}`)}</h2>
+    <p class="answer">${answer}</p>${content}</section>`;
+
+/** @param {number} part @param {string} [text] @param {number} [whole] the value that fills the bar */
+export const bar = (part, text = percent(part), whole = 1) => html`
+  <span class="bar"><svg viewBox="0 0 100 10" preserveAspectRatio="none" aria-hidden="true">
+    <rect class="whole" width="100" height="10"></rect>
+    <rect width=${whole ? 100 * Math.min(part / whole, 1) : 0} height="10"></rect></svg><span>${text}</span></span>`;
+
+/**
+ * A table whose rows have a name, a bar and further numbers.
+ *
+ * @param {string} title @param {string[]} columns @param {[string, Drawn, ...string[]][]} rows
+ */
+export const bars = (title, columns, rows) => html`
+  <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="table bars">
+    <thead><tr>${columns.map((text, at) => html`<th scope="col" class=${at > 1 ? 'number' : ''}>${text}</th>`)}</tr>
+    </thead>
+    <tbody>${rows.map(([name, drawn, ...numbers]) => html`<tr><th scope="row">${name}</th><td>${drawn}</td>
+      ${numbers.map((text) => html`<td class="number">${text}</td>`)}</tr>`)}</tbody></table></div>`;
+
+/** Arranges the hours of a week in rows of weekdays. The fullest hour has the strength 1. @param {Week} week */
+export function weekGrid(week) {
+  const first = Math.min(...week.map((each) => each.hour));
+  const columns = Array.from({ length: Math.max(...week.map((each) => each.hour)) - first + 1 }, (_, at) => first + at);
+  const most = Math.max(...week.map(use)) || 1;
+  const rows = [...new Set(week.map((each) => each.weekday))].map((weekday) => ({
+    weekday,
+    cells: columns.map((hour) => week.find((each) => each.weekday === weekday && each.hour === hour))
+      .map((each) => each && { share: use(each), strength: use(each) / most }),
+  }));
+  return { columns, rows };
+}
+
+/** Draws a table of the week in which fuller hours have a stronger colour. @param {string} title @param {Week} week */
+export function heatMap(title, week) {
+  const { columns, rows } = weekGrid(week);
+  return html`
+    <div class="scrolls" tabindex="0" role="region" aria-label=${title}><table class="heat">
+      <thead><tr><th scope="col"><span class="unseen">${say('report.day')}</span></th>${columns.map((hour) => html`
+        <th scope="col"><span aria-hidden="true">${hour}</span><span class="unseen">${hourName(hour)}</span></th>`)}
+      </tr></thead>
+      <tbody>${rows.map(({ weekday, cells }) => html`<tr><th scope="row">${weekdayName(weekday - 1, 'short')}</th>
+        ${cells.map((cell) => (cell
+          ? html`<td class="shade-${Math.ceil(cell.strength * shades)}">${Math.round(cell.share * 100)}<span
+            class="unseen">%</span></td>`
+          : html`<td><span class="unseen">${say('report.not-open')}</span></td>`))}</tr>`)}</tbody></table></div>`;
+}
+
+/** Returns the top of the scale, and the days that get a label, for a chart of days. @param {Days} days */
+export function dayScale(days) {
+  const step = days.length <= 7 ? 2 : 7 * Math.ceil(days.length / 35);
+  const isLabelled = (/** @type {number} */ at) =>
+    (days.length > 150 ? /[13579]-01$/.test(days[at].day) : at % step === 0); // A year shows every second month.
+  return {
+    top: Math.max(Math.ceil(Math.max(...days.map(use)) * 10), 1) / 10,
+    labelled: days.map((_, at) => at).filter((at) => isLabelled(at) && at < days.length * 0.9),
+  };
+}
+
+/** A column for each day, and the same figures as a table that can be opened. @param {Days} days */
+export function dayChart(days) {
+  const { top, labelled } = dayScale(days);
+  const [base, height, width] = [150, 140, 100 / days.length];
+  const most = Math.max(...days.map(use));
+  return html`
+    <div class="chart by-day"><svg height="175" aria-hidden="true">
+      ${[0, 0.5, 1].map((part) => svg`
+        <text x="-8" y=${base - part * height + 4} text-anchor="end">${percent(part * top)}</text>
+        <line x2="100%" y1=${base - part * height} y2=${base - part * height}></line>`)}
+      ${days.map((each, at) => svg`<rect x="${(at + 0.12) * width}%" width="${0.76 * width}%" rx="2"
+        y=${base - height * use(each) / top} height=${height * use(each) / top}
+        class=${use(each) === most ? 'fullest' : nothing}
+        ><title>${dayName(each.day)}: ${percent(use(each))}</title></rect>`)}
+      ${labelled.map((at) => svg`<text x="${(at + 0.5) * width}%" y="170" class="hour"
+        >${shortDayName(days[at].day)}</text>`)}</svg></div>
+    <details><summary>${say('report.days-table')}</summary>
+      ${bars(say('report.by-day'), [say('report.day'), say('staff.used'), say('report.hours-used')],
+        days.filter(wasOpen).map((each) => [dayName(each.day), bar(use(each)), hours(each.used_minutes)]))}</details>`;
+}

@@ -1,0 +1,112 @@
+/** Computes the figures of the reports from the API's answers, and writes them in the reader's format. */
+
+import { count, locale } from '../../words.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {Schemas['BranchReport']} Report */
+/** @typedef {Schemas['AreaReport']} Area */
+/** @typedef {string | number | undefined} Figure a number of the API, which sends large ones as texts */
+/** @typedef {{past_open_minutes?: Figure, used_minutes?: Figure}} Minutes */
+
+const dayMillis = 24 * 3_600_000;
+
+/** @template T @param {T[]} list @param {(each: T) => Figure} figure */
+export const sum = (list, figure) => list.reduce((total, each) => total + Number(figure(each) ?? 0), 0);
+
+/** @param {Figure} part @param {Figure} whole */
+export const share = (part, whole) => (Number(whole) ? Number(part ?? 0) / Number(whole) : 0);
+
+/** The share of the opening hours so far in which the seats were used. @param {Minutes} minutes */
+export const use = (minutes) => share(minutes.used_minutes, minutes.past_open_minutes);
+
+/** @param {Minutes} minutes */
+export const wasOpen = (minutes) => Number(minutes.past_open_minutes ?? 0) > 0;
+
+/** Sorts a copy of a list. @template {Minutes} T @param {T[]} list */
+export const fullestFirst = (list) => [...list].sort((one, other) => use(other) - use(one));
+
+/** Adds up the areas of a report. @param {Report} report */
+export const totals = ({ areas }) => ({
+  past_open_minutes: sum(areas, (each) => each.past_open_minutes),
+  used_minutes: sum(areas, (each) => each.used_minutes),
+  seats: sum(areas, (each) => each.seats),
+  used: sum(areas, (each) => each.used),
+  no_shows: sum(areas, (each) => each.no_shows),
+  no_show_minutes: sum(areas, (each) => each.no_show_minutes),
+  no_show_booked_minutes: sum(areas, (each) => each.no_show_booked_minutes),
+});
+
+/** The share of no-shows among the reservations that were due. @param {{used: number, no_shows: number}} of */
+export const missed = (of) => share(of.no_shows, of.used + of.no_shows);
+
+/** Adds up the areas for each hour of the week in which one of them was open. @param {Area[]} areas */
+export function week(areas) {
+  /** @type {Map<number, {weekday: number, hour: number, past_open_minutes: number, used_minutes: number}>} */
+  const found = new Map();
+  for (const { weekday, hour, past_open_minutes: open, used_minutes: used } of areas.flatMap((each) => each.hours)) {
+    const total = found.get(weekday * 24 + hour) ?? { weekday, hour, past_open_minutes: 0, used_minutes: 0 };
+    total.past_open_minutes += Number(open);
+    total.used_minutes += Number(used);
+    found.set(weekday * 24 + hour, total);
+  }
+  return [...found].sort(([one], [other]) => one - other).map(([, total]) => total).filter(wasOpen);
+}
+
+/** Lists every day of the period with its minutes, which a closed day lacks. @param {Report} report */
+export function everyDay(report) {
+  const known = new Map(report.days.map((each) => [each.day, each]));
+  return Array.from({ length: dayCount(report.first_day, report.last_day) }, (_, at) => {
+    const day = plus(report.first_day, at);
+    return known.get(day) ?? { day, past_open_minutes: 0, used_minutes: 0 };
+  });
+}
+
+/** The minutes in which at least so many seats of an area were reserved. @param {Area} area @param {number} seats */
+export const minutesWith = (area, seats) => sum(area.minutes_by_reserved_seats.slice(Math.max(seats - 1, 0)), Number);
+
+/** The reserved minutes that would not have fitted on so many seats. @param {Area} area @param {number} seats */
+export const minutesBeyond = (area, seats) =>
+  sum(area.minutes_by_reserved_seats.slice(seats).map((minutes, at) => Number(minutes) * (at + 1)), Number);
+
+// Days are texts such as `2026-12-24`. They belong to no time zone, so they are computed and written in UTC.
+
+/** @param {string} day @param {number} days */
+export const plus = (day, days) => new Date(Date.parse(day) + days * dayMillis).toISOString().slice(0, 10);
+
+/** Both days count. @param {string} first @param {string} last */
+export const dayCount = (first, last) => (Date.parse(last) - Date.parse(first)) / dayMillis + 1;
+
+/** @param {Intl.DateTimeFormatOptions} how */
+const dates = (how) => new Intl.DateTimeFormat(locale, { timeZone: 'UTC', ...how });
+
+const inFull = dates({ day: 'numeric', month: 'long', year: 'numeric' });
+const withWeekday = dates({ weekday: 'long', day: 'numeric', month: 'long' });
+const inShort = dates({ day: 'numeric', month: 'short' });
+const onClock = dates({ hour: 'numeric', minute: '2-digit' });
+
+/** @param {Report} report */
+export const period = (report) => inFull.formatRange(new Date(report.first_day), new Date(report.last_day));
+
+/** @param {string} day */
+export const dayName = (day) => withWeekday.format(new Date(day));
+
+/** @param {string} day */
+export const shortDayName = (day) => inShort.format(new Date(day));
+
+/** @param {number} hour */
+export const hourName = (hour) => onClock.format(hour * 3_600_000);
+
+export const percent = new Intl.NumberFormat(locale, { style: 'percent', maximumFractionDigits: 0 }).format;
+
+export const number = new Intl.NumberFormat(locale, { maximumFractionDigits: 1 }).format;
+
+/** Converts minutes to hours, with a decimal only below ten hours. @param {Figure} minutes */
+export const inHours = (minutes) =>
+  (Number(minutes) < 600 ? Math.round(Number(minutes) / 6) / 10 : Math.round(Number(minutes) / 60));
+
+/** @param {Figure} minutes */
+export const hours = (minutes) => number(inHours(minutes));
+
+/** @param {Figure} minutes */
+export const seatHours = (minutes) =>
+  count('report.seat-hours-one', 'report.seat-hours-many', inHours(minutes), { hours: hours(minutes) });

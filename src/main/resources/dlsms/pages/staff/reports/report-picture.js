@@ -1,0 +1,178 @@
+/** Draws the picture for an annual report, and saves it as SVG or PNG. The picture refers to no other file. */
+
+import { html } from '../../lib/lit-html.js';
+import { saveFile } from '../../save-file.js';
+import { locale, say } from '../../words.js';
+import { attempt, branchName, desk } from '../desk.js';
+import { gaps, mainFigures, peak, rankedAreas } from './report-answers.js';
+import { dayScale, question, weekGrid } from './report-charts.js';
+import { everyDay, percent, period, shortDayName, use, week } from './report-figures.js';
+import { weekdayName } from '../weekdays.js';
+
+/** @typedef {import('./report-figures.js').Report} Report */
+/** @typedef {import('../../library.js').Library} Library */
+
+/** The picture has the shape of an A4 sheet on its side. The PNG fills that sheet with 300 dots per inch. */
+const [width, height, margin] = [1188, 840, 56];
+const [pngWidth, pngHeight] = [3508, 2480];
+
+const areasMax = 8;
+const font = "Inter, 'Segoe UI', Helvetica, Arial, 'Noto Sans', sans-serif";
+const [ink, soft, faint, usualColour] = ['#17202e', '#566072', '#e7eaf0', '#1d4f91'];
+
+const ruler = /** @type {CanvasRenderingContext2D} */ (document.createElement('canvas').getContext('2d'));
+
+/** Keeps a text from becoming markup, and drops characters that XML forbids. @param {string} words */
+const escaped = (words) => words.replace(/[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '')
+  .replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/**
+ * Writes a text. One that is wider than its room gets smaller letters, and is cut if that is not enough.
+ *
+ * @param {string} words @param {number} x @param {number} y
+ * @param {{size?: number, weight?: number, fill?: string, anchor?: string, room?: number}} [how]
+ */
+function text(words, x, y, { size = 14, weight = 400, fill = soft, anchor = 'start', room = width } = {}) {
+  ruler.font = `${weight} ${size}px ${font}`;
+  const scale = Math.max(Math.min(room / ruler.measureText(words).width, 1), 0.7);
+  let letters = [...words];
+  while (letters.length > 1 && ruler.measureText(letters.join('')).width * scale > room + 1) {
+    letters = [...letters.slice(0, -2), '…'];
+  }
+  return `<text x="${x}" y="${y}" font-size="${(size * scale).toFixed(1)}" font-weight="${weight}" fill="${fill}" `
+    + `text-anchor="${anchor}">${escaped(letters.join(''))}</text>`;
+}
+
+/** @param {number[]} place left, top, width and height @param {string} fill @param {number} [opacity] */
+function box(place, fill, opacity = 1) {
+  const [x, y, wide, high] = place.map((each) => each.toFixed(1));
+  return `<rect x="${x}" y="${y}" width="${wide}" height="${high}" rx="2" fill="${fill}" `
+    + `fill-opacity="${opacity.toFixed(2)}"/>`;
+}
+
+/** @param {string} words @param {number} x @param {number} y @param {number} room */
+const heading = (words, x, y, room) => text(words, x, y, { size: 17, weight: 700, fill: ink, room });
+
+/** @param {Report} report @param {Library} library @param {string} colour */
+function head(report, library, colour) {
+  const room = width - 2 * margin - (library.logo ? 190 : 0);
+  const column = (width - 2 * margin) / 4;
+  return [
+    `<rect width="${width}" height="10" fill="${colour}"/>`,
+    library.logo ? `<image x="${width - margin - 170}" y="44" width="170" height="72" `
+      + `preserveAspectRatio="xMaxYMin meet" xlink:href="${escaped(library.logo)}"/>` : '',
+    text(names(library), margin, 78, { size: 34, weight: 700, fill: ink, room }),
+    text(`${say('report.picture-title')} · ${period(report)}`, margin, 112, { size: 19, room }),
+    ...mainFigures(report).flatMap(([name, figure], at) => [
+      box([margin + at * column, 148, 4, 78], colour),
+      text(figure, margin + at * column + 18, 192, { size: 46, weight: 700, fill: ink, room: column - 36 }),
+      text(name, margin + at * column + 18, 220, { size: 15, room: column - 36 })]),
+    text(peak(report), margin, 266, { size: 17, fill: ink, room: width - 2 * margin }),
+  ];
+}
+
+/** @param {Report} report @param {string} colour */
+function days(report, colour) {
+  const all = everyDay(report);
+  const { top, labelled } = dayScale(all);
+  const [left, base, high] = [margin + 48, 470, 130];
+  const wide = (width - margin - left) / all.length;
+  return [
+    heading(say('report.by-day'), margin, 318, width - 2 * margin),
+    ...[0, 0.5, 1].flatMap((part) => [box([left, base - part * high, width - margin - left, 1], faint),
+      text(percent(part * top), left - 8, base - part * high + 5, { size: 13, anchor: 'end' })]),
+    ...all.map((each, at) =>
+      box([left + (at + 0.12) * wide, base - high * use(each) / top, 0.76 * wide, high * use(each) / top], colour)),
+    ...labelled.map((at) =>
+      text(shortDayName(all[at].day), left + (at + 0.5) * wide, base + 20, { size: 13, anchor: 'middle' })),
+  ];
+}
+
+/** @param {Report} report @param {string} colour */
+function hoursOfWeek(report, colour) {
+  const { columns, rows } = weekGrid(week(report.areas));
+  const [left, top, high] = [margin + 48, 574, 28];
+  const wide = 510 / columns.length;
+  const size = Math.min(12, wide / 2.2);
+  return [
+    heading(say('report.by-hour'), margin, 540, 560),
+    ...columns.map((hour, at) => text(String(hour), left + (at + 0.5) * wide - 1, top - 7, { size, anchor: 'middle' })),
+    ...rows.flatMap(({ weekday, cells }, row) => [
+      text(weekdayName(weekday - 1, 'short'), margin, top + row * high + 18, { size: 13 }),
+      // The colour stays light, so that dark digits can be read on it whatever the library's colour is.
+      ...cells.flatMap((cell, at) => (cell ? [
+        box([left + at * wide, top + row * high, wide - 2, high - 2], colour, 0.04 + 0.46 * cell.strength),
+        text(String(Math.round(cell.share * 100)), left + (at + 0.5) * wide - 1, top + row * high + 17,
+          { size, fill: ink, anchor: 'middle' })] : []))]),
+  ];
+}
+
+/** @param {Report} report @param {string} colour */
+function areas(report, colour) {
+  const all = rankedAreas(report);
+  const [left, right] = [664, width - margin];
+  const high = Math.min(40, 216 / Math.min(all.length, areasMax));
+  return [
+    heading(all.length > areasMax ? say('report.fullest-areas', { count: areasMax, all: all.length })
+      : say('report.areas'), left, 540, right - left),
+    ...all.slice(0, areasMax).flatMap((each, at) => [
+      text(each.name, left, 578 + at * high, { size: 15, fill: ink, room: 210 }),
+      box([left + 220, 566 + at * high, 190, 14], faint),
+      box([left + 220, 566 + at * high, 190 * Math.min(use(each), 1), 14], colour),
+      text(percent(use(each)), right, 578 + at * high, { size: 15, weight: 700, fill: ink, anchor: 'end' })]),
+  ];
+}
+
+/** @param {Library} library */
+const names = (library) => [...new Set([library.name, branchName()])].filter(Boolean).join(' · ');
+
+/** Says in words what the picture shows. @param {Report} report @param {Library} library */
+const description = (report, library) => [`${names(library)}, ${period(report)}`,
+  ...mainFigures(report).map(([name, figure]) => `${name}: ${figure}`), peak(report)].join('. ');
+
+/** @param {Report} report @param {Library} library */
+function drawing(report, library) {
+  const colour = escaped(library.colour || usualColour);
+  const note = `${gaps(report, 'report.gaps')} ${report.incomplete ? say('report.incomplete') : ''}`.trim();
+  return [
+    '<svg xmlns="http://www.w3.org/2000/svg" xmlns:xlink="http://www.w3.org/1999/xlink" width="297mm" height="210mm" '
+      + `viewBox="0 0 ${width} ${height}" font-family="${font}" role="img" xml:lang="${escaped(locale)}">`,
+    `<title>${escaped(description(report, library))}</title>`,
+    `<rect width="${width}" height="${height}" fill="#ffffff"/>`,
+    ...head(report, library, colour), ...days(report, colour), ...hoursOfWeek(report, colour), ...areas(report, colour),
+    text(say('report.full-method'), margin, 798, { size: 12, room: width - 2 * margin }),
+    text(note, margin, 815, { size: 12, room: width - 2 * margin }),
+    '</svg>',
+  ].join('\n');
+}
+
+/** The pages' security policy allows pictures with such an address. @param {string} svg */
+const address = (svg) => `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+
+/** Returns null if the browser can't make the file. @param {string} svg @returns {Promise<Blob | null>} */
+async function png(svg) {
+  const image = Object.assign(new Image(), { src: address(svg) });
+  await image.decode();
+  const canvas = Object.assign(document.createElement('canvas'), { width: pngWidth, height: pngHeight });
+  canvas.getContext('2d')?.drawImage(image, 0, 0, pngWidth, pngHeight);
+  return new Promise((resolve) => canvas.toBlob(resolve, 'image/png'));
+}
+
+/** @param {Report} report @param {string} svg @param {string} format */
+const save = (report, svg, format) => attempt(async () => {
+  const file = format === 'SVG' ? new Blob([svg], { type: 'image/svg+xml' }) : await png(svg).catch(() => null);
+  if (!file) {
+    desk.problem = say('report.no-png');
+    return;
+  }
+  saveFile(`${report.branch} ${report.first_day} ${report.last_day}.${format.toLowerCase()}`, file);
+});
+
+/** @param {Report} report @param {Library} library */
+export function picture(report, library) {
+  const svg = drawing(report, library);
+  return question('picture', say('report.picture-answer'), html`
+    <div class="tools no-print">${['SVG', 'PNG'].map((format) => html`
+      <button @click=${() => save(report, svg, format)}>${say('report.save', { format })}</button>`)}</div>
+    <img class="annual" src=${address(svg)} width=${width} height=${height} alt=${description(report, library)}>`);
+}

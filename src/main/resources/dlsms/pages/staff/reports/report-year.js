@@ -1,0 +1,31 @@
+/** Shows the figures of a yearly report, month by month. */
+
+import { html } from '../../lib/lit-html.js';
+import { locale, say } from '../../words.js';
+import { bar, bars, question } from './report-charts.js';
+import { hours, number, period } from './report-figures.js';
+
+/** @typedef {import('../desk.js').Drawn} Drawn */
+/** @typedef {import('../desk.js').Schemas['UseSummary']} Summary */
+
+const monthName = new Intl.DateTimeFormat(locale, { timeZone: 'UTC', month: 'long', year: 'numeric' }).format;
+
+const inPercent = new Intl.NumberFormat(locale, { style: 'percent', minimumFractionDigits: 1 }).format;
+
+/** @param {Summary} days */
+const occupancy = (days) => (days.occupancy_percent ?? 0) / 100;
+
+/** @param {string} name @param {Summary} days @returns {[string, Drawn, ...string[]]} */
+const row = (name, days) => [name, bar(occupancy(days), inPercent(occupancy(days))), number(days.peak_seats),
+  number(days.open_days), hours(days.used_minutes), number(days.used), number(days.no_shows)];
+
+/** @param {import('./report-figures.js').Report} report @param {Drawn[]} files the links to the table as a file */
+export const board = (report, files) => (report.summary ? question('board',
+  say('report.board-answer', { period: period(report), share: inPercent(occupancy(report.summary)) }), html`
+    ${bars(say('report.months'),
+      [say('report.month'), say('report.occupancy'), say('report.most'), say('report.open-days'),
+        say('report.hours-used'), say('report.check-ins'), say('report.missed')],
+      [...report.months.map((each) => row(monthName(new Date(each.first_day)), each)),
+        row(say('report.whole-period'), report.summary)])}
+    <p class="small">${say('report.board-method')}</p>
+    <div class="tools no-print">${files}</div>`) : html``);

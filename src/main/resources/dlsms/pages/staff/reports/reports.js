@@ -1,0 +1,193 @@
+/** Loads the reports of a period, and shows them as answers to questions, with the figures of each area below. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { date, libraryNow } from '../../times.js';
+import { byName, count, say } from '../../words.js';
+import { areaName, desk, look, path, show } from '../desk.js';
+import { value } from '../parts.js';
+import { howFull, stayedAway, when, where } from './report-answers.js';
+import { changes, forgetTrial } from './report-changes.js';
+import { bar, heatMap } from './report-charts.js';
+import { dayCount, fullestFirst, number, percent, plus, share, totals, use, week } from './report-figures.js';
+import { onLoan } from './report-loans.js';
+import { picture } from './report-picture.js';
+import { board } from './report-year.js';
+import { proofs } from '../reservations/reservation.js';
+import { weekdayName } from '../weekdays.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {import('./report-figures.js').Report} Report */
+
+/**
+ * @typedef {object} Loaded the answers that have arrived for one library and period
+ * @property {Report} [report]
+ * @property {Report} [before] the report on as many days before the period
+ * @property {import('./report-answers.js').Place[]} [branches]
+ * @property {import('../../library.js').Library} [library]
+ */
+
+const daysMax = 366;
+
+/** A browser reports years such as 0002 and 0020 while somebody types 2026. */
+const earliestDay = '2000-01-01';
+
+/** The report on a year of a large library takes long. */
+const patienceMillis = 60_000;
+
+const state = { first: '', last: '', loaded: /** @type {Loaded} */ ({}) };
+
+const query = (first = state.first, last = state.last) => `first_day=${first}&last_day=${last}`;
+
+const isPeriod = () => state.first >= earliestDay && state.first <= state.last
+  && dayCount(state.first, state.last) <= daysMax;
+
+/** @param {string} branch @param {string} days @returns {Promise<Report>} */
+const load = (branch, days) => ask(`${path(branch)}/report?${days}`, { millisMax: patienceMillis });
+
+/** @param {{first?: string, last?: string}} days */
+function turnTo(days) {
+  const loaded = {};
+  Object.assign(state, days, { loaded });
+  forgetTrial();
+  if (desk.branch && isPeriod()) {
+    look(() => fill(loaded));
+  }
+  show();
+}
+
+/**
+ * Asks for one report after the other, because each reads the history. It stops when they are no longer wanted.
+ *
+ * @param {Loaded} loaded
+ */
+async function fill(loaded) {
+  const { branch } = desk;
+  const { first, last } = state;
+  const isWanted = () => loaded === state.loaded && desk.page === reports;
+  if (!isWanted()) {
+    return;
+  }
+  const [report, library] = await Promise.all([load(branch, query(first, last)), ask('/v1/library')]);
+  report.areas.sort((one, other) => byName(areaName(one.area), areaName(other.area)));
+  Object.assign(loaded, { report, library });
+  show();
+  if (!isWanted() || !hasHistory(report)) {
+    return;
+  }
+  loaded.before = await load(branch, query(plus(first, -dayCount(first, last)), plus(first, -1)));
+  show();
+  const branches = [];
+  for (const { id, name } of desk.branches) {
+    if (!isWanted()) {
+      return;
+    }
+    branches.push({ name: name || id, ...totals(id === branch ? report : await load(id, query(first, last))) });
+  }
+  loaded.branches = branches;
+}
+
+/** @param {Report} report */
+const hasHistory = (report) => report.areas.some((each) => each.used || each.no_shows);
+
+/** The periods that one press chooses. */
+function usualPeriods() {
+  const today = date(libraryNow());
+  const year = Number(today.slice(0, 4));
+  return [
+    { text: say('report.weeks', { count: 4 }), first: plus(today, -27), last: today },
+    { text: say('report.weeks', { count: 12 }), first: plus(today, -83), last: today },
+    { text: say('report.this-year'), first: `${year}-01-01`, last: today },
+    { text: say('report.last-year'), first: `${year - 1}-01-01`, last: `${year - 1}-12-31` },
+  ];
+}
+
+/** @type {import('../desk.js').Page} */
+export const reports = {
+  enter() {
+    const [{ first, last }] = usualPeriods();
+    turnTo({ first, last });
+  },
+  view: () => html`
+    <div class="title"><h1>${say('staff.reports')}</h1>
+      ${dayField('first', say('staff.from'))}${dayField('last', say('staff.until'))}
+    </div>
+    <div class="report">
+      <div class="tools no-print" role="group" aria-label=${say('report.period')}>
+        ${usualPeriods().map(({ text, first, last }) => html`
+          <button class="chip" aria-pressed=${first === state.first && last === state.last}
+            @click=${() => turnTo({ first, last })}>${text}</button>`)}</div>
+      ${!isPeriod() ? html`<p class="alert" role="alert">${say('report.bad-period', { max: daysMax })}</p>`
+        : state.loaded.report ? answers(state.loaded.report, state.loaded)
+          : desk.problem ? nothing : html`<p role="status">${say('report.loading')}</p>`}</div>`,
+};
+
+/** @param {Report} report @param {Loaded} loaded */
+const answers = (report, { before, branches = [], library = {} }) => html`
+  ${report.incomplete ? html`<p class="card incomplete">${say('report.incomplete')}</p>` : nothing}
+  ${report.nameless_reservations ? html`<p class="card nameless">${count('report.nameless-one', 'report.nameless-many',
+    report.nameless_reservations, { number: number(report.nameless_reservations) })}</p>` : nothing}
+  ${hasHistory(report) ? html`
+    ${howFull(report, before)}${when(report)}${where(report, branches)}${stayedAway(report)}${changes(report)}
+    ${board(report, files('MONTHS'))}
+    ${week(report.areas).length ? picture(report, library) : nothing}` : html`
+    <section class="card question" data-question="none"><h2>${say('report.nothing')}</h2>
+      <p>${say('report.nothing-yet')}</p></section>`}
+  ${onLoan(report, files('LOANS'))}
+  <section class="all-figures"><h2>${say('report.all-figures')}</h2>
+    <div class="tools no-print">${files('AREAS')}${files('HOURS')}</div>
+    ${report.areas.length ? summary(report.areas) : nothing}${proven(report.areas)}
+    ${report.areas.filter((each) => each.used || each.waiters_told).map(area)}</section>`;
+
+/** @param {'HOURS' | 'AREAS' | 'MONTHS' | 'LOANS'} table */
+const files = (table) => ['CSV', 'XLSX'].map((format) => html`
+  <a class="button" href="${path(desk.branch)}/report:export?${query()}&format=${format}&table=${table}"
+    download="${desk.branch} ${state.first} ${state.last} ${table.toLowerCase()}.${format.toLowerCase()}"
+    >${say(`staff.report-${table}`, { format })}</a>`);
+
+/** @param {'first' | 'last'} name @param {string} label */
+const dayField = (name, label) => html`
+  <label class="field">${label} <input type="date" name=${name} .value=${state[name]} min=${earliestDay} required
+    @change=${(/** @type {Event} */ event) => turnTo({ [name]: value(event) })}></label>`;
+
+/** @param {Schemas['AreaReport'][]} areas */
+const summary = (areas) => html`
+  <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.reports')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.seats-open')}</th>
+      <th scope="col">${say('staff.reserved')}</th><th scope="col">${say('staff.used')}</th>
+      <th scope="col" class="number">${say('staff.reservations')}</th>
+      <th scope="col" class="number">${say('staff.did-not-come')}</th>
+      <th scope="col" class="number">${say('staff.given-back')}</th></tr></thead>
+    <tbody>${areas.map((each) => html`<tr><th scope="row">${areaName(each.area)}</th>
+      <td class="number">${each.seats}</td><td>${bar(share(each.reserved_minutes, each.open_minutes))}</td>
+      <td>${bar(use(each))}</td><td class="number">${each.reservations}</td>
+      <td class="number">${each.no_shows}</td><td class="number">${each.cancelled}</td></tr>`)}</tbody></table></div>`;
+
+/** @param {Schemas['AreaReport']} each */
+const provenCount = (each) => Object.values(each.proven ?? {}).reduce((sum, one) => sum + one, 0);
+
+/** Shows how people proved their presence, if anybody did. @param {Schemas['AreaReport'][]} areas */
+const proven = (areas) => (areas.some(provenCount) ? html`
+  <div class="sheets proven" tabindex="0" role="region" aria-label=${say('staff.proven')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.area')}</th><th scope="col" class="number">${say('staff.proven')}</th>
+      ${proofs.map((kind) => html`<th scope="col" class="number">${say(`staff.proof-${kind}`)}</th>`)}</tr></thead>
+    <tbody>${areas.map((each) => html`<tr><th scope="row">${areaName(each.area)}</th>
+      <td class="number">${provenCount(each)}</td>
+      ${proofs.map((kind) => html`<td class="number">${each.proven?.[kind] ?? 0}</td>`)}</tr>`)}</tbody>
+  </table></div>` : nothing);
+
+/** Says when an area was fullest and who waited, and offers its hours. @param {Schemas['AreaReport']} each */
+function area(each) {
+  const hours = week([each]);
+  const [busiest] = fullestFirst(hours);
+  const isUsed = busiest && use(busiest) > 0;
+  const said = isUsed ? say('staff.busiest',
+    { day: weekdayName(busiest.weekday - 1), hour: busiest.hour, share: percent(use(busiest)) })
+    : say('staff.not-used');
+  return html`
+    <section class="card chart"><h3>${areaName(each.area)}</h3><p class="small">${said}
+      ${each.waiters_told ? count('staff.waited-one', 'staff.waited-many', each.waiters_told,
+        { minutes: Math.max(Number(each.median_wait_minutes ?? 0), 1) }) : nothing}</p>
+      ${isUsed ? html`<details><summary>${say('staff.by-hour')}</summary>
+        ${heatMap(`${areaName(each.area)}: ${say('staff.by-hour')}`, hours)}</details>` : nothing}</section>`;
+}

@@ -1,0 +1,123 @@
+/** Reserves a seat for somebody: at once, for later, or every week. */
+
+import { html } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { isClosed, overlaps } from '../../standing.js';
+import { clock, date, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { say } from '../../words.js';
+import { areaName, close, desk, open, seatName, seats, show } from '../desk.js';
+import { box, field, form, reason, select, value } from '../parts.js';
+import { choosePerson, chosenPerson, who } from '../who.js';
+
+/** @typedef {import('../desk.js').User} User */
+/** @typedef {import('../desk.js').Seat} Seat */
+
+/**
+ * @typedef {object} Wish what is known already
+ * @property {User} [user]
+ * @property {number} [seat]
+ * @property {string} [date]
+ * @property {string} [from]
+ * @property {string} [until]
+ */
+
+const hour = 3_600_000;
+const weeksMax = 20;
+
+const state = {
+  seat: 0,
+  date: '',
+  from: '',
+  until: '',
+  isNow: true,
+};
+
+/** @param {Wish} wish */
+export function bookFor(wish) {
+  const from = wish.from && time(wish.from) > libraryNow() ? time(wish.from) : libraryNow();
+  const isToday = !wish.date || wish.date === date(libraryNow());
+  const until = wish.until ? time(wish.until) : new Date(from.getTime() + 2 * hour);
+  Object.assign(state, {
+    seat: wish.seat ?? 0, date: isToday ? date(from) : wish.date,
+    from: timeOfDay(from), until: timeOfDay(until), isNow: isToday && !wish.from,
+  });
+  state.seat ||= free()[0]?.id ?? 0;
+  choosePerson(wish.user);
+  open(view);
+}
+
+const start = () => (state.isNow ? libraryNow() : moment(state.date, state.from || '00:00'));
+
+/** The end, on the next day if it would not be after the start. */
+function end() {
+  const same = moment(state.date, state.until || '00:00');
+  return same > start() ? same : moment(date(new Date(same.getTime() + 24 * hour)), state.until || '00:00');
+}
+
+/** The seats that are free then, as far as the next reservations show. @returns {Seat[]} */
+function free() {
+  const [from, until] = [start(), end()];
+  return seats().filter((seat) => !isClosed(seat)
+    && ![...seat.taken, ...seat.lent_periods].some((each) => overlaps(each, from, until)));
+}
+
+/** @param {'date' | 'from' | 'until'} name */
+const set = (name) => (/** @type {Event} */ event) => {
+  state[name] = value(event);
+  if (name !== 'until') {
+    state.isNow = false;
+  }
+  show();
+};
+
+function view() {
+  const choices = free();
+  const chosen = desk.live?.seats.get(state.seat);
+  const isTaken = chosen && !choices.includes(chosen);
+  const shown = isTaken ? [chosen, ...choices] : choices;
+  return form(say('staff.book-for'), html`
+    ${who()}
+    ${select(say('staff.seat'), 'seat', shown.map((seat) => ({
+      id: seat.id ?? 0,
+      text: [seatName(seat), areaName(seat.area), ...(isTaken && seat === chosen ? [say('staff.taken-then')] : [])]
+        .join(' · '),
+    })), state.seat, (event) => { state.seat = Number(value(event)); show(); })}
+    <div class="triple">
+      <label class="field">${say('staff.date')} <input type="date" name="date" required .value=${state.date}
+        @change=${set('date')}></label>
+      <label class="field">${say('staff.from')} <input type="time" name="from" required .value=${state.from}
+        @change=${set('from')}></label>
+      <label class="field">${say('staff.until')} <input type="time" name="until" required .value=${state.until}
+        @change=${set('until')}></label></div>
+    ${state.isNow ? box(say('staff.sits-down'), 'here') : field(say('staff.weeks'), 'weeks', 1,
+      { type: 'number', least: 1 })}
+    ${reason()}`, { text: say('staff.book'), send });
+}
+
+/** @param {Record<string, string>} values */
+async function send(values) {
+  const user = chosenPerson();
+  if (!user) {
+    desk.problem = say('staff.whom-missing');
+    return;
+  }
+  const seat = Number(values.seat);
+  const times = { start_time: start().toISOString(), end_time: end().toISOString() };
+  if (state.isNow && values.here) {
+    await ask(`/v1/seats/${seat}:sitDown`, { verb: 'POST', body: { user: String(user.id), end_time: times.end_time } });
+  } else if (Number(values.weeks ?? 1) < 2) {
+    const body = { user: String(user.id), seat_id: seat, ...times, reason: values.reason };
+    await ask('/v1/reservations', { verb: 'POST', body });
+  } else {
+    const body = {
+      user: String(user.id), reservations: [{ seat_id: seat, ...times }],
+      weeks: Math.min(Number(values.weeks ?? 1), weeksMax),
+    };
+    await ask('/v1/reservations:batchCreate', { verb: 'POST', body });
+  }
+  desk.said = say('staff.said-booked', {
+    name: user.name ?? '', seat: seatName(desk.live?.seats.get(seat)), time: clock(end()) });
+  close();
+  desk.page?.seatsChanged?.();
+}
+

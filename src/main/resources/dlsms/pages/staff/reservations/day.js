@@ -1,0 +1,384 @@
+/** Shows a day as a grid of seats and hours. Reservations can be moved with the mouse or the arrow keys. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { isClosed, overlaps } from '../../standing.js';
+import { clock, date, lastDay, libraryNow, time } from '../../times.js';
+import { count, say } from '../../words.js';
+import { bookFor } from './booking.js';
+import { areaName, desk, seatName, seats, show } from '../desk.js';
+import { keep, kept } from '../kept.js';
+import { openOn } from './open-times.js';
+import { openReservation } from './reservation.js';
+
+/** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../desk.js').Schemas} Schemas */
+
+const minute = 60_000;
+const hour = 60 * minute;
+const step = 15 * minute;
+
+/** The hours that are shown of a day on which the library never closes, unless a reservation lies outside them. */
+const usual = { from: 7, until: 23 };
+
+/** A shorter movement in pixels counts as a click. */
+const moveMin = 5;
+
+/**
+ * A block that is grabbed this close to its end is extended instead of moved: in pixels, and as a part of a narrow
+ * block.
+ */
+const edge = 12;
+const edgePart = 1 / 4;
+
+const holdMillis = 350;
+
+/** The period that is shown, in milliseconds. */
+const shown = { from: 0, until: 1, date: '' };
+
+/** The grid begins at least this long before now. */
+const lookBack = 30 * minute;
+
+/** Where the page has scrolled the grid last, and for which day and hour. */
+let placed = { grid: /** @type {Element | null} */ (null), date: '', hours: 0, left: 0 };
+
+/** @typedef {{reservation: Reservation, seat: number, until: number}} Move */
+
+/** @type {Move | undefined} the change that is being prepared; nothing has been sent yet */
+let moved;
+
+/** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
+function chooseHours(day, reservations) {
+  const start = time(day.start_time).getTime();
+  const end = time(day.end_time).getTime();
+  const open = desk.areas.flatMap((area) => openOn(day, area.id));
+  const limited = open.filter((each) => each.end - each.start < end - start);
+  const now = libraryNow().getTime();
+  const times = [
+    ...limited.flatMap((each) => [each.start, each.end]),
+    ...limited.length && limited.length === open.length ? [] : [start + usual.from * hour, start + usual.until * hour],
+    ...open.some((each) => each.start <= now && now < each.end) ? [now, Math.min(now + hour, end)] : [],
+  ];
+  const begins = reservations.map((each) => Math.max(start, time(each.start_time).getTime()));
+  const ends = reservations.map((each) => Math.min(end, time(each.end_time).getTime()));
+  shown.from = Math.floor((Math.min(...times, ...begins) - start) / hour) * hour + start;
+  shown.until = Math.ceil((Math.max(...times, ...ends) - start) / hour) * hour + start;
+  shown.date = day.date ?? '';
+}
+
+/** Scrolls the grid to the present hour. It follows the clock until somebody scrolls it sideways. */
+export function keepNearNow() {
+  const grid = document.querySelector('section.grid');
+  const now = libraryNow();
+  const hours = date(now) === shown.date ? Math.max(0, Math.floor((now.getTime() - lookBack - shown.from) / hour)) : 0;
+  const isNew = grid !== placed.grid || shown.date !== placed.date;
+  if (grid && !moved && (isNew || (hours !== placed.hours && grid.scrollLeft === placed.left))) {
+    const width = grid.querySelector('.hours span')?.getBoundingClientRect().width ?? 0;
+    grid.scrollLeft = hours * width * (getComputedStyle(grid).direction === 'rtl' ? -1 : 1);
+    placed = { grid, date: shown.date, hours, left: grid.scrollLeft };
+  }
+}
+
+export function returnToNow() {
+  placed.grid = null;
+}
+
+/** @param {number} at */
+const share = (at) => (100 * (Math.min(Math.max(at, shown.from), shown.until) - shown.from))
+  / (shown.until - shown.from);
+
+/** A block in the last minutes of a day keeps room to be pressed. @param {number} from @param {number} until */
+const place = (from, until) => `inset-inline-start: min(${share(from)}% + 1px, 100% - 24px);
+  inline-size: calc(${share(until) - share(from)}% - 3px)`;
+
+/** @param {string | undefined} area */
+const foldName = (area) => `${desk.branch}/${area}`;
+
+/** @param {string | undefined} area */
+const isFolded = (area) => kept('folded').includes(foldName(area));
+
+/** @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
+export function dayGrid(day, reservations) {
+  chooseHours(day, reservations);
+  const length = Math.round((shown.until - shown.from) / hour);
+  const hours = Array.from({ length }, (_, at) => shown.from + at * hour);
+  /** @type {Map<number, Reservation[]>} */
+  const bySeat = new Map();
+  for (const each of reservations) {
+    // A reservation that is being moved is shown in both places.
+    for (const seat of new Set([each.seat_id, moved?.reservation.id === each.id ? moved?.seat : each.seat_id])) {
+      bySeat.set(seat ?? 0, [...(bySeat.get(seat ?? 0) ?? []), each]);
+    }
+  }
+  const letters = [...desk.live?.seats.values() ?? []].reduce((most, each) => Math.max(most, seatName(each).length), 0);
+  return html`
+    <section class="grid" aria-label=${say('staff.seats-by-hours')}
+        .style=${`--hours: ${length}; --name-wanted: ${Math.min(Math.max(2 + 0.6 * letters, 6.5), 14)}rem`}
+        @click=${bookAt} @pointerdown=${grab} @keydown=${key} @keyup=${uncover}
+        @touchmove=${still} @contextmenu=${still}>
+      <div class="line hours" aria-hidden="true"><div>${say('staff.seat')}</div>
+        <div>${hours.map((at) => html`<span>${clock(new Date(at))}</span>`)}${nowMark()}</div></div>
+      ${desk.areas.map(({ id }) => html`
+        <section class="area ${isFolded(id) ? 'folded' : ''}">${heading(id, day, reservations)}
+          ${isFolded(id) ? nothing : html`<div class="behind">${closedHours(id, day)}${nowMark()}</div>
+            <ul>${seats(id).map((seat) => line(seat, bySeat.get(seat.id ?? 0) ?? [], day))}</ul>`}</section>`)}
+      <p class="unseen" role="status">${moved ? say('staff.moving', {
+        name: moved.reservation.user_name ?? '', seat: seatName(desk.live?.seats.get(moved.seat)),
+        time: clock(new Date(moved.until)) }) : ''}</p>
+    </section>`;
+}
+
+/** The browser leaves a focused block partly behind the names of the seats. @param {KeyboardEvent} event */
+function uncover(event) {
+  if (event.key === 'Tab') {
+    blockAt(event)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }
+}
+
+function nowMark() {
+  const now = libraryNow().getTime();
+  return now >= shown.from && now < shown.until
+    ? html`<i class="now" .style=${`inset-inline-start: ${share(now)}%`}></i>` : nothing;
+}
+
+/** @param {string | undefined} area @param {Schemas['OpenDay']} day @param {Reservation[]} reservations */
+function heading(area, day, reservations) {
+  const used = reservations.filter((each) => each.status === 'CHECKED_IN' && each.area === area).length;
+  const all = seats(area).length;
+  const fold = () => { keep('folded', foldName(area), !isFolded(area)); show(); };
+  return html`
+    <h2><button aria-expanded=${!isFolded(area)} @click=${fold}><span>${areaName(area)}</span>
+      <small>${!openOn(day, area).length ? say('staff.closed') : day.date === date(libraryNow())
+        ? say('staff.in-use', { used, all }) : count('staff.seat-one', 'staff.seat-many', all)}</small></button></h2>`;
+}
+
+/** Hatches the times between the open ones. @param {string | undefined} area @param {Schemas['OpenDay']} day */
+function closedHours(area, day) {
+  const open = openOn(day, area);
+  return [shown.from, ...open.map((each) => each.end)]
+    .map((from, at) => [share(from), share(open[at]?.start ?? shown.until)])
+    .filter(([from, until]) => from < until)
+    .map(([from, until]) => html`
+      <i class="shut" .style=${`inset-inline-start: ${from}%; inline-size: ${until - from}%`}></i>`);
+}
+
+/** @param {Seat} seat @param {Reservation[]} reservations @param {Schemas['OpenDay']} day */
+const line = (seat, reservations, day) => html`
+  <li class="line" data-seat=${seat.id}>
+    <button class="seat-name" aria-label=${say('staff.book-seat', { seat: seatName(seat) })}
+      @click=${() => bookFor({ seat: seat.id })}>${seatName(seat)} <small>${seat.people && seat.people > 1
+        ? say('staff.people-at', { count: seat.people }) : seat.features?.includes('power') ? '⚡' : ''}</small>
+    </button>
+    <div class="track">${closed(seat, day)}${lent(seat)}${reservations
+      .filter((each) => each.status !== 'CANCELLED')
+      .map((each) => block(each, reservations, seat))}</div></li>`;
+
+/** @param {Seat} seat @param {Schemas['OpenDay']} day */
+function closed(seat, day) {
+  const from = time(seat.closing?.start_time ?? day.start_time).getTime();
+  const until = time(seat.closing?.end_time ?? day.end_time).getTime();
+  const now = libraryNow().getTime();
+  const isForGood = isClosed(seat) && !(seat.closing && from <= now && until > now);
+  if (!isForGood && (!seat.closing || from >= shown.until || until <= shown.from)) {
+    return nothing;
+  }
+  const why = seat.closing?.reason ? say('staff.closed-why', { reason: seat.closing.reason }) : say('staff.closed');
+  return html`<span class="block blocked" .style=${isForGood ? place(shown.from, shown.until) : place(from, until)}>
+    <span>${why}</span></span>`;
+}
+
+/** @param {Seat} seat */
+const lent = (seat) => seat.lent_periods.filter((each) => overlaps(each, new Date(shown.from), new Date(shown.until)))
+  .map(({ start_time: start, end_time: end }) => html`
+    <span class="block blocked lent" .style=${place(time(start).getTime(), time(end).getTime())}>
+      <span>${say('staff.lent-until', { day: lastDay(time(end)) })}</span></span>`);
+
+const kinds = /** @type {const} */ ({
+  CONFIRMED: ['due', '', 'staff.is-due'],
+  CHECKED_IN: ['in', '✓ ', 'staff.is-here'],
+  COMPLETED: ['gone', '', 'staff.is-over'],
+  NO_SHOW: ['no', '✕ ', 'staff.did-not-come'],
+});
+
+/** @param {Reservation} each @param {Reservation[]} others of the same seat @param {Seat} seat */
+function block(each, others, seat) {
+  const from = time(each.start_time).getTime();
+  const isMoved = moved?.reservation.id === each.id && moved?.seat === seat.id;
+  const isLeft = moved?.reservation.id === each.id && !isMoved;
+  const end = isMoved && moved ? moved.until : time(each.end_time).getTime();
+  // Somebody else may have had the seat after a no-show.
+  const next = each.status === 'NO_SHOW' ? others.map((other) => time(other.start_time).getTime())
+    .filter((start) => start > from) : [];
+  const until = Math.min(end, ...next);
+  const [kind, mark, standing] = each.away
+    ? /** @type {const} */ (['out', '◷ ', 'staff.is-away']) : kinds[/** @type {keyof kinds} */ (each.status)];
+  const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
+  const said = say(standing, { time: by });
+  const times = `${clock(new Date(from))} – ${clock(new Date(end))}`;
+  const where = say('staff.seat-named', { seat: seatName(seat) });
+  return html`
+    <button class="block ${kind} ${isMoved ? 'moved' : isLeft ? 'left' : ''}"
+      data-reservation=${each.id} .reservation=${each}
+      title="${each.user_name}, ${times}, ${said}" aria-label="${each.user_name}, ${where}, ${times}, ${said}"
+      .style=${place(from, until)} @click=${() => openReservation(each)}><span>${mark}${each.user_name}${each.away
+        ? ` · ${said}` : ''}</span></button>`;
+}
+
+/** Opens the form for booking the free time that was clicked. @param {MouseEvent} event */
+function bookAt(event) {
+  const track = /** @type {HTMLElement} */ (event.target);
+  if (track.classList.contains('track')) {
+    const { left, right, width } = track.getBoundingClientRect();
+    const part = (getComputedStyle(track).direction === 'rtl' ? right - event.clientX : event.clientX - left) / width;
+    const from = Math.floor((shown.from + part * (shown.until - shown.from)) / step) * step;
+    const seat = Number(/** @type {HTMLElement} */ (track.closest('[data-seat]')).dataset.seat);
+    bookFor({ seat, from: new Date(from).toISOString() });
+  }
+}
+
+// Moving -------------------------------------------------------------------------------------------------------------
+
+/** @param {Reservation | undefined} each */
+const isMovable = (each) => each?.status === 'CONFIRMED' || each?.status === 'CHECKED_IN';
+
+/** @param {Event} event @returns {(HTMLElement & {reservation?: Reservation}) | null} */
+const blockAt = (event) => /** @type {HTMLElement} */ (event.target).closest('.block[data-reservation]');
+
+/** @param {Reservation} reservation @returns {Move} */
+const begin = (reservation) => (moved && moved.reservation.id === reservation.id ? moved : {
+  reservation, seat: reservation.seat_id ?? 0, until: time(reservation.end_time).getTime() });
+
+/** Opens the form that asks for the reason and sends the change. */
+function drop() {
+  const to = moved;
+  moved = undefined;
+  show();
+  if (to) {
+    openReservation(to.reservation, { seat: to.seat, until: new Date(to.until) });
+  }
+}
+
+/** @param {PointerEvent} event */
+function grab(event) {
+  const block = blockAt(event);
+  if (!block?.reservation || !isMovable(block.reservation) || event.button !== 0) {
+    return;
+  }
+  if (event.pointerType === 'touch') {
+    hold(event, () => carry(event, block, /** @type {Reservation} */ (block.reservation)));
+  } else {
+    carry(event, block, block.reservation);
+  }
+}
+
+/**
+ * Whether a finger holds a block. A finger that moves at once scrolls the page, and one that rests first picks up the
+ * block under it.
+ */
+let isHeld = false;
+
+/** @param {PointerEvent} event @param {() => void} pickUp */
+function hold(event, pickUp) {
+  const stop = () => {
+    clearTimeout(timer);
+    ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => removeEventListener(each, leave));
+  };
+  const leave = (/** @type {Event} */ now) => {
+    const { clientX, clientY } = /** @type {PointerEvent} */ (now);
+    if (now.type !== 'pointermove' || Math.hypot(clientX - event.clientX, clientY - event.clientY) > moveMin) {
+      stop();
+    }
+  };
+  const timer = setTimeout(() => {
+    stop();
+    isHeld = true;
+    pickUp();
+  }, holdMillis);
+  ['pointermove', 'pointerup', 'pointercancel'].forEach((each) => addEventListener(each, leave));
+}
+
+/** Prevents scrolling and the context menu while a block is held. */
+const still = { handleEvent: (/** @type {Event} */ event) => isHeld && event.preventDefault(), passive: false };
+
+/** @param {PointerEvent} event where it began @param {HTMLElement} block @param {Reservation} reservation */
+function carry(event, block, reservation) {
+  const rectangle = block.getBoundingClientRect();
+  const width = /** @type {HTMLElement} */ (block.parentElement).getBoundingClientRect().width;
+  const direction = getComputedStyle(block).direction === 'rtl' ? -1 : 1;
+  const toEnd = direction === 1 ? rectangle.right - event.clientX : event.clientX - rectangle.left;
+  const start = begin(reservation);
+  const move = (/** @type {PointerEvent} */ now) => {
+    const [x, y] = [(now.clientX - event.clientX) * direction, now.clientY - event.clientY];
+    if (!moved && Math.hypot(x, y) < moveMin) {
+      return;
+    }
+    const under = document.elementsFromPoint(now.clientX, now.clientY)
+      .map((each) => each.closest('[data-seat]')).find(Boolean);
+    moved = toEnd <= Math.min(edge, rectangle.width * edgePart)
+      ? { ...start, until: snapped(start.until + (x / width) * (shown.until - shown.from), reservation) }
+      : { ...start, seat: Number(/** @type {HTMLElement} */ (under)?.dataset.seat ?? start.seat) };
+    show();
+  };
+  const end = (/** @type {PointerEvent} */ up) => {
+    removeEventListener('pointermove', move);
+    removeEventListener('pointerup', end);
+    removeEventListener('pointercancel', end);
+    isHeld = false;
+    if (moved) {
+      // The click at the end of a movement would otherwise open the block under it.
+      const swallow = (/** @type {Event} */ click) => click.stopPropagation();
+      addEventListener('click', swallow, true);
+      setTimeout(() => {
+        removeEventListener('click', swallow, true);
+        (up.type === 'pointerup' ? drop : put)();
+      });
+    }
+  };
+  addEventListener('pointermove', move);
+  addEventListener('pointerup', end);
+  addEventListener('pointercancel', end);
+}
+
+function put() {
+  moved = undefined;
+  show();
+}
+
+/** @param {number} at @param {Reservation} reservation */
+const snapped = (at, reservation) =>
+  Math.max(Math.round(at / step) * step, time(reservation.start_time).getTime() + step);
+
+/**
+ * The arrow keys move and extend a reservation, Enter asks for the reason, and Escape undoes the movement.
+ *
+ * @param {KeyboardEvent} event
+ */
+function key(event) {
+  const reservation = blockAt(event)?.reservation;
+  if (!reservation || !isMovable(reservation)) {
+    return;
+  }
+  const to = begin(reservation);
+  const all = desk.areas.filter((area) => !isFolded(area.id)).flatMap((area) => seats(area.id));
+  const at = all.findIndex((seat) => seat.id === to.seat);
+  const isFromRight = getComputedStyle(/** @type {Element} */ (event.target)).direction === 'rtl';
+  const later = isFromRight ? 'ArrowLeft' : 'ArrowRight';
+  if (event.key === 'ArrowUp' || event.key === 'ArrowDown') {
+    moved = { ...to, seat: all[at + (event.key === 'ArrowUp' ? -1 : 1)]?.id ?? to.seat };
+  } else if (event.key === 'ArrowLeft' || event.key === 'ArrowRight') {
+    moved = { ...to, until: snapped(to.until + (event.key === later ? step : -step), reservation) };
+  } else if (event.key === 'Escape' && moved) {
+    moved = undefined;
+  } else if (event.key === 'Enter' && moved) {
+    event.preventDefault();
+    drop();
+    return;
+  } else {
+    return;
+  }
+  event.preventDefault();
+  show();
+  // A block that has moved to another line is a new element.
+  const block = document.querySelector(`[data-reservation="${reservation.id}"]:not(.left)`);
+  /** @type {HTMLElement | null} */ (block)?.focus();
+}

@@ -1,0 +1,126 @@
+/** The search for a card, a name, an ID or a seat. A scanner types the number and presses Enter. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { count, plain, say } from '../../words.js';
+import { bookFor } from './booking.js';
+import { areaName, attempt, desk, seatName, seats, show } from '../desk.js';
+import { findPeople, value } from '../parts.js';
+import { openPerson } from '../account/person.js';
+
+/** @typedef {import('../desk.js').User} User */
+/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {{key: string, name: string, more: string, go: () => void}} Found */
+
+const restMillis = 120;
+const seatsMax = 6;
+
+const state = {
+  text: '',
+  /** @type {User[]} */
+  people: [],
+  /** @type {Seat[]} */
+  seats: [],
+  at: -1,
+  /** The text to which the results belong. */
+  searched: '',
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  next: undefined,
+};
+
+/** @param {string | undefined} one @param {string} other */
+const isSame = (one, other) => plain(one ?? '') === plain(other);
+
+async function search() {
+  const { text } = state;
+  const people = text.length > 1 ? await findPeople(text) : [];
+  if (text === state.text) {
+    state.people = people;
+    state.seats = text ? seats().filter((each) => plain(seatName(each)).startsWith(plain(text)))
+      .slice(0, seatsMax) : [];
+    state.at = -1;
+    state.searched = text;
+    show();
+  }
+}
+
+function clear() {
+  state.text = '';
+  state.searched = '';
+  state.people = [];
+  state.seats = [];
+  /** @type {HTMLInputElement} */ (document.getElementById('find')).value = '';
+  show();
+}
+
+/** @returns {Found[]} */
+const found = () => [
+  ...state.people.map((each) => ({
+    key: `p${each.id}`, name: each.name ?? '', more: each.student_id ?? '',
+    go: () => { clear(); openPerson(each); } })),
+  ...state.seats.map((each) => ({
+    key: `s${each.id}`, name: say('staff.seat-named', { seat: seatName(each) }), more: areaName(each.area),
+    go: () => { clear(); bookFor({ seat: each.id }); } })),
+];
+
+/** Opens the person or seat that matches exactly, or the only result. */
+const take = () => attempt(async () => {
+  clearTimeout(state.next);
+  await search();
+  const { text } = state;
+  const exact = state.people.findIndex((each) => isSame(each.card, text) || isSame(each.student_id, text));
+  const seat = state.seats.findIndex((each) => isSame(seatName(each), text));
+  const all = found();
+  const one = all[exact] ?? all[seat < 0 ? -1 : state.people.length + seat] ?? (all.length === 1 ? all[0] : undefined);
+  if (one) {
+    one.go();
+  } else if (text && !all.length) {
+    desk.problem = say('staff.nobody-found', { text });
+  }
+});
+
+/** @param {KeyboardEvent} event */
+function key(event) {
+  const all = found();
+  if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
+    const step = event.key === 'ArrowDown' ? 1 : -1;
+    state.at = all.length ? (state.at + step + all.length) % all.length : -1;
+  } else if (event.key === 'Enter') {
+    event.preventDefault();
+    if (state.at >= 0) {
+      all[state.at].go();
+    } else {
+      take();
+    }
+    return;
+  } else if (event.key === 'Escape') {
+    clear();
+  } else {
+    return;
+  }
+  event.preventDefault();
+  show();
+}
+
+/** @param {Event} event */
+function typed(event) {
+  state.text = value(event).trim();
+  clearTimeout(state.next);
+  state.next = setTimeout(() => attempt(search), restMillis);
+}
+
+export function finder() {
+  const all = found();
+  return html`
+    <div class="finder">
+      <input id="find" type="search" role="combobox" aria-label=${say('staff.find')} placeholder=${say('staff.find')}
+        aria-expanded=${all.length > 0} aria-controls="found" aria-autocomplete="list" autocomplete="off"
+        aria-activedescendant=${state.at >= 0 ? `found-${all[state.at]?.key}` : nothing}
+        @input=${typed} @keydown=${key}>
+      <ul id="found" role="listbox" aria-label=${say('staff.found')} ?hidden=${!all.length}>
+        ${all.map((each, at) => html`
+          <li id="found-${each.key}" role="option" aria-selected=${at === state.at} @click=${each.go}>
+            <b>${each.name}</b> <small>${each.more}</small></li>`)}</ul>
+      <p class="unseen" role="status">${all.length ? count('today.found-one', 'today.found-many', all.length)
+        : state.searched.length > 1 ? say('today.found-none') : ''}</p>
+    </div>`;
+}

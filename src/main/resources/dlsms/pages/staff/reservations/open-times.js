@@ -1,0 +1,78 @@
+/** Knows when the library and its areas are open on the day that the desk shows. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { periods } from '../../hall/hours.js';
+import { day as fullDay, time } from '../../times.js';
+import { say } from '../../words.js';
+import { areaName, desk, path } from '../desk.js';
+import { dayAndTime } from './reservation.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+/** @typedef {{start: number, end: number}} Period */
+
+/** The next opening is looked for within this number of days. */
+const daysAhead = 31;
+
+/** The hours are loaded again after this time, because a colleague may have changed them. */
+const keptMillis = 5 * 60_000;
+
+let known = {
+  of: '',
+  at: 0,
+  /** The branch's periods have the key '', and only areas with hours of their own are listed. */
+  periods: /** @type {Map<string, Period[]>} */ (new Map()),
+};
+
+export function forgetOpenTimes() {
+  known.at = 0;
+}
+
+/** @param {Schemas['OpenDay']} day @returns {Promise<typeof known>} for `useOpenTimes` */
+export async function loadOpenTimes(day) {
+  const { branch } = desk;
+  const of = [branch, day.date].join();
+  if (known.of === of && Date.now() - known.at < keptMillis) {
+    return known;
+  }
+  // A period of the day before may last beyond midnight.
+  const before = new Date(Date.parse(day.date ?? '') - 24 * 3_600_000).toISOString().slice(0, 10);
+  /** @param {string} area @returns {Promise<[string, Period[]]>} */
+  const load = async (area) => [area, periods((await ask(
+    `${path(branch)}/openDays?from_date=${before}&day_count=${daysAhead}&area=${encodeURIComponent(area)}`)).days)];
+  /** @type {[{opening_hours: Schemas['OpeningHours'][]}, [string, Period[]]]} */
+  const [all, whole] = await Promise.all([ask('/v1/openingHours'), load('')]);
+  const own = desk.areas.filter(({ id }) =>
+    all.opening_hours.some((each) => each.branch === branch && each.area === id));
+  return { of, at: Date.now(), periods: new Map([whole, ...await Promise.all(own.map(({ id = '' }) => load(id)))]) };
+}
+
+/** @param {typeof known} loaded */
+export function useOpenTimes(loaded) {
+  known = loaded;
+}
+
+/** The times of a day at which an area is open. @param {Schemas['OpenDay']} day @param {string} [area] */
+export function openOn(day, area = '') {
+  const [start, end] = [time(day.start_time).getTime(), time(day.end_time).getTime()];
+  return (known.periods.get(area) ?? known.periods.get('') ?? [])
+    .filter((each) => each.start < end && each.end > start)
+    .map((each) => ({ start: Math.max(each.start, start), end: Math.min(each.end, end) }));
+}
+
+/** Says that the library doesn't open on this day, why, and when it opens again. @param {Schemas['OpenDay']} day */
+export function closedNotice(day) {
+  if (day.open_periods?.length) {
+    return nothing;
+  }
+  const next = known.periods.get('')?.find((each) => each.start >= time(day.end_time).getTime());
+  const open = desk.areas.filter(({ id = '' }) => known.periods.has(id) && openOn(day, id).length);
+  return html`
+    <p class="closed-day"><b>${say('today.closed-on', { day: fullDay(time(day.start_time)) })}</b>
+      ${day.reason ? html`<bdi>${day.reason}</bdi>` : nothing}
+      ${open.length ? html`<span>${say('today.open-areas', { areas: open.map(({ id }) => areaName(id)).join(', ') })}
+        </span>` : nothing}
+      ${next ? html`<span>${say('today.opens-again', { time: dayAndTime(new Date(next.start).toISOString()) })}</span>`
+        : nothing}
+      <a href="#hours">${say('staff.hours')}</a></p>`;
+}

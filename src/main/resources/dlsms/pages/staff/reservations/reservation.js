@@ -1,0 +1,154 @@
+/** Shows one reservation and what staff can do about it. They can give a reason where the person is told one. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { clock, date, moment, shortDay, time, timeOfDay } from '../../times.js';
+import { count, say } from '../../words.js';
+import { refreshAttention } from '../attention.js';
+import { areaName, attempt, close, desk, open, seatNameOf } from '../desk.js';
+import { field, form, reason, seatChoices, select } from '../parts.js';
+
+/** @typedef {import('../desk.js').Reservation} Reservation */
+
+/** @param {Reservation} each @param {string} what @param {object} [body] @returns {Promise<Reservation>} */
+const act = (each, what, body = {}) => ask(`/v1/reservations/${each.id}:${what}`, { verb: 'POST', body });
+
+/** Checks somebody in, also when they come back from a break. @param {Reservation} each */
+export const checkIn = (each) => attempt(async () => {
+  await act(each, 'checkIn');
+  desk.page?.seatsChanged?.();
+}, say('staff.said-here', { name: each.user_name ?? '', seat: seatNameOf(each.seat_id) }));
+
+/** @param {Reservation} each */
+export const isOpen = (each) => each.status === 'CONFIRMED' || each.status === 'CHECKED_IN';
+
+/** @param {string | undefined} text a time from the API */
+export const dayAndTime = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
+
+/** @param {Reservation} each */
+const awaitsApproval = (each) => isOpen(each) && Boolean(each.party?.approval_deadline);
+
+/** @param {Reservation} each @param {boolean} approve @param {string} message for the person */
+export async function decide(each, approve, message) {
+  try {
+    await act(each, 'decide', { approve, reason: message });
+  } finally {
+    await refreshAttention(); // a colleague may have decided first
+  }
+}
+
+/** Shows the number of people, and the guests with their answers. @param {Reservation} each */
+export function people(each) {
+  const { people: all = 0, guests = [], confirmations_needed: needed = 0, confirm_deadline: by } = each.party ?? {};
+  return html`
+    ${all ? html`<p>${count('staff.party-one', 'staff.party-many', all)}</p>` : nothing}
+    ${guests.length ? html`<ul class="guests" aria-label=${say('staff.guests')}>${guests.map((guest) => html`
+      <li>${guest.name ? `${guest.name} (${guest.invited_as})` : guest.invited_as}
+        <span class="small">${say(guest.answer === 'CONFIRMED' ? 'staff.guest-confirmed'
+          : guest.answer === 'DECLINED' ? 'staff.guest-declined' : 'staff.guest-invited')}</span></li>`)}</ul>`
+      : nothing}
+    ${by && isOpen(each) ? html`<p class="small">
+      ${count('staff.confirm-one', 'staff.confirm-many', needed, { time: dayAndTime(by) })}</p>` : nothing}`;
+}
+
+/** The kinds of proof that the API names. */
+export const proofs = /** @type {const} */ (['network', 'code', 'desk', 'gate']);
+
+/** @param {Reservation} each */
+function particulars(each) {
+  const proof = proofs.find((kind) => kind === each.proof);
+  return each.party || proof ? html`<div class="particulars">
+    ${people(each)}
+    ${each.party?.approved ? html`<p>${say('staff.is-approved')}</p>` : nothing}
+    ${proof ? html`<p>${say('staff.proven-by', { proof: say(`staff.proof-${proof}`) })}</p>` : nothing}</div>`
+    : nothing;
+}
+
+/** @param {Reservation} each */
+export function standing(each) {
+  if (awaitsApproval(each)) {
+    return say('staff.awaits-approval', { time: dayAndTime(each.party?.approval_deadline) });
+  }
+  const by = each.check_in_deadline ? clock(time(each.check_in_deadline)) : '';
+  const text = each.reported_empty && isOpen(each) ? 'staff.is-reported'
+    : each.away ? 'staff.is-away' : /** @type {const} */ ({
+      CONFIRMED: 'staff.is-due', CHECKED_IN: 'staff.is-here', COMPLETED: 'staff.is-over',
+      CANCELLED: 'staff.is-cancelled', NO_SHOW: 'staff.did-not-come', STATUS_UNSPECIFIED: 'staff.is-over',
+    })[each.status ?? 'STATUS_UNSPECIFIED'];
+  return say(text, { time: by });
+}
+
+/** @param {Reservation} each */
+export const span = (each) =>
+  `${shortDay(time(each.start_time))}, ${clock(time(each.start_time))} – ${clock(time(each.end_time))}`;
+
+/**
+ * Changes a reservation. The seat changes first, because the new one may be free for longer than the old one.
+ *
+ * @param {Reservation} each
+ * @param {{seat: number, until: Date}} to
+ */
+async function change(each, to, why = '') {
+  const moved = to.seat === each.seat_id ? each : await act(each, 'move', { seat_id: to.seat, reason: why });
+  if (to.until.getTime() !== time(each.end_time).getTime()) {
+    const body = { end_time: to.until.toISOString() };
+    await ask(`/v1/reservations/${moved.id}?reason=${encodeURIComponent(why)}`, { verb: 'PATCH', body });
+  }
+}
+
+/**
+ * @param {Reservation} each
+ * @param {{seat: number, until: Date}} [wanted] the change that is proposed
+ */
+export function openReservation(each, wanted = { seat: each.seat_id ?? 0, until: time(each.end_time) }) {
+  const isHere = each.status === 'CHECKED_IN' && !each.away;
+  const done = async (/** @type {Promise<unknown>} */ work) => {
+    await work;
+    close();
+    desk.page?.seatsChanged?.();
+  };
+  const why = () => /** @type {HTMLInputElement} */ (document.querySelector('dialog [name=reason]')).value;
+  const press = (/** @type {() => Promise<unknown>} */ work, /** @type {import('../../words.js').Text} */ said) =>
+    attempt(() => done(work()), say(said, { name: each.user_name ?? '', seat: seatNameOf(each.seat_id) }));
+  const first = !isOpen(each) ? nothing : awaitsApproval(each) ? html`
+    <button type="button" @click=${() => press(() => decide(each, true, why()), 'staff.said-approved')}>
+      ${say('staff.approve')}</button>
+    <button type="button" class="danger"
+      @click=${() => press(() => decide(each, false, why()), 'staff.said-refused')}>
+      ${say('staff.refuse')}</button>` : isHere ? html`
+    <button type="button" autofocus
+      @click=${() => press(() => act(each, 'end', { reason: why() }), 'staff.said-ended')}>
+      ${say('staff.end')}</button>` : html`
+    <button type="button" autofocus @click=${() => press(() => act(each, 'checkIn'), 'staff.said-here')}>
+      ${say(each.away ? 'staff.is-back' : 'staff.check-in')}</button>`;
+  open(() => form(each.user_name ?? '', html`
+    <p>${say('staff.seat-in', { seat: seatNameOf(each.seat_id), area: areaName(each.area) })}<br>
+      ${span(each)}<br><span class="small">${standing(each)} · ${each.student_id}</span></p>
+    ${particulars(each)}
+    ${isOpen(each) ? html`<div class="pair">
+      ${select(say('staff.seat'), 'seat', seatChoices(), wanted.seat)}
+      ${field(say('staff.until'), 'until', timeOfDay(wanted.until), { type: 'time', isNeeded: true })}</div>
+      ${reason()}` : nothing}`,
+  isOpen(each) ? {
+    text: say('staff.change'),
+    said: say('staff.said-changed', { name: each.user_name ?? '' }),
+    send: (values) => done(
+      change(each, { seat: Number(values.seat), until: endOf(each, values.until) }, values.reason)),
+  } : undefined,
+  awaitsApproval(each) ? first : isOpen(each) ? html`${first}
+    <button type="button" class="danger" @click=${() =>
+      press(() => act(each, 'cancel', { reason: why() }), 'staff.said-cancelled')}>${say('staff.cancel')}</button>`
+    : nothing));
+}
+
+/**
+ * The next moment after the start at which the clock shows this time.
+ *
+ * @param {Reservation} each @param {string} clockTime
+ */
+function endOf(each, clockTime) {
+  const start = time(each.start_time);
+  const sameDay = moment(date(start), clockTime);
+  return sameDay > start ? sameDay : moment(date(new Date(start.getTime() + 24 * 3_600_000)), clockTime);
+}
+

@@ -1,0 +1,231 @@
+/** The page that a desk shows all day: who is due, who is away, who waits, and the seats by hours. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { isClosed, lentAt } from '../../standing.js';
+import { clock, date, libraryNow, moment, shortDay, time } from '../../times.js';
+import { count, say } from '../../words.js';
+import { attention, lendingNotices } from '../attention.js';
+import { bookFor } from './booking.js';
+import { dayGrid, keepNearNow, returnToNow } from './day.js';
+import { all, areaName, desk, look, path, seatNameOf, seats } from '../desk.js';
+import { finder } from './find.js';
+import { closedNotice, forgetOpenTimes, loadOpenTimes, useOpenTimes } from './open-times.js';
+import { checkIn, dayAndTime, openReservation } from './reservation.js';
+
+/** @typedef {import('../desk.js').Reservation} Reservation */
+/** @typedef {import('../desk.js').Schemas} Schemas */
+
+const minute = 60_000;
+const hour = 60 * minute;
+
+/** People are shown as due this long before their reservation begins. */
+const soon = 15 * minute;
+
+/** Several changes are loaded together. The pause is at least `restTimes` times as long as the last loading took. */
+const restMillis = 250;
+const restTimes = 4;
+const everyMillis = 10_000;
+
+const state = {
+  date: '',
+  /** @type {Schemas['OpenDay'] | undefined} */
+  day: undefined,
+  /** The reservations of the day that is shown. @type {Reservation[]} */
+  reservations: [],
+  /** The current reservations, whatever day is shown. @type {Reservation[]} */
+  current: [],
+  /** @type {any[]} whose entries have names too */
+  waiting: [],
+  tookMillis: 0,
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  next: undefined,
+};
+
+/**
+ * Whether the person still waits. Once notified of a seat, they have had their turn or have it now.
+ *
+ * @param {any} entry
+ */
+const isWaiting = (entry) => !entry.notify_time;
+
+async function refresh() {
+  clearTimeout(state.next);
+  state.next = undefined;
+  const asked = [desk.branch, state.date].join();
+  if (!desk.branch) {
+    return;
+  }
+  const began = performance.now();
+  await look(async () => {
+    const branch = path(desk.branch);
+    const now = libraryNow().getTime();
+    const soonest = `start_time=${new Date(now).toISOString()}&end_time=${new Date(now + soon).toISOString()}`;
+    const from = state.date && `&from_date=${state.date}`;
+    const day = (await ask(`${branch}/openDays?day_count=1${from}`)).days[0];
+    const isToday = time(day.start_time).getTime() <= now && time(day.end_time).getTime() > now;
+    const [reservations, waitlist, current, openTimes] = await Promise.all([
+      all(`${branch}/reservations?start_time=${day.start_time}&end_time=${day.end_time}&over=true`, 'reservations'),
+      all(`${branch}/waitlist?`, 'entries'),
+      isToday ? undefined : all(`${branch}/reservations?${soonest}`, 'reservations'),
+      loadOpenTimes(day),
+    ]);
+    if (asked === [desk.branch, state.date].join()) {
+      const waiting = waitlist.filter(isWaiting);
+      Object.assign(state, { day, reservations, waiting, current: current ?? reservations });
+      useOpenTimes(openTimes);
+      desk.waiting = waiting.length;
+    }
+  });
+  state.tookMillis = performance.now() - began;
+}
+
+function refreshSoon() {
+  state.next ??= setTimeout(refresh, Math.max(restMillis, restTimes * state.tookMillis));
+}
+
+// The live seats don't show who leaves for a while or begins to wait, and deadlines pass without an event.
+setInterval(() => desk.page === today && !document.hidden && refresh(), everyMillis);
+
+/** @type {import('../desk.js').Page} */
+export const today = {
+  enter() {
+    state.day = undefined;
+    state.reservations = [];
+    state.current = [];
+    state.waiting = [];
+    forgetOpenTimes();
+    refresh();
+  },
+  drawn() {
+    keepNearNow();
+    keepFocus();
+  },
+  seatsChanged: refreshSoon,
+  view: () => html`
+    <h1 class="unseen">${say('staff.today')}</h1>
+    ${attention().screensOff.map((each) => html`<p class="alert screens-off" role="status">
+      ${say('staff.screens-off', { area: areaName(each.area), time: dayAndTime(each.suspend_time) })}</p>`)}
+    ${lendingNotices()}
+    <div class="top">
+      ${finder()}
+      <p class="small grow">${summary()}</p>
+      ${dayChoice()}
+      <button class="main" @click=${() => bookFor({ date: state.date })}>${say('staff.book-for')}</button>
+    </div>
+    <div class="work">
+      <div class="todo" @focusin=${keepFocus}>${due()}${away()}${waiting()}</div>
+      <div class="day-sheet"><div role="status">${state.day ? closedNotice(state.day) : nothing}</div>
+        ${state.day ? dayGrid(state.day, state.reservations) : html`<div class="grid empty"></div>`}</div>
+    </div>`,
+};
+
+/** The button in the lists that had the focus last. @type {Element | undefined} */
+let focused;
+
+/** A row leaves its list when the person is checked in. The keyboard then goes on at the search. */
+function keepFocus() {
+  if (focused && !focused.isConnected && document.activeElement === document.body) {
+    document.getElementById('find')?.focus({ preventScroll: true });
+  }
+  focused = document.activeElement?.closest('.todo button') ?? undefined;
+}
+
+function summary() {
+  const now = libraryNow();
+  const usable = seats().filter((seat) => !isClosed(seat) && !lentAt(seat, now)).length;
+  const lent = seats().filter((seat) => lentAt(seat, now)).length;
+  const used = state.current.filter((each) => each.status === 'CHECKED_IN' && time(each.start_time) <= now).length;
+  const next = state.current.filter((each) => each.status === 'CONFIRMED'
+    && time(each.start_time).getTime() < now.getTime() + hour).length;
+  const missed = state.reservations.filter((each) => each.status === 'NO_SHOW').length;
+  return !usable || !state.day || !(used || next || state.day.open_periods?.length) ? '' : [
+    say('staff.in-use', { used, all: usable }),
+    lent ? say('staff.lent-count', { count: lent }) : '',
+    next ? count('staff.due-one', 'staff.due-many', next) : '',
+    missed ? count('staff.missed-one', 'staff.missed-many', missed) : '',
+  ].filter(Boolean).join(' · ');
+}
+
+/** @param {number} days */
+function turn(days) {
+  const noon = moment(state.date || date(libraryNow()), '12:00').getTime();
+  state.date = date(new Date(noon + days * 24 * hour));
+  refresh();
+}
+
+function backToNow() {
+  state.date = '';
+  returnToNow();
+  refresh();
+}
+
+function dayChoice() {
+  const shown = state.date || date(libraryNow());
+  return html`
+    <div class="days row" role="group" aria-label=${say('staff.day')}>
+      <button class="quiet" aria-label=${say('staff.day-before')} @click=${() => turn(-1)}><span
+        class="turns">‹</span></button>
+      <span aria-live="polite">${shortDay(moment(shown, '12:00'))}</span>
+      <button class="quiet" aria-label=${say('staff.day-after')} @click=${() => turn(1)}><span
+        class="turns">›</span></button>
+      <button class="quiet to-now" @click=${backToNow}>${say('today.now')}</button>
+    </div>`;
+}
+
+// Lists --------------------------------------------------------------------------------------------------------------
+
+/**
+ * @param {import('../../words.js').Text} title
+ * @param {import('../../words.js').Text} when what the times say
+ * @param {import('../../words.js').Text} none
+ * @param {unknown[]} rows
+ */
+const list = (title, when, none, rows) => html`
+  <section class=${rows.length ? 'has-rows' : nothing}><h2>${say(title)}
+    ${rows.length ? html`<b>${rows.length}</b> <span aria-hidden="true">${say(when)}</span>` : nothing}</h2>
+    ${rows.length ? html`<ul>${rows}</ul>` : html`<p class="small">${say(none)}</p>`}</section>`;
+
+/** @param {Reservation} each @param {import('../../words.js').Text} action */
+function person(each, action) {
+  const by = time(each.check_in_deadline ?? each.start_time);
+  const isLate = by.getTime() < libraryNow().getTime() + 5 * minute;
+  return html`<li>
+    <button class="name" @click=${() => openReservation(each)}>${each.user_name}</button>
+    <small id="row-${each.id}">${seatOf(each.seat_id)}
+      <time class=${isLate ? 'late' : ''}><span class="unseen">${say(each.away ? 'staff.back-by' : 'staff.here-by')}
+        </span>${clock(by)}</time></small>
+    <button aria-label="${say(action)}: ${each.user_name}" aria-describedby="row-${each.id}"
+      @click=${() => checkIn(each)}>${say(action)}</button></li>`;
+}
+
+/** @param {number | undefined} id */
+const seatOf = (id) => html`
+  <b><span class="unseen">${say('staff.seat')} </span>${id ? seatNameOf(id) : say('staff.any')}</b>`;
+
+/** @param {Reservation} one @param {Reservation} other */
+const byDeadline = (one, other) => time(one.check_in_deadline ?? one.start_time).getTime()
+  - time(other.check_in_deadline ?? other.start_time).getTime();
+
+function due() {
+  const until = libraryNow().getTime() + soon;
+  const those = state.current
+    .filter((each) => each.status === 'CONFIRMED' && time(each.start_time).getTime() <= until).sort(byDeadline);
+  return list('staff.due', 'staff.here-by', 'staff.none-due', those.map((each) => person(each, 'staff.check-in')));
+}
+
+function away() {
+  const those = state.current.filter((each) => each.status === 'CHECKED_IN' && each.away).sort(byDeadline);
+  return list('staff.away', 'staff.back-by', 'staff.none-away', those.map((each) => person(each, 'staff.is-back')));
+}
+
+function waiting() {
+  return list('staff.waiting', 'staff.since', 'staff.none-waiting', state.waiting.map((each) => html`<li>
+    <span class="name">${each.user_name}</span>
+    <small>${seatOf(each.seat_id)}
+      <time><span class="unseen">${say('staff.since')} </span>${clock(time(each.create_time))}</time></small>
+    <button aria-label="${say('staff.give-seat')}: ${each.user_name}"
+      @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
+        seat: each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
+      ${say('staff.give-seat')}</button></li>`));
+}

@@ -1,0 +1,75 @@
+/** Lists the people who wait for a seat. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { clock, shortDay, time } from '../../times.js';
+import { say } from '../../words.js';
+import { bookFor } from './booking.js';
+import { all, attempt, desk, look, path, seatNameOf } from '../desk.js';
+
+const restMillis = 500;
+
+const state = {
+  /** @type {any[]} entries with the names of people */
+  entries: [],
+  isKnown: false,
+  /** @type {ReturnType<typeof setTimeout> | undefined} */
+  next: undefined,
+};
+
+const refresh = () => look(async () => {
+  clearTimeout(state.next);
+  state.next = undefined;
+  if (desk.branch) {
+    state.entries = await all(`${path(desk.branch)}/waitlist?`, 'entries');
+    state.isKnown = true;
+    desk.waiting = state.entries.filter((each) => !each.notify_time).length;
+  }
+});
+
+/** @type {import('../desk.js').Page} */
+export const waiting = {
+  enter() {
+    state.isKnown = false;
+    refresh();
+  },
+  seatsChanged() {
+    state.next ??= setTimeout(refresh, restMillis);
+  },
+  view: () => html`
+    <div class="title"><h1>${say('staff.waiting')}</h1></div>
+    <p class="lead">${say('staff.waiting-how')}</p>
+    ${!state.isKnown ? nothing : state.entries.length ? table() : html`<p>${say('staff.none-waiting')}</p>`}`,
+};
+
+/** @param {string | undefined} text */
+const when = (text) => `${shortDay(time(text))}, ${clock(time(text))}`;
+
+/** @param {any} each */
+const wanted = (each) => (!each.desired_time ? say('staff.any-time')
+  : `${when(each.desired_time)}${each.desired_end_time ? ` – ${clock(time(each.desired_end_time))}` : ''}`);
+
+/** @param {any} each */
+const stands = (each) => (!each.notify_time ? say('staff.waits-since', { time: when(each.create_time) })
+  : each.offer_end_time ? say(each.held ? 'staff.holds-until' : 'staff.told-until', {
+    seat: seatNameOf(each.offered_seat_id), time: clock(time(each.offer_end_time)) })
+    : say('staff.told', { time: when(each.notify_time) }));
+
+const table = () => html`
+  <div class="sheets" tabindex="0" role="region" aria-label=${say('staff.waiting')}><table class="table">
+    <thead><tr><th scope="col">${say('staff.name')}</th><th scope="col">${say('staff.seat')}</th>
+      <th scope="col">${say('staff.wanted')}</th><th scope="col">${say('staff.standing')}</th>
+      <th scope="col"><span class="unseen">${say('staff.what-to-do')}</span></th></tr></thead>
+    <tbody>${state.entries.map((each) => html`<tr>
+      <td><b>${each.user_name}</b><br><small>${each.student_id}</small></td>
+      <td>${each.seat_id ? seatNameOf(each.seat_id) : each.area || say('staff.any')}</td>
+      <td>${wanted(each)}</td><td>${stands(each)}</td>
+      <td class="number">
+        <button @click=${() => bookFor({ user: { id: each.user_id, name: each.user_name, student_id: each.student_id },
+          seat: each.offered_seat_id || each.seat_id, from: each.desired_time, until: each.desired_end_time })}>
+          ${say('staff.give-seat')}</button>
+        <button @click=${() => attempt(async () => {
+          await ask(`/v1/waitlist/${each.id}`, { verb: 'DELETE' });
+          await refresh();
+        }, say('staff.said-off-list', { name: each.user_name }))}>${say('staff.off-list')}</button></td></tr>`)}</tbody>
+  </table></div>`;

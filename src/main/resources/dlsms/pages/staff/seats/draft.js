@@ -1,0 +1,280 @@
+/** A plan that is being edited, with its selection and its earlier versions. Positions are those of the API. */
+
+import { labelAfter } from './labels.js';
+
+/**
+ * A seat or a shape. Its position is that of its upper left corner.
+ *
+ * @typedef {object} Item
+ * @property {string} key
+ * @property {'SEAT' | 'WALL' | 'TABLE' | 'LABEL'} kind
+ * @property {number} x
+ * @property {number} y
+ * @property {number} width
+ * @property {number} height
+ * @property {string} text what stands on it
+ * @property {number} [id] of a seat that is there already
+ * @property {string[]} [features]
+ * @property {number} [people]
+ */
+
+/** The plan's width and height. */
+export const whole = 10_000;
+
+/** The largest size of a seat with the space around it. */
+const cellMax = 400;
+const undoMax = 200;
+
+const byNumber = new Intl.Collator(undefined, { numeric: true });
+
+export class Draft {
+  /** @param {import('../desk.js').Seat[]} seats @param {import('../desk.js').Schemas['PlanShape'][]} shapes */
+  constructor(seats, shapes) {
+    const placed = seats.filter((seat) => seat.position);
+    this.cell = cellOf(placed, seats.length);
+    this.count = 0;
+    /** @type {Item[]} */
+    this.items = [
+      ...shapes.map((each) => ({
+        key: this.key(), kind: kindOf(each.kind), x: each.x ?? 0, y: each.y ?? 0,
+        width: each.width ?? 0, height: each.height ?? 0,
+        text: each.text ?? '' })),
+      ...placed.map((seat) => this.seat(seat, (seat.position?.x ?? 0) - this.cell / 2,
+        (seat.position?.y ?? 0) - this.cell / 2)),
+    ];
+    this.saved = this.items;
+    /** @type {Item[][]} */
+    this.before = [];
+    /** @type {Item[][]} */
+    this.after = [];
+    /** @type {Set<string>} keys */
+    this.chosen = new Set();
+    const others = seats.filter((seat) => !seat.position);
+    this.addedCount = others.length;
+    this.items = [...this.items, ...this.inRows(others.map((seat) => this.seat(seat, 0, 0)), 10)];
+  }
+
+  key() {
+    this.count += 1;
+    return `i${this.count}`;
+  }
+
+  /** @param {Partial<import('../desk.js').Seat>} seat @param {number} x @param {number} y @returns {Item} */
+  seat(seat, x, y) {
+    return { key: this.key(), kind: 'SEAT', x, y, width: this.cell, height: this.cell, id: seat.id,
+      text: seat.label ?? '', features: seat.features ?? [], people: seat.people ?? 1 };
+  }
+
+  /**
+   * Places the items below all others, in rows with this number of columns.
+   *
+   * @param {Item[]} items @param {number} columns
+   */
+  inRows(items, columns) {
+    const bottom = Math.max(0, ...this.items.map((each) => each.y + each.height));
+    const top = bottom ? bottom + this.cell : this.cell;
+    return items.map((each, at) => ({
+      ...each,
+      x: this.cell * (1 + (at % columns)),
+      y: Math.min(whole - this.cell, top + this.cell * Math.floor(at / columns)),
+    }));
+  }
+
+  /** The position and size of a room around everything, if there is no room yet. @returns {Partial<Item>} */
+  aroundAll() {
+    const all = this.items.filter((each) => each.kind !== 'WALL');
+    if (!all.length || all.length < this.items.length) {
+      return {};
+    }
+    const [x, y] = [Math.min(...all.map((each) => each.x)), Math.min(...all.map((each) => each.y))];
+    const right = Math.max(...all.map((each) => each.x + each.width));
+    const bottom = Math.max(...all.map((each) => each.y + each.height));
+    const gap = this.cell / 2;
+    const roof = this.cell; // room for the name
+    return { x: x - gap, y: y - roof, width: right - x + 2 * gap, height: bottom - y + gap + roof };
+  }
+
+  get isChanged() {
+    return this.items !== this.saved;
+  }
+
+  /**
+   * Notes that a version was saved. What was drawn meanwhile remains to be saved.
+   *
+   * @param {Item[]} items what was saved
+   * @param {Map<string, number>} ids of the seats that are new, by their keys
+   */
+  isSaved(items, ids) {
+    const known = (/** @type {Item[]} */ all) =>
+      all.map((each) => (ids.has(each.key) ? { ...each, id: ids.get(each.key) } : each));
+    const isAll = items === this.items;
+    this.saved = known(items);
+    this.items = isAll ? this.saved : known(this.items);
+    this.before = isAll ? [] : this.before.map(known);
+    this.after = [];
+    this.addedCount = 0;
+  }
+
+  /** Changes the items. Each change can be undone. @param {Item[]} items */
+  change(items) {
+    this.before = [...this.before, this.items].slice(-undoMax);
+    this.after = [];
+    this.items = items;
+  }
+
+  undo() {
+    const last = this.before.pop();
+    if (last) {
+      this.after.push(this.items);
+      this.items = last;
+    }
+  }
+
+  redo() {
+    const next = this.after.pop();
+    if (next) {
+      this.before.push(this.items);
+      this.items = next;
+    }
+  }
+
+  /** The selected items, in reading order. */
+  get those() {
+    return this.items.filter((each) => this.chosen.has(each.key))
+      .sort((one, other) => (Math.abs(one.y - other.y) < this.cell / 2 ? one.x - other.x : one.y - other.y));
+  }
+
+  /** Changes the selected items. @param {(item: Item, at: number) => Partial<Item>} how */
+  changeThose(how) {
+    const { those } = this;
+    const changed = new Map(those.map((each, at) => [each.key, this.inside({ ...each, ...how(each, at) })]));
+    this.change(this.items.map((each) => changed.get(each.key) ?? each));
+  }
+
+  /** @param {Item} item @returns {Item} */
+  inside(item) {
+    const least = item.kind === 'SEAT' ? this.cell : this.cell / 2;
+    const width = Math.min(Math.max(Math.round(item.width), least), whole);
+    const height = Math.min(Math.max(Math.round(item.height), least), whole);
+    return { ...item, width, height,
+      x: Math.min(Math.max(Math.round(item.x), 0), whole - width),
+      y: Math.min(Math.max(Math.round(item.y), 0), whole - height) };
+  }
+
+  /** Rounds a length to the grid, whose lines are half a seat apart. @param {number} length */
+  snapped(length) {
+    return Math.round(length / (this.cell / 2)) * (this.cell / 2);
+  }
+
+  /** @param {number} x @param {number} y */
+  move(x, y) {
+    this.changeThose((each) => ({ x: each.x + x, y: each.y + y }));
+  }
+
+  /** @param {number} width @param {number} height */
+  resize(width, height) {
+    this.changeThose((each) => (each.kind === 'SEAT' ? {}
+      : { width: each.width + width, height: each.height + height }));
+  }
+
+  /** Moves the selected items into one row or one column. @param {'x' | 'y'} axis that becomes the same */
+  align(axis) {
+    const first = Math.min(...this.those.map((each) => each[axis]));
+    this.changeThose(() => ({ [axis]: first }));
+  }
+
+  /** Spaces the selected items evenly between the outermost two. */
+  spread() {
+    const { those } = this;
+    const width = (/** @type {'x' | 'y'} */ axis) => Math.max(...those.map((each) => each[axis]))
+      - Math.min(...those.map((each) => each[axis]));
+    const axis = width('x') >= width('y') ? 'x' : 'y';
+    const order = [...those].sort((one, other) => one[axis] - other[axis]);
+    const step = width(axis) / Math.max(order.length - 1, 1);
+    const keys = order.map((each) => each.key);
+    this.changeThose((each) => ({ [axis]: order[0][axis] + step * keys.indexOf(each.key) }));
+  }
+
+  /** Copies the selected items. The labels of new seats continue the numbering. */
+  copy() {
+    let last = this.lastLabel;
+    const right = Math.max(...this.those.map((each) => each.x + each.width))
+      - Math.min(...this.those.map((each) => each.x));
+    const bottom = Math.max(...this.those.map((each) => each.y + each.height));
+    const isRoomBelow = bottom + this.cell + right < whole;
+    const height = bottom - Math.min(...this.those.map((each) => each.y)) + this.cell;
+    const copies = this.those.map((each) => {
+      last = each.kind === 'SEAT' ? labelAfter(last, 1) : last;
+      return this.inside({ ...each, key: this.key(), id: undefined, text: each.kind === 'SEAT' ? last : each.text,
+        x: isRoomBelow ? each.x : each.x + right + this.cell, y: isRoomBelow ? each.y + height : each.y });
+    });
+    this.change([...this.items, ...copies]);
+    this.choose(copies);
+  }
+
+  get nextLabel() {
+    return this.lastLabel ? labelAfter(this.lastLabel, 1) : 'A1';
+  }
+
+  /** Adds new seats below everything else. @param {number} rows @param {number} columns @param {string} label */
+  addRows(rows, columns, label, /** @type {string[]} */ features) {
+    const seats = Array.from({ length: rows * columns }, (_, at) =>
+      this.seat({ label: labelAfter(label, at), features }, 0, 0));
+    this.add(this.inRows(seats, columns));
+  }
+
+  get lastLabel() {
+    return this.items.filter((each) => each.kind === 'SEAT').map((each) => each.text)
+      .sort(byNumber.compare).pop() ?? '';
+  }
+
+  /** Numbers the selected seats row by row, or all seats if none is selected. @param {string} first */
+  number(first) {
+    const chosen = new Set(this.chosen);
+    if (!chosen.size) {
+      this.choose(this.items);
+    }
+    let at = 0;
+    this.changeThose((each) => (each.kind === 'SEAT' ? { text: labelAfter(first, at++) } : {}));
+    this.chosen = chosen;
+  }
+
+  /** @param {Item[]} items */
+  choose(items) {
+    this.chosen = new Set(items.map((each) => each.key));
+  }
+
+  /** @param {Item[]} items */
+  add(items) {
+    this.change([...this.items, ...items.map((each) => this.inside(each))]);
+    this.choose(items);
+  }
+
+  /** Removes the selected items. Existing seats stay, because they are retired elsewhere. */
+  remove() {
+    const left = this.items.filter((each) => !this.chosen.has(each.key) || each.id);
+    if (left.length < this.items.length) {
+      this.change(left);
+    }
+  }
+}
+
+/** @param {string | undefined} kind as the API names it @returns {Item['kind']} */
+const kindOf = (kind) => (kind === 'TABLE' || kind === 'LABEL' ? kind : 'WALL');
+
+/**
+ * The size of a seat: the distance between the nearest two, or the size at which all of them fit.
+ *
+ * @param {any[]} placed
+ */
+function cellOf(placed, /** @type {number} */ count) {
+  const at = placed.map((seat) => seat.position).sort((one, other) => one.x - other.x);
+  let least = Infinity;
+  at.forEach((one, index) => {
+    for (let next = index + 1; next < at.length && at[next].x - one.x < least; next++) {
+      least = Math.min(least, Math.max(at[next].x - one.x, Math.abs(at[next].y - one.y)) || least);
+    }
+  });
+  const room = Math.floor(whole / Math.ceil(Math.sqrt(count * 2) + 2) / 20) * 20;
+  return Math.max(40, Math.min(cellMax, least < Infinity ? least : room));
+}

@@ -1,0 +1,35 @@
+/** Adds many seats in one step, all of them or none. They are numbered in the order of their labels. */
+
+import { ask, Problem } from '../../api.js';
+import { say } from '../../words.js';
+import { importOf } from '../imports/csv.js';
+import { path } from '../desk.js';
+
+/** @typedef {import('../desk.js').Seat} Seat */
+
+/**
+ * @param {{branch: string, area: string}} place the ids, or names of new ones
+ * @param {string[]} labels
+ * @param {(at: number) => object} details what else is to be changed of each, as in UpdateSeat
+ * @returns {Promise<Seat[]>} in the order of the labels
+ */
+export async function createSeats(place, labels, details) {
+  const rows = [['branch', 'area', 'label'], ...labels.map((label) => [place.branch, place.area, label])];
+  const table = importOf(rows);
+  const trial = await ask('/v1/seats:import', { verb: 'POST', body: { ...table, validate_only: true } });
+  if (trial.problem_count) {
+    throw new Problem(400, { detail: trial.problems[0].text });
+  }
+  if (trial.added !== labels.length) {
+    throw new Problem(400, { detail: say('staff.label-taken') });
+  }
+  await ask('/v1/seats:import', { verb: 'POST', body: table });
+  const { seats } = await ask(`${path(place.branch)}/seats?area=${encodeURIComponent(place.area)}`);
+  const byLabel = new Map(seats.map((/** @type {Seat} */ seat) => [seat.label, seat]));
+  const made = labels.map((label) => byLabel.get(label));
+  await Promise.all(made.map((seat, at) => {
+    const body = details(at);
+    return Object.keys(body).length ? ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body }) : undefined;
+  }));
+  return made;
+}

@@ -1,0 +1,109 @@
+/** Moves the items of a plan with a pointer or the keys. */
+
+import { show } from '../desk.js';
+
+/** @typedef {import('./draft.js').Draft} Draft */
+
+/** @param {Event} event @returns {SVGElement | null} */
+const itemAt = (event) => /** @type {Element} */ (event.target).closest('[data-key]');
+
+/**
+ * Moves or resizes the item under the pointer. On the background, selects everything within a rectangle.
+ *
+ * @param {PointerEvent} event
+ * @param {Draft} draft
+ */
+export function grab(event, draft) {
+  const item = itemAt(event);
+  const key = item?.dataset.key ?? '';
+  const isHandle = /** @type {Element} */ (event.target).classList.contains('handle');
+  const canvas = /** @type {SVGSVGElement} */ (event.currentTarget);
+  if (event.button !== 0) {
+    return;
+  }
+  if (event.shiftKey || event.ctrlKey || event.metaKey) {
+    toggle(key, draft);
+  } else if (!draft.chosen.has(key)) {
+    draft.chosen = new Set(key ? [key] : []);
+  }
+  show();
+  if (!item && event.pointerType === 'touch') {
+    return; // a finger on the background scrolls
+  }
+  canvas.setPointerCapture(event.pointerId);
+  const scale = canvas.viewBox.baseVal.width / canvas.getBoundingClientRect().width;
+  const [items, before] = [draft.items, draft.before];
+  const move = (/** @type {PointerEvent} */ now) => {
+    const x = (now.clientX - event.clientX) * scale;
+    const y = (now.clientY - event.clientY) * scale;
+    if (!item) {
+      chooseWithin(canvas, event, now, draft);
+    } else if (draft.snapped(x) || draft.snapped(y) || draft.items !== items) {
+      // The whole movement is one step to undo, however often the pointer has moved.
+      Object.assign(draft, { items, before });
+      draft[isHandle ? 'resize' : 'move'](draft.snapped(x), draft.snapped(y));
+    }
+    show();
+  };
+  const end = () => {
+    canvas.removeEventListener('pointermove', move);
+    canvas.removeEventListener('pointerup', end);
+    canvas.removeEventListener('pointercancel', end);
+  };
+  canvas.addEventListener('pointermove', move);
+  canvas.addEventListener('pointerup', end);
+  canvas.addEventListener('pointercancel', end);
+}
+
+/** @param {string} key @param {Draft} draft */
+function toggle(key, draft) {
+  if (key && !draft.chosen.delete(key)) {
+    draft.chosen.add(key);
+  }
+}
+
+/** @param {SVGSVGElement} canvas @param {PointerEvent} from @param {PointerEvent} to @param {Draft} draft */
+function chooseWithin(canvas, from, to, draft) {
+  const [left, right] = [from.clientX, to.clientX].sort((one, other) => one - other);
+  const [top, bottom] = [from.clientY, to.clientY].sort((one, other) => one - other);
+  const within = /** @type {SVGElement[]} */ ([...canvas.querySelectorAll('[data-key]')]).filter((each) => {
+    const place = each.getBoundingClientRect();
+    return place.left < right && place.right > left && place.top < bottom && place.bottom > top;
+  });
+  draft.chosen = new Set(within.map((each) => each.dataset.key ?? ''));
+}
+
+const arrows = /** @type {Record<string, [number, number]>} */ ({
+  ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1],
+});
+
+/** @param {KeyboardEvent} event @param {Draft} draft */
+export function key(event, draft) {
+  const focused = itemAt(event)?.dataset.key ?? '';
+  const arrow = arrows[event.key];
+  const command = event.ctrlKey || event.metaKey ? event.key.toLowerCase() : '';
+  if (arrow) {
+    if (!draft.chosen.has(focused)) {
+      draft.chosen = new Set([focused]);
+    }
+    draft[event.shiftKey ? 'resize' : 'move'](arrow[0] * draft.cell / 2, arrow[1] * draft.cell / 2);
+  } else if (event.key === ' ' || event.key === 'Enter') {
+    toggle(focused, draft);
+  } else if (event.key === 'Delete' || event.key === 'Backspace') {
+    draft.remove();
+  } else if (event.key === 'Escape') {
+    draft.chosen = new Set();
+  } else if (command === 'a') {
+    draft.choose(draft.items);
+  } else if (command === 'd' && draft.chosen.size) {
+    draft.copy();
+  } else if (command === 'z') {
+    draft[event.shiftKey ? 'redo' : 'undo']();
+  } else if (command === 'y') {
+    draft.redo();
+  } else {
+    return;
+  }
+  event.preventDefault();
+  show();
+}

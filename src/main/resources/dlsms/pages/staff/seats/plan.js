@@ -1,0 +1,203 @@
+/** The editor for the plan of an area: staff put the seats where they stand, and draw rooms and tables around them. */
+
+import { html, nothing, svg } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { count, say } from '../../words.js';
+import { areaName, attempt, close, desk, open, path, refreshAreas, seats, show } from '../desk.js';
+import { Draft, whole } from './draft.js';
+import { createSeats } from './new-seats.js';
+import { grab, key } from './plan-moves.js';
+import { field, form } from '../parts.js';
+import { change, featureBoxes, features } from './seat-forms.js';
+
+/** @typedef {import('./draft.js').Item} Item */
+
+/**
+ * The drafts of plans. They are kept until they are saved, even while staff look at another page.
+ *
+ * @type {Map<string, Draft>}
+ */
+const drafts = new Map();
+
+let area = '';
+
+/** @type {Draft} */
+let draft;
+
+/** @param {string} id */
+export function openPlan(id) {
+  const place = JSON.stringify([desk.branch, id]);
+  const known = drafts.get(place);
+  area = id;
+  // Seats may have been added since the draft was made.
+  const isOld = known && !known.isChanged && seats(id).some((seat) => !known.items.some((each) => each.id === seat.id));
+  if (known && !isOld) {
+    draft = known;
+    return;
+  }
+  draft = new Draft(seats(id), shapesOf(id));
+  drafts.set(place, draft);
+}
+
+/** @param {string} id */
+const shapesOf = (id) => desk.areas.find((each) => each.id === id)?.plan?.shapes ?? [];
+
+addEventListener('beforeunload', (event) => {
+  if ([...drafts.values()].some((each) => each.before.length && each.isChanged)) {
+    event.preventDefault();
+  }
+});
+
+/** @param {() => void} work */
+const does = (work) => () => {
+  work();
+  show();
+};
+
+/** @param {Item['kind']} kind */
+function add(kind) {
+  const { cell } = draft;
+  const text = kind === 'LABEL' ? say('staff.new-text') : '';
+  const [width, height] = { SEAT: [1, 1], WALL: [10, 6], TABLE: [4, 1], LABEL: [5, 1] }[kind];
+  const item = { key: draft.key(), kind, x: cell, y: cell, width: width * cell, height: height * cell, text };
+  draft.add(kind === 'WALL' ? [{ ...item, ...draft.aroundAll() }] : draft.inRows([item], 1));
+}
+
+const addSeats = () => open(() => form(say('staff.add-seats'), html`
+  <div class="pair">${field(say('staff.rows'), 'rows', 2, { type: 'number', least: 1, focus: true })}
+    ${field(say('staff.in-a-row'), 'columns', 10, { type: 'number', least: 1 })}</div>
+  ${field(say('staff.first-label'), 'label', draft.nextLabel, { max: 20 })}
+  ${featureBoxes()}`, {
+  text: say('staff.add'),
+  send: async (values) => {
+    draft.addRows(Number(values.rows), Number(values.columns), values.label, features.filter((each) => values[each]));
+    close();
+  },
+}));
+
+const number = () => open(() => form(say('staff.number'), html`
+  <p>${say('staff.number-how')}</p>
+  ${field(say('staff.first-label'), 'label', 'A1', { max: 20, isNeeded: true, focus: true })}`, {
+  text: say('staff.number'),
+  send: async (values) => {
+    draft.number(values.label);
+    close();
+  },
+}));
+
+const write = () => open(() => form(say('staff.text'), html`
+  ${field(say('staff.text'), 'text', draft.those[0]?.text, { max: 20, focus: true })}`, {
+  text: say('staff.change'),
+  send: async (values) => {
+    draft.changeThose(() => ({ text: values.text }));
+    close();
+  },
+}));
+
+/** @param {Item} each */
+const positionOf = (each) => ({ x: Math.max(1, each.x + each.width / 2), y: Math.max(1, each.y + each.height / 2) });
+
+/** Saves the plan. Only changes are sent. */
+const save = () => attempt(async () => {
+  const plan = draft;
+  const { items } = plan;
+  const before = new Map(plan.saved.map((each) => [each.key, each]));
+  const seats = items.filter((each) => each.kind === 'SEAT');
+  await Promise.all(seats.map((each) => {
+    const old = before.get(each.key);
+    const isAsBefore = old?.x === each.x && old.y === each.y && old.text === each.text;
+    return each.id && !isAsBefore ? change(each, { label: each.text, position: positionOf(each) }) : undefined;
+  }));
+  const added = seats.filter((each) => !each.id);
+  const labels = added.map((each) => each.text);
+  const made = added.length ? await createSeats({ branch: desk.branch, area }, labels, (at) => ({
+    ...Object.fromEntries((added[at].features ?? []).map((each) => [each, true])),
+    people: added[at].people, position: positionOf(added[at]),
+  })) : [];
+  await saveShapes(items);
+  plan.isSaved(items, new Map(added.map((each, at) => [each.key, made[at].id ?? 0])));
+  await refreshAreas();
+}, say('staff.said-plan'));
+
+/** @param {Item[]} items */
+async function saveShapes(items) {
+  const shapes = (/** @type {Item[]} */ from) => from.filter((each) => each.kind !== 'SEAT')
+    .map(({ kind, x, y, width, height, text }) => ({ kind, x, y, width, height, text }));
+  if (JSON.stringify(shapes(items)) !== JSON.stringify(shapes(draft.saved))) {
+    const body = { plan: { shapes: shapes(items) } };
+    await ask(`${path(desk.branch)}/areas/${encodeURIComponent(area)}`, { verb: 'PATCH', body });
+  }
+}
+
+// Drawing -------------------------------------------------------------------------------------------------------------
+
+/** @param {import('../../words.js').Text} text @param {() => void} work @param {boolean} [isOff] */
+const tool = (text, work, isOff = false) => html`
+  <button ?disabled=${isOff} @click=${does(work)}>${say(text)}</button>`;
+
+export function planEditor() {
+  const { those } = draft;
+  const one = those.length === 1 ? those[0] : undefined;
+  const few = those.length < 2;
+  return html`
+    <div class="title"><a class="button" href="#seats">${say('staff.back')}</a>
+      <h1>${say('staff.plan-of', { area: areaName(area) })}</h1>
+      ${tool('staff.undo', () => draft.undo(), !draft.before.length)}
+      ${tool('staff.redo', () => draft.redo(), !draft.after.length)}
+      <button class="main" ?disabled=${!draft.isChanged} @click=${save}>${say('staff.save')}</button></div>
+    ${draft.addedCount ? html`
+      <p class="lead">${count('staff.unplaced-one', 'staff.unplaced-many', draft.addedCount)}</p>` : nothing}
+    <div class="tools" role="group" aria-label=${say('staff.tools')}>
+      <button @click=${addSeats}>${say('staff.add-seats')}</button>
+      ${tool('staff.add-room', () => add('WALL'))}${tool('staff.add-table', () => add('TABLE'))}
+      ${tool('staff.add-text', () => add('LABEL'))}<i></i>
+      ${tool('staff.copy', () => draft.copy(), !those.length)}
+      ${tool('staff.one-row', () => draft.align('y'), few)}${tool('staff.one-column', () => draft.align('x'), few)}
+      ${tool('staff.spread', () => draft.spread(), those.length < 3)}
+      <button @click=${number}>${say('staff.number')}</button>
+      <button ?disabled=${!one} @click=${write}>${say('staff.text')}</button>
+      ${tool('staff.remove', () => draft.remove(), !those.some((each) => !each.id))}</div>
+    <div class="canvas">${drawing()}</div>
+    <p class="small">${say('staff.plan-keys')}</p>`;
+}
+
+function drawing() {
+  const bottom = Math.max(...draft.items.map((each) => each.y + each.height), 0) + draft.cell * 2;
+  const height = Math.min(whole, Math.max(bottom, whole * 0.45));
+  // All labels have the same size, so that the longest one fits.
+  const longest = Math.max(1, ...draft.items.map((each) => (each.kind === 'SEAT' ? each.text.length : 0)));
+  const order = { WALL: 0, TABLE: 1, LABEL: 2, SEAT: 3 };
+  const items = [...draft.items].sort((one, other) => order[one.kind] - order[other.kind]);
+  return html`
+    <svg viewBox="0 0 ${whole} ${height}" role="application"
+        aria-label=${say('staff.plan-of', { area: areaName(area) })}
+        @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, draft)}
+        @keydown=${(/** @type {KeyboardEvent} */ event) => key(event, draft)}>
+      <defs><pattern id="dots" width=${draft.cell} height=${draft.cell} patternUnits="userSpaceOnUse">
+        <circle cx="0" cy="0" r=${draft.cell / 20}></circle></pattern></defs>
+      <rect class="ground" width=${whole} height=${height} fill="url(#dots)"></rect>
+      ${items.map((each) => drawn(each, draft.cell * Math.min(0.34, 1 / longest)))}</svg>`;
+}
+
+/** @param {Item} item @param {number} labelSize */
+function drawn(item, labelSize) {
+  const { key: id, kind, width, height, text } = item;
+  const gap = draft.cell * 0.07;
+  const isChosen = draft.chosen.has(id);
+  const name = kind === 'SEAT' ? say('staff.seat-named', { seat: text || String(item.id ?? '') })
+    : `${say({ WALL: /** @type {const} */ ('staff.room'), TABLE: /** @type {const} */ ('staff.table'),
+      LABEL: /** @type {const} */ ('staff.text') }[kind])} ${text}`;
+  // The name of a room stands at its top, because there are seats in its middle.
+  const [left, top] = kind === 'WALL' ? [draft.cell * 0.2, draft.cell * 0.3] : [width / 2, height / 2];
+  const [column, row] = [item.x, item.y].map((each) => Math.round(each / draft.cell) + 1);
+  return svg`
+    <g class="item ${kind.toLowerCase()}" data-key=${id} role="button" tabindex="0" aria-pressed=${isChosen}
+        aria-label=${say('staff.stands-at', { name, column, row })} transform="translate(${item.x} ${item.y})">
+      <rect x=${gap} y=${gap} width=${width - 2 * gap} height=${height - 2 * gap} rx=${draft.cell / 6}></rect>
+      <text x=${left} y=${top} font-size=${kind === 'SEAT' ? labelSize : draft.cell * 0.36}>
+        ${kind === 'SEAT' ? text || item.id : text}</text>
+      ${isChosen && kind !== 'SEAT' ? svg`
+        <rect class="handle" x=${width - draft.cell / 2} y=${height - draft.cell / 2} width=${draft.cell / 2}
+          height=${draft.cell / 2}></rect>` : nothing}
+    </g>`;
+}

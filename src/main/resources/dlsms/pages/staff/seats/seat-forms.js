@@ -1,0 +1,246 @@
+/** The forms in which seats, areas and libraries are added and changed. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { date, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { count, languages, say } from '../../words.js';
+import {
+  all, areaName, attempt, choose, close, desk, open, path, refreshAreas, refreshBranches, seatName, show,
+} from '../desk.js';
+import { labelAfter } from './labels.js';
+import { createSeats } from './new-seats.js';
+import { box, field, form, reason } from '../parts.js';
+import { span } from '../reservations/reservation.js';
+
+/** @typedef {import('../desk.js').Seat} Seat */
+/** @typedef {import('../desk.js').Reservation} Reservation */
+
+export const features = /** @type {const} */ ([
+  'power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room',
+]);
+const seatsAtOnceMax = 500;
+const hour = 3_600_000;
+
+/** @param {string[]} [has] */
+export const featureBoxes = (has = []) => html`
+  <fieldset class="features"><legend>${say('staff.features')}</legend>
+    ${features.map((each) => box(say(`staff.has-${each}`), each, has.includes(each)))}</fieldset>`;
+
+/** @param {{id?: number}} seat @param {object} body */
+export const change = (seat, body) => ask(`/v1/seats/${seat.id}`, { verb: 'PATCH', body });
+
+const fieldOfAreas = (/** @type {string} */ area) => html`
+  <label class="field">${say('staff.area')}
+    <input name="area" required maxlength="100" list="areas" autocomplete="off" .value=${area}
+      placeholder=${say('staff.area-hint')}></label>
+  <datalist id="areas">${desk.areas.map((each) => html`<option value=${each.name || each.id}></option>`)}</datalist>`;
+
+/** Returns the id of an area: people type names, but the API needs ids. @param {string} name */
+const areaId = (name) => (desk.areas.find((each) => each.name === name)
+  ?? desk.areas.find((each) => usualName(each) === name))?.id ?? name;
+
+/** The name for readers whose language has none of its own. @param {{name?: string, usual_name?: string}} [place] */
+const usualName = (place) => place?.usual_name ?? place?.name;
+
+/** @param {{name_en?: string, name_de?: string, name_zh?: string}} [place] */
+const localNames = (place) => html`
+  <fieldset class="local-names"><legend>${say('names.title')}</legend>
+    <p class="small">${say('names.how')}</p>
+    ${Object.entries(languages).map(([code, title]) => html`
+      <label class="field" lang=${code}>${title}
+        <input name="name_${code}" maxlength="100" autocomplete="off"
+          .value=${place?.[/** @type {'name_en'} */ (`name_${code}`)] ?? ''}></label>`)}</fieldset>`;
+
+/** @param {string} area its id; empty: to be named @param {boolean} [isNewBranch] */
+export const addSeats = (area, isNewBranch = false) => open(() => form(
+  say(isNewBranch ? 'staff.add-branch' : 'staff.add-seats'), html`
+    ${isNewBranch ? field(say('staff.branch-name'), 'branch', '', { isNeeded: true, max: 100, focus: true }) : nothing}
+    ${fieldOfAreas(isNewBranch ? '' : areaName(area))}
+    <div class="pair">${field(say('staff.first-label'), 'label', 'A1', { max: 20, isNeeded: true })}
+      ${field(say('staff.how-many'), 'count', 10, { type: 'number', least: 1, isNeeded: true })}</div>
+    ${featureBoxes()}
+    ${field(say('staff.people-each'), 'people', 1, { type: 'number', least: 1 })}`, {
+    text: say('staff.add'),
+    send: async (values) => {
+      const branch = isNewBranch ? values.branch : desk.branch;
+      const area = isNewBranch ? values.area : areaId(values.area);
+      const wanted = Math.min(Number(values.count), seatsAtOnceMax);
+      const labels = Array.from({ length: wanted }, (_, at) => labelAfter(values.label, at));
+      const [seat] = await createSeats({ branch, area }, labels, () => ({
+        ...Object.fromEntries(features.filter((each) => values[each]).map((each) => [each, true])),
+        ...(Number(values.people) > 1 ? { people: Number(values.people) } : {}),
+      }));
+      desk.said = count('staff.said-added-one', 'staff.said-added-many', wanted);
+      await refreshBranches();
+      if (isNewBranch) {
+        await choose(seat.branch ?? '');
+      } else {
+        await refreshAreas();
+      }
+      close();
+    },
+  }));
+
+/** @param {Seat[]} those @param {() => void} done */
+export function editSeats(those, done) {
+  const one = those.length === 1 ? those[0] : undefined;
+  const had = features.filter((each) => those.every((seat) => seat.features?.includes(each)));
+  const people = String(those[0].people ?? 1);
+  const area = areaName(those[0].area);
+  open(() => form(titleOf(those), html`
+    ${one ? field(say('staff.label'), 'label', one.label, { max: 20, focus: true }) : nothing}
+    ${featureBoxes(had)}
+    ${field(say('staff.people-each'), 'people', people, { type: 'number', least: 1 })}
+    ${one ? field(say('staff.note'), 'note', one.note) : nothing}
+    ${fieldOfAreas(area)}
+    ${reason()}`, {
+    text: say('staff.save'),
+    said: say('staff.said-seats-changed'),
+    send: async (values) => {
+      /** @type {Record<string, unknown>} unchanged values are not sent, because the seats may differ in them */
+      const body = Object.fromEntries(features.filter((each) => Boolean(values[each]) !== had.includes(each))
+        .map((each) => [each, Boolean(values[each])]));
+      Object.assign(body, one && { label: values.label },
+        one && values.note !== (one.note ?? '') && { note: values.note },
+        values.people !== people && { people: Number(values.people) },
+        values.area !== area && { area: areaId(values.area) }, { reason: values.reason });
+      for (const seat of those) {
+        await change(seat, body);
+      }
+      await refreshAreas();
+      done();
+      close();
+    },
+  }));
+}
+
+/** @param {Seat[]} those */
+const titleOf = (those) => (those.length === 1 ? say('staff.seat-named', { seat: seatName(those[0]) })
+  : count('staff.seat-one', 'staff.seat-many', those.length));
+
+/** The current and future reservations of these seats. @param {Seat[]} those @returns {Promise<Reservation[]>} */
+const reservationsOf = async (those) => (await Promise.all(those.map((seat) =>
+  all(`/v1/seats/${seat.id}/reservations?`, 'reservations')))).flat();
+
+/**
+ * Closes seats for a period, or until somebody opens them. Shows first whose reservations are affected.
+ *
+ * @param {Seat[]} those
+ * @param {() => void} done
+ */
+export const closeSeats = (those, done) => attempt(async () => {
+  const all = await reservationsOf(those);
+  const now = libraryNow();
+  const later = new Date(now.getTime() + 24 * hour);
+  const times = {
+    day: date(now), from: timeOfDay(now), lastDay: date(later), until: timeOfDay(later), isForGood: false };
+  const set = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name) => (/** @type {Event} */ event) => {
+    times[name] = /** @type {HTMLInputElement} */ (event.target).value;
+    show();
+  };
+  const input = (/** @type {'day' | 'from' | 'lastDay' | 'until'} */ name, /** @type {string} */ label) => html`
+    <label class="field">${label} <input name=${name} required .value=${times[name]} @change=${set(name)}
+      type=${name === 'from' || name === 'until' ? 'time' : 'date'}></label>`;
+  const from = () => (times.isForGood ? libraryNow() : moment(times.day, times.from));
+  const until = () => (times.isForGood ? new Date(8.64e15) : moment(times.lastDay, times.until));
+  const hit = () => all.filter((each) => time(each.start_time) < until() && time(each.end_time) > from());
+  open(() => form(`${say('staff.close-seats')} · ${titleOf(those)}`, html`
+    ${times.isForGood ? nothing : html`
+      <div class="pair">${input('day', say('staff.from'))}${input('from', say('staff.time'))}</div>
+      <div class="pair">${input('lastDay', say('staff.until'))}${input('until', say('staff.time'))}</div>`}
+    <label class="box"><input type="checkbox" .checked=${times.isForGood}
+      @change=${() => { times.isForGood = !times.isForGood; show(); }}> ${say('staff.until-opened')}</label>
+    ${reason()}
+    ${whomItHits(hit())}`, {
+    text: say('staff.close-seats'),
+    said: say('staff.said-closed'),
+    send: async (values) => {
+      const closing = { start_time: from().toISOString(), end_time: until().toISOString(), reason: values.reason };
+      const what = times.isForGood ? { closed: true } : { closing };
+      for (const seat of those) {
+        await change(seat, { ...what, reason: values.reason, ...fate(values) });
+      }
+      done();
+      close();
+    },
+  }));
+});
+
+/** @param {Record<string, string>} values */
+const fate = (values) => ({ move_reservations: values.fate === 'move', cancel_reservations: values.fate === 'cancel' });
+
+/** @param {Reservation[]} hit */
+const whomItHits = (hit) => (hit.length ? html`
+  <fieldset><legend>${count('staff.hits-one', 'staff.hits-many', hit.length)}</legend>
+    <ul class="hit">${hit.map((each) => html`<li>${each.user_name} <small>${span(each)}</small></li>`)}</ul>
+    <label class="box"><input type="radio" name="fate" value="move" checked> ${say('staff.move-them')}</label>
+    <label class="box"><input type="radio" name="fate" value="cancel"> ${say('staff.cancel-them')}</label>
+  </fieldset>` : html`<p class="small">${say('staff.hits-nobody')}</p>`);
+
+/** @param {Seat[]} those @param {() => void} done */
+export const openSeats = (those, done) => attempt(async () => {
+  for (const seat of those) {
+    await change(seat, { closed: false, closing: {} });
+  }
+  done();
+}, say('staff.said-opened'));
+
+/** @param {Seat[]} those @param {() => void} done */
+export const retireSeats = (those, done) => attempt(async () => {
+  const hit = await reservationsOf(those);
+  open(() => form(`${say('staff.retire')} · ${titleOf(those)}`, html`
+    <p>${say('staff.retire-what')}</p>${reason()}${whomItHits(hit)}`, {
+    text: say('staff.retire'),
+    said: say('staff.said-retired'),
+    send: async (values) => {
+      for (const seat of those) {
+        await change(seat, { retired: true, reason: values.reason, ...fate(values) });
+      }
+      await refreshAreas();
+      done();
+      close();
+    },
+  }));
+});
+
+/**
+ * Leaves out the names in each language that have not changed, because a cluster refuses them during an upgrade.
+ *
+ * @param {Record<string, string>} values
+ * @param {Record<string, unknown>} [place]
+ */
+const withNewNames = (values, place) => Object.fromEntries(Object.entries(values)
+  .filter(([name, text]) => !name.startsWith('name_') || text !== (place?.[name] ?? '')));
+
+/** @param {string} id */
+export function editArea(id) {
+  const area = desk.areas.find((each) => each.id === id);
+  open(() => form(say('staff.edit-area'), html`
+    ${field(say('staff.area-name'), 'name', usualName(area), { isNeeded: true, max: 100, focus: true })}
+    ${localNames(area)}
+    ${field(say('staff.floor'), 'floor', area?.floor, { max: 50 })}
+    ${field(say('staff.contact'), 'contact', area?.contact)}`, {
+    text: say('staff.save'),
+    send: async (values) => {
+      const body = withNewNames(values, area);
+      await ask(`${path(desk.branch)}/areas/${encodeURIComponent(id)}`, { verb: 'PATCH', body });
+      await refreshAreas();
+      close();
+    },
+  }));
+}
+
+export function editBranch() {
+  const branch = desk.branches.find((each) => each.id === desk.branch);
+  open(() => form(say('staff.edit-branch'), html`
+    ${field(say('staff.branch-name'), 'name', usualName(branch), { isNeeded: true, max: 100, focus: true })}
+    ${localNames(branch)}
+    ${field(say('staff.contact'), 'contact', branch?.contact)}`, {
+    text: say('staff.save'),
+    send: async (values) => {
+      await ask(path(desk.branch), { verb: 'PATCH', body: withNewNames(values, branch) });
+      await refreshBranches();
+      close();
+    },
+  }));
+}

@@ -1,0 +1,129 @@
+/**
+ * Shows the seats by area. Staff select some of them, and change, close or retire them. plan.js draws the plan of an
+ * area.
+ */
+
+import { floorName } from '../../library.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { isClosed, lentAt } from '../../standing.js';
+import { fullDate, lastDay, libraryNow, time } from '../../times.js';
+import { count, say } from '../../words.js';
+import { addSeats, closeSeats, editArea, editBranch, editSeats, openSeats, retireSeats } from './seat-forms.js';
+import { areaName, desk, seatName, seats, show } from '../desk.js';
+import { openPlan, planEditor } from './plan.js';
+import { whoSatHere } from '../audit/stays.js';
+import { importTable } from '../imports/tables.js';
+import { watchTold, whoWasTold } from '../messages/told.js';
+
+/** @typedef {import('../desk.js').Seat} Seat */
+
+/** The numbers of the selected seats. @type {Set<number>} */
+const chosen = new Set();
+
+/** @type {Record<string, string>} */
+const marks = {
+  power: '⚡', monitor: '▭', window: '☼', quiet: '♪̸', accessible: '♿︎', standing: '↥', group_room: '⌂',
+};
+
+const drawnArea = () => decodeURIComponent(location.hash.split('/')[1] ?? '');
+
+/** @type {import('../desk.js').Page} */
+export const seatsPage = {
+  enter() {
+    watchTold();
+    chosen.clear();
+  },
+  view() {
+    const area = drawnArea();
+    if (area && desk.live?.seats.size && desk.areas.some((each) => each.id === area)) {
+      openPlan(area);
+      return planEditor();
+    }
+    return html`
+      <div class="title"><h1>${say('staff.seats')}</h1>
+        ${desk.branch ? html`
+          <button @click=${() => importTable('seats', show)}>${say('staff.import')}</button>
+          <a class="button" href="/v1/seats:export?format=XLSX" download>${say('staff.export')}</a>
+          <a class="button" href="/hall/codes.html?branch=${encodeURIComponent(desk.branch)}">
+            ${say('staff.desk-codes')}</a>
+          <button @click=${editBranch}>${say('staff.edit-branch')}</button>
+          <button @click=${() => addSeats(desk.areas[desk.areas.length - 1]?.id ?? '')}>${say('staff.add-seats')}
+            </button>` : nothing}
+        ${desk.user?.role === 'STAFF' ? html`
+          <button class=${desk.branch ? '' : 'main'} @click=${() => addSeats('', true)}>${say('staff.add-branch')}
+            </button>` : nothing}</div>
+      ${desk.branch ? html`<p class="lead">${say('staff.seats-how')}</p>`
+        : html`<p class="lead">${say('staff.branch-how')}</p>`}
+      ${whoWasTold()}
+      ${desk.areas.map(section)}
+      ${chosen.size ? actions() : nothing}`;
+  },
+};
+
+/** @param {Seat} seat */
+function toggle(seat) {
+  const id = seat.id ?? 0;
+  if (!chosen.delete(id)) {
+    chosen.add(id);
+  }
+  show();
+}
+
+/** @param {import('../desk.js').Schemas['Area']} place */
+function section({ id: area = '', floor = '', seat_count: size = 0 }) {
+  const all = seats(area);
+  const isAll = all.length > 0 && all.every((seat) => chosen.has(seat.id ?? 0));
+  return html`
+    <section class="card area-card" aria-label=${areaName(area)}>
+      <div class="row"><h2 class="grow">${areaName(area)}
+        <small>${count('staff.seat-one', 'staff.seat-many', all.length || size)}
+          ${floor && `· ${floorName(floor)}`}</small></h2>
+        <button class="quiet" @click=${() => {
+          all.forEach((seat) => chosen[isAll ? 'delete' : 'add'](seat.id ?? 0));
+          show();
+        }}>${say(isAll ? 'staff.choose-none' : 'staff.choose-all')}</button>
+        <button class="quiet" @click=${() => editArea(area)}>${say('staff.edit-area')}</button>
+        <a class="button" href="#seats/${encodeURIComponent(area)}">${say('staff.plan')}</a></div>
+      <ul class="chips">${all.map((seat) => html`<li><button class="seat-chip ${looks(seat)}"
+        aria-pressed=${chosen.has(seat.id ?? 0)} aria-label=${described(seat)} title=${described(seat)}
+        @click=${() => toggle(seat)}>${seatName(seat)}<small>${seat.features?.map((each) => marks[each] ?? '')}</small>
+        </button></li>`)}</ul>
+    </section>`;
+}
+
+/** @param {Seat} seat */
+const described = (seat) => [
+  say('staff.seat-named', { seat: seatName(seat) }),
+  ...(seat.features ?? []).map((each) => say(/** @type {import('../../words.js').Text} */ (`staff.has-${each}`))),
+  ...(seat.people && seat.people > 1 ? [say('staff.people-at', { count: seat.people })] : []),
+  ...(isClosed(seat) ? [say('staff.closed')] : []),
+  ...(seat.closing?.reason ? [seat.closing.reason] : []),
+  ...seat.lent_periods.filter((each) => time(each.end_time) > libraryNow())
+    .map(({ start_time: start, end_time: end }) =>
+      say(time(start) > libraryNow() ? 'staff.lent-later' : 'staff.lent-until',
+        { first: fullDate(time(start)), day: lastDay(time(end)) })),
+].join(', ');
+
+/** @param {Seat} seat */
+const looks = (seat) => (isClosed(seat) ? 'shut' : lentAt(seat, libraryNow()) ? 'lent' : '');
+
+function actions() {
+  const those = seats().filter((seat) => chosen.has(seat.id ?? 0));
+  const isAnyShut = those.some((seat) => isClosed(seat) || seat.closing);
+  const done = () => {
+    chosen.clear();
+    show();
+  };
+  return html`
+    <section class="actions row" aria-label=${say('staff.chosen')}>
+      <b class="grow">${count('staff.seat-one', 'staff.seat-many', those.length)}:
+        ${those.slice(0, 5).map(seatName).join(', ')}${those.length > 5 ? ' …' : ''}</b>
+      ${those.length === 1 ? html`<button @click=${() => whoSatHere(those[0])}>${say('sat.ask')}</button>` : nothing}
+      <button @click=${() => editSeats(those, done)}>${say('staff.edit')}</button>
+      <button @click=${() => closeSeats(those, done)}>${say('staff.close-seats')}</button>
+      ${isAnyShut ? html`<button @click=${() => openSeats(those, done)}>${say('staff.open-seats')}</button>` : nothing}
+      <button class="danger" @click=${() => retireSeats(those, done)}>${say('staff.retire')}</button>
+      <button class="quiet" aria-label=${say('staff.choose-none')} @click=${done}>✕</button>
+    </section>`;
+}
+

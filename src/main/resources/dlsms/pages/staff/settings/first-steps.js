@@ -1,0 +1,175 @@
+/** The list for a library's first morning. It reads from the library's state which steps are done. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { libraryNow } from '../../times.js';
+import { count, say } from '../../words.js';
+import { desk, glance, look, open, path, show } from '../desk.js';
+import { keep, kept } from '../kept.js';
+import { box, form } from '../parts.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+
+const steps = /** @type {const} */ (['seats', 'hours', 'rules', 'people', 'codes', 'screen', 'sign-in']);
+
+/** @typedef {typeof steps[number]} Step */
+
+const everyMillis = 15_000;
+const dayMillis = 24 * 3_600_000;
+
+/** The library runs if it has people, and a reservation lies within this number of days from now. */
+const runsDays = 3;
+
+/** The list in this browser with the steps that staff have ticked, and with `away` once they are out of the way. */
+const ticks = 'first-steps';
+
+/** What the state tells of the chosen branch. @type {Partial<Record<Step, boolean>> | undefined} */
+let found;
+let foundOf = '';
+
+/** @type {Partial<Schemas['SignInWays']>} */
+let ways = {};
+
+/** Requests are numbered, so that a late answer doesn't replace a newer one. */
+let asked = 0;
+
+const isKnown = () => found !== undefined && foundOf === desk.branch;
+const isAway = () => kept(ticks).includes('away');
+
+/** Each library has its own desks, hours and screens, but people sign in to all alike. @param {Step} step */
+const tickOf = (step) => (step === 'sign-in' ? step : `${step}/${desk.branch}`);
+
+/** @param {Step} step */
+const isFound = (step) => (step === 'seats' ? Boolean(desk.live?.seats.size) : isKnown() && Boolean(found?.[step]));
+
+/** @param {Step} step */
+const isDone = (step) => isFound(step) || kept(ticks).includes(tickOf(step));
+
+const doneCount = () => steps.filter(isDone).length;
+const nextStep = () => steps.find((step) => !isDone(step));
+
+/** @param {import('../desk.js').User} user */
+const isScreen = (user) => /^screen-[0-9a-z]{10,}$/i.test(user.student_id ?? '');
+
+/** @param {import('../desk.js').User} user */
+const isReader = (user) => user.role === 'STUDENT' && Boolean(user.name) && !user.staff_branches?.length
+  && !isScreen(user) && !user.student_id?.startsWith('api:');
+
+async function load() {
+  const { branch } = desk;
+  const number = ++asked;
+  const around = (/** @type {number} */ days) => new Date(libraryNow().getTime() + days * dayMillis).toISOString();
+  const lately = `start_time=${around(-runsDays)}&end_time=${around(runsDays)}&over=true&page_size=1`;
+  const [hours, rules, people, screens, signIn, used] = await Promise.all([
+    ask('/v1/openingHours'), ask('/v1/bookingRules'), ask('/v1/users'), ask('/v1/users?query=screen-'),
+    ask('/v1/sessions:ways'), branch ? ask(`${path(branch)}/reservations?${lately}`) : { reservations: [] },
+  ]);
+  if (number !== asked) {
+    return;
+  }
+  const applies = (/** @type {{branch?: string}} */ each) => !each.branch || each.branch === branch;
+  ways = signIn;
+  foundOf = branch;
+  found = {
+    hours: hours.opening_hours.filter(applies).some((/** @type {Schemas['OpeningHours']} */ each) => each.week?.length),
+    rules: rules.booking_rules.some(applies),
+    people: people.users.some(isReader),
+    screen: screens.users.some(isScreen),
+    'sign-in': signIn.university,
+  };
+  if (!nextStep() || (found.people && used.reservations.length > 0)) {
+    keep(ticks, 'away', true);
+  }
+}
+
+/** Loads the progress for the menu, unless the list is out of the way. */
+export function refreshSteps() {
+  if (desk.user?.role === 'STAFF' && (!isAway() || desk.page === firstSteps || !desk.branch)) {
+    glance(load);
+  }
+}
+
+setInterval(() => !document.hidden && refreshSteps(), everyMillis);
+addEventListener('focus', refreshSteps); // the codes and the screen open in another tab
+
+/** @type {import('../desk.js').Page} */
+export const firstSteps = {
+  enter: () => { look(load); },
+  view: () => html`
+    <div class="title"><h1>${say('steps.title')}</h1>
+      ${isAway() ? nothing : html`<button @click=${putAway}>${say('steps.put-away')}</button>`}</div>
+    <p class="lead">${say(nextStep() ? 'steps.how' : 'steps.all-done')}</p>
+    ${stepList()}`,
+};
+
+function putAway() {
+  keep(ticks, 'away', true);
+  show();
+  /** @type {HTMLElement | null} */ (document.querySelector('.menu [href="#start"]'))?.focus();
+}
+
+/** The link in the menu. It shows the progress until the library runs. @param {boolean} isShown */
+export function stepsLink(isShown) {
+  const next = nextStep();
+  const isOpen = next && !isAway() && isKnown();
+  return html`
+    <a class="to-steps ${isOpen ? 'open' : ''}" href="#start" aria-current=${isShown ? 'page' : nothing}>
+      ${say('steps.title')}
+      ${isOpen ? html`${progress()}<small>${say('steps.next', { step: say(`steps.${next}`) })}</small>` : nothing}</a>`;
+}
+
+const progress = () => html`
+  <span class="progress" aria-hidden="true">${steps.map((step) => html`<i class=${isDone(step) ? 'done' : ''}></i>`)}
+  </span><small class="count">${say('steps.count', { done: doneCount(), all: steps.length })}</small>`;
+
+export const stepList = () => html`
+  <div class="steps" aria-busy=${!isKnown()}><p role="status">${isKnown() ? progress() : nothing}</p>
+    <ol>${steps.map(item)}</ol></div>`;
+
+/** @param {Step} step @param {number} at */
+function item(step, at) {
+  const ticked = (/** @type {Event} */ event) => {
+    keep(ticks, tickOf(step), /** @type {HTMLInputElement} */ (event.target).checked);
+    show();
+  };
+  const waits = !desk.branch && !['seats', 'people', 'sign-in'].includes(step);
+  const mayTick = step !== 'seats' && step !== 'people' && !waits && !isFound(step);
+  return html`
+    <li data-step=${step} class=${isDone(step) ? 'done' : step === nextStep() ? 'next' : ''}>
+      <i aria-hidden="true">${isDone(step) ? '✓' : at + 1}</i>
+      <div><h2>${say(`steps.${step}`)}<span class="unseen">: ${say(isDone(step) ? 'steps.done' : 'steps.to-do')}</span>
+        </h2><p>${standing(step)}</p>
+        ${mayTick ? box(say(`steps.${step}-tick`), step, isDone(step), ticked) : nothing}</div>
+      ${waits ? html`<small>${say('steps.seats-first')}</small>` : way(step)}</li>`;
+}
+
+/** @param {Step} step */
+function standing(step) {
+  if (step === 'codes' || !isFound(step)) {
+    return say(`steps.${step}-how`);
+  }
+  return step !== 'seats' ? say(`steps.${step}-done`) : [
+    count('staff.seat-one', 'staff.seat-many', desk.live?.seats.size ?? 0),
+    count('steps.area-one', 'steps.area-many', desk.areas.length)].join(' · ');
+}
+
+/** @param {Step} step */
+function way(step) {
+  const look = `button ${step === nextStep() ? 'first' : ''}`;
+  const text = say(`steps.${step}-go`);
+  if (step === 'sign-in') {
+    return html`<button class=${look} @click=${explainSignIn}>${text}</button>`;
+  }
+  const page = step === 'codes' ? '/hall/codes.html' : step === 'screen' ? '/hall' : '';
+  return page ? html`<a class=${look} href="${page}?branch=${encodeURIComponent(desk.branch)}" target="_blank"
+    rel="noopener">${text}<span class="unseen"> ${say('steps.new-tab')}</span></a>`
+    : html`<a class=${look} href="#${step}">${text}</a>`;
+}
+
+// The ways to sign in are options of the servers, so no page can change them.
+function explainSignIn() {
+  open(() => form(say('steps.sign-in'), html`
+    <ul class="ways">${/** @type {const} */ (['university', 'passwords', 'registration']).map((each) => html`
+      <li>${say(`steps.way-${each}`)} <b>${say(ways[each] ? 'steps.on' : 'steps.off')}</b></li>`)}</ul>
+    <p>${say('steps.ways-how')}</p>`));
+}

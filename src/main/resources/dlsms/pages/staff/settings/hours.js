@@ -1,0 +1,203 @@
+/** The opening hours: a usual week, and a calendar with the exceptions. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { clock, date, day, moment, shortDay, time, timeOfDay, useZone } from '../../times.js';
+import { locale, say } from '../../words.js';
+import { areaName, close, desk, look, open, path, show } from '../desk.js';
+import { importHolidays } from './holidays.js';
+import { areaChoices, cancelBox, field, form, select, value } from '../parts.js';
+import { addButton, spanFields } from './spans.js';
+import { importTable } from '../imports/tables.js';
+import { watchTold, whoWasTold } from '../messages/told.js';
+import { editWeek } from './week.js';
+import { weekdayName, weekdays } from '../weekdays.js';
+
+/** @typedef {import('../desk.js').Schemas} Schemas */
+
+const hour = 3_600_000;
+const weeksShown = 6;
+const daysAtOnceMax = 366;
+
+const state = {
+  /** The id of an area; empty: the whole library. */
+  area: '',
+  month: '',
+  /** @type {Schemas['OpenDay'][]} */
+  days: [],
+  /** @type {Schemas['OpeningHours'][]} */
+  all: [],
+};
+
+/** @param {string} date @param {number} days */
+const plus = (date, days) => new Date(Date.parse(date) + days * 24 * hour).toISOString().slice(0, 10);
+
+/** The Monday on or before the month's first day. */
+function firstShown() {
+  const first = `${state.month}-01`;
+  return plus(first, -((new Date(first).getUTCDay() + 6) % 7));
+}
+
+const refresh = () => look(async () => {
+  if (!desk.branch) {
+    return;
+  }
+  state.month ||= date(new Date()).slice(0, 7);
+  const window = `from_date=${firstShown()}&day_count=${weeksShown * 7}&area=${encodeURIComponent(state.area)}`;
+  const [calendar, all] = await Promise.all([ask(`${path(desk.branch)}/openDays?${window}`), ask('/v1/openingHours')]);
+  useZone(calendar.time_zone);
+  state.days = calendar.days;
+  state.all = all.opening_hours;
+});
+
+/** @type {import('../desk.js').Page} */
+export const hours = {
+  enter() {
+    watchTold();
+    state.area = '';
+    state.days = [];
+    refresh();
+  },
+  view: () => html`
+    <div class="title"><h1>${say('staff.hours')}</h1>
+      ${select(say('staff.place'), 'area', [{ id: '', text: say('staff.whole-library') }, ...areaChoices()], state.area,
+        (event) => { state.area = value(event); refresh(); })}
+      <button @click=${() => importHolidays(place(), refresh)}>${say('staff.holidays')}</button>
+      <button @click=${() => importTable('openingHours', refresh)}>${say('staff.import')}</button>
+      <a class="button" href="/v1/openingHours:export?format=XLSX" download>${say('staff.export')}</a></div>
+    ${whoWasTold()}
+    <section class="card week"><div class="row"><h2 class="grow">${say('staff.usual-week')}</h2>
+      <button @click=${() => editWeek({ ...place(), time_zone: zone() }, own(), wider(), refresh)}>
+        ${say('staff.change')}</button></div>
+      ${week()}</section>
+    ${state.days.length ? calendar() : html`<div class="calendar"></div>`}`,
+};
+
+const place = () => ({ branch: desk.branch, area: state.area });
+
+const own = () => state.all.find((each) => (each.branch ?? '') === desk.branch && (each.area ?? '') === state.area);
+
+/** @param {Schemas['OpeningHours'] | undefined} set */
+const hasWeek = (set) => Boolean(set?.week?.length || set?.closed_all_week);
+
+/** The hours that apply to all libraries together. */
+const ofAll = () => state.all.find((each) => !each.branch && !each.area);
+
+/** Describes the hours that apply if nothing is set for the place. */
+const wider = () => say(state.area ? 'staff.as-library' : hasWeek(ofAll()) ? 'staff.as-all' : 'staff.always-open');
+
+/** Proposes a time zone: none where the wider place has one, else that of the browser. */
+const zone = () => own()?.time_zone
+  || (state.area || ofAll()?.time_zone ? '' : Intl.DateTimeFormat().resolvedOptions().timeZone);
+
+function week() {
+  if (!hasWeek(own())) {
+    return html`<p class="small">${state.area || hasWeek(ofAll()) ? wider() : say('staff.no-week')}</p>`;
+  }
+  const set = own()?.week ?? [];
+  return html`<dl>${weekdays.map((weekday, at) => {
+    const times = set.filter((each) => each.days?.includes(weekday));
+    return html`<div><dt>${weekdayName(at)}</dt>
+      <dd>${times.map((each) => `${each.opens} – ${each.closes}`).join(', ') || say('staff.closed')}</dd></div>`;
+  })}</dl>`;
+}
+
+// The calendar -------------------------------------------------------------------------------------------------------
+
+/** @param {number} months */
+function turn(months) {
+  const [year, month] = state.month.split('-').map(Number);
+  state.month = new Date(Date.UTC(year, month - 1 + months)).toISOString().slice(0, 7);
+  refresh();
+}
+
+function calendar() {
+  const today = date(new Date());
+  const title = new Date(`${state.month}-15`).toLocaleDateString(locale, { month: 'long', year: 'numeric' });
+  const weeks = Array.from({ length: weeksShown }, (_, at) => state.days.slice(at * 7, at * 7 + 7));
+  return html`
+    <section class="calendar" aria-label=${say('staff.calendar')}>
+      <div class="row"><h2 class="grow" aria-live="polite">${title}</h2>
+        <button class="quiet" aria-label=${say('staff.month-before')} @click=${() => turn(-1)}>
+          <span class="turns">‹</span></button>
+        <button class="quiet" aria-label=${say('staff.month-after')} @click=${() => turn(1)}>
+          <span class="turns">›</span></button></div>
+      <table><thead><tr>${weekdays.map((_, at) => html`<th scope="col">${weekdayName(at, 'short')}</th>`)}</tr></thead>
+        <tbody>${weeks.map((days) => html`<tr>${days.map((each) => html`<td>${cell(each, today)}</td>`)}</tr>`)}</tbody>
+      </table>
+    </section>`;
+}
+
+/** @param {Schemas['OpenDay']} each */
+function times(each) {
+  const length = time(each.end_time).getTime() - time(each.start_time).getTime();
+  const open = each.open_periods ?? [];
+  return open.some((one) => time(one.end_time).getTime() - time(one.start_time).getTime() >= length)
+    ? say('staff.all-day')
+    : open.map((one) => `${clock(time(one.start_time))} – ${clock(time(one.end_time))}`).join(', ')
+      || say('staff.closed');
+}
+
+/** @param {Schemas['OpenDay']} each @param {string} today */
+function cell(each, today) {
+  const id = each.date ?? '';
+  const isSpecial = Boolean(own()?.special_days?.some((one) => one.date === id));
+  const kind = [
+    each.open_periods?.length ? '' : 'shut', isSpecial ? 'special' : '', id.startsWith(state.month) ? '' : 'other',
+  ].join(' ');
+  return html`
+    <button class="day ${kind}" aria-current=${id === today ? 'date' : nothing} @click=${() => editDay(each, isSpecial)}
+      aria-label="${day(moment(id, '12:00'))}: ${times(each)}${each.reason ? `, ${each.reason}` : ''}">
+      <b>${Number(id.slice(8))}</b><span>${times(each)}</span><small>${each.reason}</small></button>`;
+}
+
+/** @param {Schemas['OpenDay']} each @param {boolean} isSpecial */
+function editDay(each, isSpecial) {
+  const first = each.date ?? '';
+  let kind = each.open_periods?.length ? 'open' : 'closed';
+  const spans = (each.open_periods ?? []).map((one) => (
+    { opens: timeOfDay(time(one.start_time)), closes: timeOfDay(time(one.end_time)) }));
+  const choice = (/** @type {string} */ id, /** @type {import('../../words.js').Text} */ text) => html`
+    <label class="box"><input type="radio" name="kind" value=${id} .checked=${kind === id}
+      @change=${() => { choose(id); show(); }}> ${say(text)}</label>`;
+  const choose = (/** @type {string} */ id) => {
+    kind = id;
+    if (id === 'open' && !spans.length) {
+      spans.push({ opens: '08:00', closes: '18:00' });
+    }
+  };
+  const title = day(moment(first, '12:00'));
+  const where = state.area ? ` · ${areaName(state.area)}` : '';
+  open(() => form(shortDay(moment(first, '12:00')) + where, html`
+    <fieldset><legend>${say('staff.on-this-day')}</legend>
+      ${choice('closed', 'staff.is-closed')}${choice('open', 'staff.other-hours')}
+      ${isSpecial ? choice('usual', 'staff.as-usual') : nothing}</fieldset>
+    ${kind === 'open' ? html`<div class="day-form">${spanFields(spans, title)}
+      ${addButton(title, () => spans.push({ opens: '', closes: '' }))}</div>` : nothing}
+    ${field(say('staff.last-day'), 'last', first, { type: 'date', isNeeded: true })}
+    ${kind === 'usual' ? nothing : field(say('staff.why'), 'reason', each.reason, { hint: say('staff.why-hint') })}
+    ${cancelBox()}`, {
+    text: say('staff.save'),
+    said: say('staff.said-hours'),
+    send: async (values) => {
+      const dates = [];
+      for (let next = first; next <= values.last && dates.length < daysAtOnceMax; next = plus(next, 1)) {
+        dates.push(next);
+      }
+      if (kind === 'open' && !spans.length) {
+        desk.problem = say('staff.no-times');
+        return;
+      }
+      const openTimes = kind === 'open' ? spans : [];
+      const body = {
+        ...place(), cancel_reservations: Boolean(values.cancel_reservations),
+        usual_dates: kind === 'usual' ? dates : [],
+        special_days: kind === 'usual' ? [] : dates.map((one) => (
+          { date: one, open_times: openTimes, reason: values.reason })),
+      };
+      await ask('/v1/openingHours:setSpecialDays', { verb: 'POST', body });
+      close();
+      refresh();
+    },
+  }));
+}

@@ -1,0 +1,121 @@
+/** Changes the library's name, logo, colour and links, which all pages show. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask, Problem } from '../../api.js';
+import { brand, links, useLibrary } from '../../library.js';
+import { say } from '../../words.js';
+import { attempt, look, show } from '../desk.js';
+import { field, inBase64, value } from '../parts.js';
+
+/** In base64, a file of this size just fits into what the API takes. */
+const logoBytesMax = 74_900;
+
+const pictures = 'image/png,image/jpeg,image/webp,image/svg+xml';
+const colourFirst = '#1d4f91';
+
+const titles = /** @type {const} */ ({
+  imprint_url: 'library.imprint', privacy_url: 'library.privacy', accessibility_url: 'library.accessibility',
+});
+const linkNames = /** @type {(keyof typeof titles)[]} */ (Object.keys(titles));
+
+const state = {
+  /** As it was saved, with what was typed since. @type {import('../../library.js').Library} */
+  draft: {},
+  isKnown: false,
+};
+
+/** @type {import('../desk.js').Page} */
+export const library = {
+  enter: () => {
+    state.isKnown = false; // the answer would replace what is typed until then
+    look(async () => {
+      Object.assign(state, { draft: await ask('/v1/library'), isKnown: true });
+    });
+  },
+  view: () => html`
+    <div class="title"><h1>${say('staff.library')}</h1></div>
+    <p class="lead">${say('staff.library-how')}</p>
+    ${state.isKnown ? settings() : html`<div class="rules"></div>`}`,
+};
+
+const settings = () => html`
+  <form class="rules" novalidate @input=${typed} @submit=${save}>
+    <div>
+      <section class="card columns">
+        ${field(say('staff.library-name'), 'name', state.draft.name, { max: 100 })}
+        <label class="field">${say('staff.logo')}
+          <input type="file" name="logo" accept=${pictures} @change=${choose}></label>
+        ${state.draft.logo ? html`
+          <div><button type="button" @click=${() => { state.draft.logo = ''; show(); }}>${say('staff.no-logo')}
+            </button></div>` : nothing}
+        <div class="row colour">
+          ${field(say('staff.colour'), 'colour', state.draft.colour, { hint: colourFirst, max: 7 })}
+          <input type="color" name="colour" aria-label=${say('staff.choose-colour')}
+            .value=${isColour() ? state.draft.colour : colourFirst}></div>
+      </section>
+      <section class="card columns"><h2>${say('staff.links')}</h2>
+        ${linkNames.map((name) => field(say(titles[name]), name, state.draft[name],
+    { type: 'url', max: 500, hint: 'https://' }))}</section>
+    </div>
+    <section class="card effect">${preview([brand(state.draft), links(state.draft)])}
+      <button class="main">${say('staff.save')}</button></section>
+  </form>`;
+
+/** @param {import('../desk.js').Drawn[]} parts */
+const preview = (parts) => (parts.some((each) => each !== nothing)
+  ? html`<h2>${say('staff.how-it-looks')}</h2>${parts}` : nothing);
+
+const isColour = () => /^#[0-9a-f]{6}$/i.test(state.draft.colour ?? '');
+
+/** @param {Event} event */
+function typed(event) {
+  const { name, type } = /** @type {HTMLInputElement} */ (event.target);
+  if (type !== 'file') {
+    state.draft = { ...state.draft, [name]: value(event) };
+    show();
+  }
+}
+
+/** @param {Event} event */
+const choose = (event) => attempt(async () => {
+  const input = /** @type {HTMLInputElement} */ (event.target);
+  const file = input.files?.[0];
+  input.value = ''; // so that the same file can be chosen again after it was changed
+  if (file && file.size > logoBytesMax) {
+    throw refusal('logo', say('staff.logo-large', { size: Math.ceil(file.size / 1000) }));
+  } else if (file) {
+    const picture = new Image();
+    picture.src = `data:${file.type};base64,${await inBase64(file)}`;
+    await picture.decode().catch(() => { throw refusal('logo', say('staff.logo-wrong')); });
+    state.draft.logo = picture.src;
+  }
+});
+
+/** @param {SubmitEvent} event */
+function save(event) {
+  event.preventDefault();
+  return attempt(async () => {
+    const body = Object.fromEntries(Object.entries(state.draft).map(([name, text]) => [name, text.trim()]));
+    try {
+      state.draft = await ask('/v1/library', { verb: 'PATCH', body });
+    } catch (error) {
+      throw error instanceof Problem && error.field in body ? refusal(error.field, sentence(error)) : error;
+    }
+    useLibrary(state.draft);
+  }, say('staff.said-library'));
+}
+
+/** Explains why the API refused a field. @param {Problem} refused */
+function sentence({ field: name, message }) {
+  if (name in titles) {
+    return say('staff.link-wrong', { link: say(titles[/** @type {keyof typeof titles} */ (name)]) });
+  }
+  return name === 'colour' ? say(isColour() ? 'staff.colour-pale' : 'staff.colour-wrong')
+    : name === 'logo' ? say('staff.logo-wrong') : message;
+}
+
+/** Leads to the field. @param {string} name @param {string} detail */
+function refusal(name, detail) {
+  /** @type {HTMLElement | null} */ (document.querySelector(`form [name=${name}]`))?.focus();
+  return new Problem(400, { detail });
+}

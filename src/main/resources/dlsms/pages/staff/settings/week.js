@@ -1,0 +1,72 @@
+/** The form for the opening hours of a usual week. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { ask } from '../../api.js';
+import { zoneNow } from '../../times.js';
+import { say } from '../../words.js';
+import { close, open, show } from '../desk.js';
+import { cancelBox, form, reason } from '../parts.js';
+import { addButton, span, spanFields } from './spans.js';
+import { weekdayName, weekdays } from '../weekdays.js';
+
+/** @typedef {import('../desk.js').Schemas['OpeningHours']} OpeningHours */
+/** @typedef {import('./spans.js').Span} Span */
+
+const usual = { opens: '08:00', closes: '20:00' };
+
+/** Suggestions for the time zone, if the browser knows any. Staff can also type one. */
+const timeZones = () => ('supportedValuesOf' in Intl ? Intl.supportedValuesOf('timeZone') : []);
+
+/**
+ * @param {{branch: string, area: string, time_zone: string}} place
+ * @param {OpeningHours | undefined} set what is set for it
+ * @param {string} wider how it is open where nothing is set for it
+ * @param {() => void} done
+ */
+export function editWeek(place, set, wider, done) {
+  /** @type {Span[][]} of each weekday */
+  const week = weekdays.map((day) => (set?.week ?? [])
+    .filter((each) => each.days?.some((one) => one === day)).map(span));
+  /** The meaning of a week without times. Staff must choose it, so that nobody closes or opens a library by mistake. */
+  let without = set?.closed_all_week ? 'closed' : set?.week?.length ? '' : 'wider';
+  const isEmpty = () => week.every((spans) => !spans.length);
+  /** Proposes the first time as on the day before, and leaves further ones empty. */
+  const next = (/** @type {Span[]} */ spans, /** @type {number} */ day) =>
+    (spans.length ? { opens: '', closes: '' } : { ...week[Math.max(day - 1, 0)][0] ?? usual });
+  const row = (/** @type {Span[]} */ spans, /** @type {number} */ day) => html`
+    <tr><th scope="row">${weekdayName(day)}</th><td>${spanFields(spans, weekdayName(day))}
+      ${spans.length ? nothing : html`
+        <span class="small">${isEmpty() && without !== 'closed' ? '–' : say('staff.closed')}</span>`}</td>
+      <td>${addButton(weekdayName(day), () => spans.push(next(spans, day)))}</td></tr>`;
+  const choice = (/** @type {string} */ id, /** @type {string} */ text) => html`
+    <label class="box"><input type="radio" name="without" value=${id} required .checked=${without === id}
+      @change=${() => { without = id; show(); }}> ${text}</label>`;
+  open(() => form(say('staff.usual-week'), html`
+    <table class="week-form"><tbody>${week.map(row)}</tbody></table>
+    ${isEmpty() ? html`<fieldset><legend>${say('staff.no-times')}</legend>
+      ${choice('closed', say('staff.closed-all-week'))}${choice('wider', wider)}</fieldset>` : nothing}
+    <div><button type="button" @click=${() => {
+      week.slice(1, 5).forEach((spans) => spans.splice(0, spans.length, ...week[0].map((each) => ({ ...each }))));
+      show();
+    }}>${say('staff.like-monday')}</button></div>
+    <label class="field">${say('staff.time-zone')}
+      <input name="time_zone" list="zones" autocomplete="off" placeholder=${zoneNow() ?? ''}
+        .value=${place.time_zone}></label>
+    <datalist id="zones">${timeZones().map((each) => html`<option value=${each}></option>`)}
+      </datalist>
+    ${reason()}${cancelBox()}`, {
+    text: say('staff.save'),
+    said: say('staff.said-hours'),
+    send: async (values) => {
+      const body = {
+        ...place, time_zone: values.time_zone, reason: values.reason,
+        cancel_reservations: Boolean(values.cancel_reservations),
+        closed_all_week: isEmpty() && without === 'closed',
+        week: week.flatMap((spans, day) => spans.map((each) => ({ days: [weekdays[day]], ...each }))),
+      };
+      await ask('/v1/openingHours:set', { verb: 'POST', body });
+      close();
+      done();
+    },
+  }));
+}

@@ -1,0 +1,139 @@
+/** The user's account: their data, rules, language, password and calendar. */
+
+import { ask, Problem } from '../../api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { brand, links } from '../../library.js';
+import { leaveUniversity } from '../../session.js';
+import { clock, day, libraryNow, time } from '../../times.js';
+import { count, language, languages, say, speak } from '../../words.js';
+import { messages, writeIn } from '../messages/messages.js';
+import { attempt, page, show, signedOut } from '../page.js';
+import { leavePhone, phoneCard } from '../messages/phone.js';
+import { ruleLists } from './rules.js';
+
+const signOut = () => attempt(async () => {
+  await leavePhone().catch(() => {}); // the session ends in any case
+  await ask('/v1/sessions/current', { verb: 'DELETE' });
+  signedOut();
+  leaveUniversity();
+});
+
+const signOutEverywhere = () => attempt(async () => {
+  await ask('/v1/users/me:signOut', { verb: 'POST', body: {} });
+  signedOut();
+  leaveUniversity();
+});
+
+/** @param {SubmitEvent} event */
+function setPassword(event) {
+  event.preventDefault();
+  const form = /** @type {HTMLFormElement} */ (event.target);
+  attempt(async () => {
+    const body = Object.fromEntries(new FormData(form));
+    try {
+      await ask('/v1/users/me:setPassword', { verb: 'POST', body });
+    } catch (error) {
+      if (error instanceof Problem && error.reason === 'CREDENTIALS_WRONG') {
+        page.notice = say('me.old-wrong');
+        return;
+      }
+      throw error;
+    }
+    // Setting a password has ended all sessions, including this one.
+    const session = { student_id: page.user?.student_id, password: body.password, cookie: true };
+    await ask('/v1/sessions', { verb: 'POST', body: session });
+    page.said = say('me.password-set');
+    form.reset();
+  });
+}
+
+/** Mails have the language of the pages, once the library can store it. @param {Event} event */
+async function choose(event) {
+  const next = /** @type {keyof typeof languages} */ (/** @type {HTMLSelectElement} */ (event.target).value);
+  await writeIn(next).catch(() => {});
+  speak(next);
+}
+
+/** @param {Event} event */
+async function showCalendar(event) {
+  const details = /** @type {HTMLDetailsElement} */ (event.target);
+  if (details.open) {
+    const { path } = await ask('/v1/users/me/calendarAddress');
+    const address = `${location.origin}${path}?language=${language}`;
+    /** @type {HTMLInputElement} */ (details.querySelector('input')).value = address;
+  }
+}
+
+/** @type {typeof import('../privacy/my-data.js') | undefined} */
+let stored;
+
+/** @param {Event} event */
+async function showData(event) {
+  if (/** @type {HTMLDetailsElement} */ (event.target).open) {
+    stored = await import('../privacy/my-data.js').catch(() => undefined);
+    page.notice = stored ? '' : new Problem(0, {}).message;
+    stored?.look();
+    show();
+  }
+}
+
+export function meTab() {
+  const user = /** @type {Partial<import('dlsms/api').components['schemas']['User']>} */ (page.user ?? {});
+  const misses = user.no_show_times?.length ?? 0;
+  const pause = user.paused_until_time && time(user.paused_until_time);
+  const branch = page.branches.find((each) => each.id === page.branch);
+  const area = page.areas.find((each) => each.id === page.area);
+  return html`
+    <main class="reads me">
+      ${brand()}
+      <h1>${say('me.title')}</h1>
+      <section class="card">
+        <h2>${user.name}</h2>
+        <dl>
+          <dt>${say('me.student-id')}</dt><dd>${user.student_id}</dd>
+          <dt>${say('me.card')}</dt><dd>${user.card || say('me.no-card')}</dd>
+          ${user.group ? html`<dt>${say('me.group')}</dt><dd>${user.group}</dd>` : nothing}
+        </dl>
+        ${user.blocked ? html`<p class="alert">${say('me.blocked')}</p>` : nothing}
+        ${pause && pause > libraryNow() ? html`<p class="alert">
+          ${say('me.paused', { day: day(pause), time: clock(pause) })}</p>` : nothing}
+        ${misses ? html`<p>${count('me.one-missed', 'me.many-missed', misses)}</p>` : nothing}
+      </section>
+      <section class="card">
+        <h2>${say('me.rules')}</h2>
+        <p class="small">${[branch?.name, area?.name ?? page.area].filter(Boolean).join(' · ')}</p>
+        ${ruleLists(page.rules, user.group ?? '')}
+        ${branch?.contact ? html`<p>${say('me.contact', { contact: area?.contact || branch.contact })}</p>` : nothing}
+      </section>
+      ${messages()}
+      ${phoneCard()}
+      <section class="card">
+        <label>${say('me.language')}
+          <select name="language" @change=${choose}>${Object.entries(languages).map(([key, name]) => html`
+            <option value=${key} lang=${key} ?selected=${key === language}>${name}</option>`)}</select></label>
+      </section>
+      <details class="card">
+        <summary>${say('me.change-password')}</summary>
+        <form @submit=${setPassword}>
+          <input name="user" type="hidden" autocomplete="username" value=${user.student_id ?? ''} disabled>
+          <label>${say('me.old-password')}
+            <input name="old_password" type="password" autocomplete="current-password" required></label>
+          <label>${say('me.new-password')}
+            <input name="password" type="password" autocomplete="new-password" minlength="8" required></label>
+          <button class="main">${say('me.set-password')}</button>
+        </form>
+      </details>
+      <details class="card" @toggle=${showCalendar}>
+        <summary>${say('me.calendar')}</summary>
+        <label>${say('me.calendar-how')} <input name="calendar" type="url" readonly></label>
+      </details>
+      <details class="card my-data" @toggle=${showData}>
+        <summary>${say('me.data')}</summary>
+        ${stored?.myData()}
+      </details>
+      ${page.said ? html`<p class="done">${page.said}</p>` : nothing}
+      <button class="wide sign-out" @click=${signOut}>${say('sign-out')}</button>
+      <button class="quiet" @click=${signOutEverywhere}>${say('me.everywhere')}</button>
+      ${links()}
+    </main>`;
+}

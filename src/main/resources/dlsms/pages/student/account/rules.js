@@ -1,0 +1,162 @@
+/** Writes each booking rule that binds the user as a sentence, and says since when it applies and why. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { date, span, time } from '../../times.js';
+import { count, locale, say } from '../../words.js';
+import { items } from '../reservations/slots.js';
+
+/** @typedef {import('../page.js').BookingRules} BookingRules */
+
+/**
+ * The sentences by the name of their rule. A rule without a sentence is not mentioned.
+ *
+ * @typedef {Partial<Record<keyof BookingRules, string | false | 0>>} Sentences
+ */
+
+/** The most generous value of each rule. A rule with this value binds nobody. */
+const widest = {
+  minutes_max: 1_440, start_step_minutes: 1, ahead_days_max: 366, ahead_hours_max: 8_784, seats_at_a_time_max: 1_000,
+  open_reservations_max: 1_000, day_minutes_max: 1_500, day_reservations_max: 1_000, week_minutes_max: 10_080,
+  week_reservations_max: 1_000, month_minutes_max: 44_640, month_reservations_max: 1_000, term_minutes_max: 527_040,
+  term_reservations_max: 10_000, no_shows_max: 100, length_step_minutes: 1, people_min: 1,
+};
+
+/** With this value of `check_in_late_minutes`, no seat is ever released. */
+const neverLate = 1_440;
+
+const proofs = /** @type {const} */ ({
+  network: 'rule.presence-network', code: 'rule.presence-code', desk: 'rule.presence-desk',
+});
+
+/** @param {import('../../words.js').Text} text @param {number | undefined} minutes */
+const lasting = (text, minutes) => minutes && say(text, { span: span(minutes) });
+
+/** @param {import('../../words.js').Text} one @param {import('../../words.js').Text} many @param {number} [number] */
+const counted = (one, many, number) => number && count(one, many, number);
+
+/** @param {string} day such as `2026-12-24` @param {'numeric'} [year] */
+const written = (day, year) =>
+  new Intl.DateTimeFormat(locale, { day: 'numeric', month: 'long', year, timeZone: 'UTC' }).format(new Date(day));
+
+/** @param {string} list such as `08:00-13:00, 13:00-18:00` */
+const periods = (list) => ({ periods: list.replace(/-/g, '–') });
+
+/** @param {BookingRules} rules @param {string} group the user's @returns {Sentences} */
+const ofPeople = (rules, group) => ({
+  groups_only: rules.groups_only && say('rule.groups-only', { groups: rules.groups_only }),
+  groups_excluded: items(rules.groups_excluded).includes(group) && say('rule.group-excluded', { group }),
+  people_min: rules.people_min && say('rule.people', { count: rules.people_min }),
+  confirmations_min: counted('rule.one-confirms', 'rule.many-confirm', rules.confirmations_min),
+  confirm_minutes: rules.confirmations_min && lasting('rule.confirm-within', rules.confirm_minutes),
+  approval_hours: lasting('rule.approval', (rules.approval_hours ?? 0) * 60),
+});
+
+/** @param {BookingRules} rules @returns {Sentences} */
+const ofLength = (rules) => ({
+  slots: rules.slots && say('rule.slots', periods(rules.slots)),
+  minutes_max: lasting('rule.longest', rules.minutes_max),
+  extra_minutes: rules.minutes_max && lasting('rule.extra', rules.extra_minutes),
+  minutes_min: lasting('rule.shortest', rules.minutes_min),
+  length_step_minutes: lasting('rule.length-step', rules.length_step_minutes),
+  extend_within_minutes: lasting('rule.extend-within', rules.extend_within_minutes),
+  reservation_needed: rules.reservation_needed && say('rule.reservation-needed'),
+});
+
+/** @param {BookingRules} rules @returns {Sentences} */
+const ofStart = ({ ahead_days_max: days, ...rules }) => (rules.only_for_now
+  ? { only_for_now: say('rule.only-for-now') } : {
+    start_step_minutes: rules.start_step_minutes && say('rule.step', { minutes: rules.start_step_minutes }),
+    ahead_days_max: days === 0 ? say('rule.same-day')
+      : days && count('rule.day-ahead', 'rule.days-ahead', days, { time: rules.ahead_from ?? '00:00' }),
+    ahead_hours_max: lasting('rule.hours-ahead', (rules.ahead_hours_max ?? 0) * 60),
+    reserve_before_minutes: lasting('rule.reserve-before', rules.reserve_before_minutes),
+    cancel_before_minutes: lasting('rule.cancel-before', rules.cancel_before_minutes),
+  });
+
+/** @param {BookingRules} rules @returns {Sentences} */
+function ofLimits(rules) {
+  const ofPeriods = {
+    day_minutes_max: lasting('rule.day-minutes', rules.day_minutes_max),
+    day_reservations_max: counted('rule.day-one', 'rule.day-many', rules.day_reservations_max),
+    week_minutes_max: lasting('rule.week-minutes', rules.week_minutes_max),
+    week_reservations_max: counted('rule.week-one', 'rule.week-many', rules.week_reservations_max),
+    month_minutes_max: lasting('rule.month-minutes', rules.month_minutes_max),
+    month_reservations_max: counted('rule.month-one', 'rule.month-many', rules.month_reservations_max),
+    term_minutes_max: lasting('rule.term-minutes', rules.term_minutes_max),
+    term_reservations_max: counted('rule.term-one', 'rule.term-many', rules.term_reservations_max),
+  };
+  const terms = items(rules.term_starts || '01-01').map((each) => written(`2000-${each}`)); // 2000 was a leap year
+  return {
+    seats_at_a_time_max: counted('rule.one-at-a-time', 'rule.many-at-a-time', rules.seats_at_a_time_max),
+    open_reservations_max: counted('rule.one-open', 'rule.many-open', rules.open_reservations_max),
+    ...ofPeriods,
+    term_starts: (rules.term_minutes_max || rules.term_reservations_max)
+      && say('rule.term-starts', { days: terms.join(', ') }),
+    sitting_down_is_free:
+      rules.sitting_down_is_free && Object.values(ofPeriods).some(Boolean) && say('rule.sitting-is-free'),
+  };
+}
+
+/** @param {BookingRules} rules @returns {Sentences} */
+function ofPresence(rules) {
+  const proof = /** @type {import('../../words.js').Text | undefined} */ (
+    proofs[/** @type {'code'} */ (rules.presence)]);
+  const meal = rules.meal_away_minutes;
+  const hasBreaks = rules.away_minutes || meal;
+  return {
+    check_in_early_minutes:
+      rules.check_in_early_minutes && say('rule.early', { minutes: rules.check_in_early_minutes }),
+    check_in_late_minutes:
+      rules.check_in_late_minutes !== neverLate && say('rule.late', { minutes: rules.check_in_late_minutes || 15 }),
+    presence: proof && say(proof),
+    away_minutes: lasting('rule.away', rules.away_minutes),
+    meal_away_minutes: meal && (rules.mealtimes
+      ? say('rule.mealtimes', { span: span(meal), ...periods(rules.mealtimes) })
+      : say('rule.meal', { span: span(meal), from: rules.meal_from ?? '00:00', until: rules.meal_until ?? '24:00' })),
+    presence_on_return: proof && hasBreaks && rules.presence_on_return && say('rule.presence-on-return'),
+  };
+}
+
+/** @param {BookingRules} rules @returns {Sentences} */
+const ofNoShows = (rules) => (rules.no_shows_max ? {
+  no_shows_max:
+    say('rule.no-shows', { count: rules.no_shows_max, days: rules.no_show_days ?? 30, pause: rules.pause_days ?? 7 }),
+  further_pause_days: rules.further_pause_days
+    && say('rule.further-pauses', { days: items(rules.further_pause_days).join(say('rule.then')) }),
+  late_return_counts: rules.late_return_counts && say('rule.late-return'),
+} : {});
+
+/** Says when a rule applies and why. @param {import('dlsms/api').components['schemas']['RuleSource']} [source] */
+function origin(source) {
+  const { first_day: first, last_day: last, set_time: set, explanation } = source ?? {};
+  return [
+    first && last ? say('rule.days', { first: written(first, 'numeric'), last: written(last, 'numeric') })
+      : set && say('rule.since', { day: written(date(time(set)), 'numeric') }),
+    explanation && say('news.reason', { reason: explanation }),
+  ].filter(Boolean).join(' ');
+}
+
+/**
+ * Returns the rules in lists. Rules with the same dates and the same reason share a list, which names them once.
+ *
+ * @param {BookingRules} all
+ * @param {string} group the user's
+ */
+export function ruleLists(all, group) {
+  /** @type {BookingRules} */
+  const rules = Object.fromEntries(Object.entries(all)
+    .filter(([name, value]) => value !== widest[/** @type {keyof typeof widest} */ (name)]));
+  const sentences = [ofPeople, ofLength, ofStart, ofLimits, ofPresence, ofNoShows]
+    .flatMap((part) => Object.entries(part(rules, group)));
+  /** @type {Map<string, unknown[]>} */
+  const lists = new Map();
+  for (const [name, sentence] of sentences.filter(([, each]) => each)) {
+    const note = origin(rules.sources?.find((each) => each.rule === name));
+    lists.set(note, [...(lists.get(note) ?? []), sentence]);
+  }
+  return [...lists].map(([note, list]) => html`
+    <div class="rules">
+      <ul>${list.map((each) => html`<li>${each}</li>`)}</ul>
+      ${note ? html`<p class="small">${note}</p>` : nothing}
+    </div>`);
+}

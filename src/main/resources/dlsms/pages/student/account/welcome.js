@@ -1,0 +1,62 @@
+/** What people read before they sign in: the free seats, and the desk whose code they have scanned. */
+
+import { ask } from '../../api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { byName, count, say } from '../../words.js';
+import { page, show } from '../page.js';
+
+/** @typedef {import('dlsms/api').components['schemas']['FreePlace']} Place */
+
+const freshMillis = 15_000;
+
+const known = {
+  at: -Infinity,
+  /** @type {Place[]} */
+  branches: [],
+  /** @type {number | undefined} */
+  desk: undefined,
+  label: '',
+};
+
+/** Figures that can't be renewed are removed, because they would mislead. */
+function keepFree() {
+  if (performance.now() - known.at > freshMillis) {
+    known.at = performance.now();
+    ask('/v1/free', { token: '' }).catch(() => ({ branches: [] }))
+      .then(({ branches }) => { known.branches = branches; show(); });
+  }
+}
+
+export function title() {
+  const { desk } = page;
+  if (desk !== known.desk) {
+    Object.assign(known, { desk, label: '' });
+    if (desk) { // the page of the desk explains an unknown seat after the sign-in
+      ask(`/v1/seats/${desk}/label`, { token: '' }).then(({ label }) => { known.label = label; show(); }, () => {});
+    }
+  }
+  return known.label ? say('welcome.sit', { seat: known.label }) : say('seats.title');
+}
+
+/** One sentence about the whole library. */
+export function freeInAll() {
+  keepFree();
+  const free = known.branches.reduce((sum, each) => sum + each.free, 0);
+  return !known.branches.length ? ''
+    : known.branches.some((each) => each.open) ? count('welcome.one-free', 'welcome.many-free', free)
+      : say('welcome.closed');
+}
+
+/** @param {Place[]} places */
+const inOrder = (places) => [...places].sort((one, other) => byName(one.name, other.name));
+
+/** @param {Place} area */
+const row = ({ name, free, seats, open }) => html`
+  <li><span>${name}</span>
+    <b>${open && seats ? say('welcome.free-of', { free, seats }) : say('seats.closed')}</b>
+    <progress max=${seats || 1} value=${free} aria-hidden="true"></progress></li>`;
+
+export const freeByArea = () => (known.branches.length ? html`
+  <section class="welcome" aria-label=${say('welcome.title')}>${inOrder(known.branches).map((branch) => html`
+    <div class="card"><h2>${branch.name}</h2><ul>${inOrder(branch.areas).map(row)}</ul></div>`)}
+  </section>` : nothing);

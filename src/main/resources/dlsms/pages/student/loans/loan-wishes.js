@@ -1,0 +1,255 @@
+/**
+ * The application in two steps: the user chooses places, and then puts them in order. The steps are separate so that a
+ * growing list of wishes never moves the places under the finger.
+ */
+
+import { ask } from '../../api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { byName, plain } from '../../words.js';
+import { send, showAndFocus, showTop } from './loan-actions.js';
+import { placeName, tell } from './loan-words.js';
+import { attempt, page, show } from '../page.js';
+
+/** @typedef {import('./loan-data.js').Allocation} Allocation */
+/** @typedef {import('./loan-data.js').Place} Place */
+
+const wishesMax = 20;
+
+/** The page shows at most this number of places at a time. */
+const shownMax = 50;
+
+const draft = {
+  /** The draft belongs to this user and this allocation. It outlasts a visit to another page. */
+  user: 0,
+  allocation: 0,
+  /** @type {Place[]} by area and label */
+  places: [],
+  /** @type {Place[]} */
+  wishes: [],
+  anyOther: false,
+  isOrdering: false,
+  search: '',
+  area: '',
+  /** The index of the first place that is shown, among those that were found. */
+  from: 0,
+};
+
+/** @param {Allocation} allocation @param {import('./loan-data.js').Application} [own] */
+export const chooseWishes = ({ id }, own) => attempt(async () => {
+  const { places } = /** @type {Allocation} */ (await ask(`/v1/allocations/${id}`));
+  if (draft.user !== page.user?.id || draft.allocation !== id) {
+    Object.assign(draft, {
+      user: page.user?.id, allocation: id, wishes: [...own?.wishes ?? []], anyOther: own?.any_other ?? false,
+      isOrdering: Boolean(own), search: '', area: '', from: 0,
+    });
+  }
+  draft.places = places.sort((one, other) => byName(one.area, other.area) || byName(one.label, other.label));
+  if (page.tab === 'loans') {
+    // The browser's back button leads to the allocations. After a reload the entry exists already.
+    history[history.state?.wishesFor ? 'replaceState' : 'pushState']({ wishesFor: id }, '');
+    showTop();
+  }
+});
+
+function close() {
+  draft.allocation = 0;
+  if (history.state?.wishesFor) {
+    history.back();
+  }
+  showTop();
+}
+
+/** Returns undefined unless the user is choosing wishes. @param {import('./loan-data.js').Overview} all */
+export function wishesPage({ allocations, applications }) {
+  const allocation = allocations.find(({ id }) => id === draft.allocation && id === history.state?.wishesFor);
+  if (!allocation || draft.user !== page.user?.id) {
+    return undefined;
+  }
+  const out = new Set(allocation.out_place_ids);
+  const isOpen = allocation.stage === 'OPEN';
+  return html`
+    <main class="reads loans wishes">
+      <div>
+        <h1 tabindex="-1">${tell(draft.isOrdering ? 'order-title' : 'choose')}</h1>
+        <small>${allocation.terms.title}</small>
+      </div>
+      ${!isOpen ? html`<p class="alert" role="alert">${tell('too-late')}</p>`
+    : draft.isOrdering ? ordering(out, applications.some((each) => each.allocation_id === allocation.id))
+      : choosing(out)}
+      <button class="quiet discard" @click=${close}>${tell('discard')}</button>
+      ${isOpen && !draft.isOrdering ? nextStep() : nothing}
+    </main>`;
+}
+
+/** @param {boolean} isOrdering */
+function step(isOrdering) {
+  draft.isOrdering = isOrdering;
+  page.notice = '';
+  showTop();
+}
+
+// The first step: choosing places -------------------------------------------------------------------------------------
+
+/** @param {Place} place @returns {number} its number among the wishes, or 0 */
+const numberOf = (place) => draft.wishes.findIndex(({ id }) => id === place.id) + 1;
+
+/** @param {Place} place */
+function toggle(place) {
+  const values = { place: placeName(place), number: draft.wishes.length + 1 };
+  if (numberOf(place)) {
+    draft.wishes.splice(numberOf(place) - 1, 1);
+    page.said = tell('said-removed', values);
+  } else if (draft.wishes.length < wishesMax) {
+    draft.wishes.push(place);
+    page.said = tell('said-wish', values);
+  } else {
+    page.said = tell('full', { max: wishesMax });
+  }
+  show();
+}
+
+/** Each word of the search must occur in a place's name or area. */
+function found() {
+  const words = plain(draft.search).split(/\s+/).filter(Boolean);
+  return draft.places.filter((place) => (!draft.area || place.area === draft.area)
+    && words.every((word) => plain(`${placeName(place)} ${place.area}`).includes(word)));
+}
+
+/** @param {'search' | 'area'} field */
+const narrow = (field) => (/** @type {Event} */ event) => {
+  Object.assign(draft, { [field]: /** @type {HTMLInputElement} */ (event.target).value, from: 0 });
+  show();
+};
+
+/** @param {Place[]} places */
+const areasOf = (places) => [...new Set(places.map((each) => each.area))];
+
+/** @param {Set<number>} out has the places that staff have taken out */
+function choosing(out) {
+  const [areas, places] = [areasOf(draft.places), found()];
+  const shown = places.slice(draft.from, draft.from + shownMax);
+  return html`
+    <p>${tell('choose-how', { max: wishesMax })}</p>
+    <div class="narrow">
+      <label>${tell('search')}
+        <input type="search" name="place" autocomplete="off" .value=${draft.search} @input=${narrow('search')}></label>
+      ${areas.length > 1 ? html`
+        <label>${tell('area')}
+          <select name="area" @change=${narrow('area')}>${['', ...areas].map((area) => html`
+            <option value=${area} .selected=${area === draft.area}>${area || tell('all-areas')}</option>`)}
+          </select></label>` : nothing}
+    </div>
+    <p class="small found" role="status">
+      ${places.length ? tell('found', { count: places.length }) : tell('not-found')}</p>
+    ${places.length > shownMax ? pages(places) : nothing}
+    ${areasOf(shown).map((area) => html`
+      <h2>${area}</h2>
+      <ul class="places">${shown.filter((each) => each.area === area).map((each) => placeButton(each, out))}</ul>`)}`;
+}
+
+/** @param {Place[]} places */
+function pages(places) {
+  const starts = Array.from({ length: Math.ceil(places.length / shownMax) }, (_, at) => at * shownMax);
+  const hasAreas = areasOf(places).length > 1;
+  const name = (/** @type {number} */ from) => {
+    const [first, last] = [places[from], places[Math.min(from + shownMax, places.length) - 1]];
+    return `${hasAreas ? `${first.area} ` : ''}${first.label} – ${last.area === first.area ? '' : `${last.area} `}${
+      last.label}`;
+  };
+  const turn = (/** @type {number} */ from) => {
+    draft.from = starts.includes(from) ? from : draft.from;
+    show();
+  };
+  return html`
+    <div class="row pages">
+      <button aria-label=${tell('page-before')} aria-disabled=${draft.from === 0}
+        @click=${() => turn(draft.from - shownMax)}>‹</button>
+      <select class="grow" name="range" aria-label=${tell('range')}
+          @change=${(/** @type {Event} */ e) => turn(Number(/** @type {HTMLSelectElement} */ (e.target).value))}>
+        ${starts.map((from) => html`<option value=${from} .selected=${from === draft.from}>${name(from)}</option>`)}
+      </select>
+      <button class="page-after" aria-label=${tell('page-after')}
+        aria-disabled=${draft.from + shownMax >= places.length} @click=${() => turn(draft.from + shownMax)}>›</button>
+    </div>`;
+}
+
+/** A wish that was taken out later can still be removed. @param {Place} place @param {Set<number>} out */
+function placeButton(place, out) {
+  const number = numberOf(place);
+  const name = [placeName(place), number && tell('wish', { number }), out.has(place.id) && tell('out')];
+  return html`
+    <li><button data-place=${place.label} aria-label=${name.filter(Boolean).join(', ')} aria-pressed=${number > 0}
+      data-number=${number || nothing} ?disabled=${out.has(place.id) && !number} @click=${() => toggle(place)}>
+      ${place.label}</button></li>`;
+}
+
+const nextStep = () => html`
+  <div class="next-step">
+    <p>${draft.wishes.length < wishesMax ? tell('chosen', { count: draft.wishes.length, max: wishesMax })
+    : tell('full', { max: wishesMax })}</p>
+    <button class="main" @click=${() => step(true)}>${tell('next')}</button>
+  </div>`;
+
+// The second step: their order ----------------------------------------------------------------------------------------
+
+/** The focus follows the wish. @param {number} at @param {'up' | 'down'} way */
+function move(at, way) {
+  const to = way === 'up' ? at - 1 : at + 1;
+  const place = draft.wishes[at];
+  if (draft.wishes[to]) {
+    [draft.wishes[at], draft.wishes[to]] = [draft.wishes[to], place];
+    page.said = tell('said-wish', { place: placeName(place), number: to + 1 });
+    showAndFocus(`.order li:nth-child(${to + 1}) .${way}`);
+  }
+}
+
+/** @param {number} at */
+function remove(at) {
+  toggle(draft.wishes[at]);
+  showAndFocus(`.order li:nth-child(${at + 1}) .remove`, '.add');
+}
+
+/** @param {Place} place @param {number} at @param {boolean} isOut */
+function wishRow(place, at, isOut) {
+  const name = { place: placeName(place) };
+  return html`
+    <li><b class="number">${at + 1}</b>
+      <span class="grow">${name.place}<small>${place.area}${isOut ? ` · ${tell('out')}` : ''}</small></span>
+      <span class="moves">
+        <button class="up" aria-label=${tell('up', name)} aria-disabled=${at === 0}
+          @click=${() => move(at, 'up')}>↑</button>
+        <button class="down" aria-label=${tell('down', name)} aria-disabled=${at === draft.wishes.length - 1}
+          @click=${() => move(at, 'down')}>↓</button>
+        <button class="remove" aria-label=${tell('remove', name)} @click=${() => remove(at)}>✕</button>
+      </span></li>`;
+}
+
+/** @param {Event} event */
+function setAnyOther(event) {
+  draft.anyOther = /** @type {HTMLInputElement} */ (event.target).checked;
+  show();
+}
+
+/** @param {boolean} hasApplied */
+function apply(hasApplied) {
+  const body = { wishes: draft.wishes.map(({ id }) => id), any_other: draft.anyOther };
+  return send(`/v1/allocations/${draft.allocation}:apply`, body, ({ ticket }) => {
+    close();
+    return tell(hasApplied ? 'said-changed' : 'said-applied', { ticket });
+  });
+}
+
+/** @param {Set<number>} out @param {boolean} hasApplied */
+function ordering(out, hasApplied) {
+  const { wishes, anyOther } = draft;
+  return html`
+    <p>${tell(wishes.length ? 'order-how' : 'order-none')}</p>
+    ${wishes.length ? html`
+      <ol class="order">${wishes.map((each, at) => wishRow(each, at, out.has(each.id)))}</ol>` : nothing}
+    <button class="add" @click=${() => step(false)}>${tell('add')}</button>
+    <ul class="switches"><li><label>${tell(wishes.length ? 'take-any-other' : 'take-any')}
+      <input type="checkbox" role="switch" name="any_other" .checked=${anyOther} @change=${setAnyOther}></label>
+    </li></ul>
+    <button class="main wide send" ?disabled=${!wishes.length && !anyOther} @click=${() => apply(hasApplied)}>
+      ${tell(hasApplied ? 'save' : 'apply')}</button>`;
+}

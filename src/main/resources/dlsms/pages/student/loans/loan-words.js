@@ -1,0 +1,34 @@
+/** Loads the texts and the style of loans and allocations, and writes their places, days and times. */
+
+import { zoneNow } from '../../times.js';
+import { fillIn, language, locale } from '../../words.js';
+
+/** @typedef {keyof typeof import('../../texts/en-student-loans.js').texts} Text */
+
+const style = Object.assign(document.createElement('link'), { rel: 'stylesheet', href: '/student/loans/loans.css' });
+const styled = new Promise((resolve) => { style.onload = style.onerror = resolve; });
+document.head.append(style);
+
+/** @type {{texts: Record<Text, string>}} */
+const { texts } = await import(`../../texts/${language}-student-loans.js`);
+await styled;
+
+/** @param {Text} text @param {import('../../words.js').Values} [values] */
+export const tell = (text, values) => fillIn(texts[text], values);
+
+/** Such as “Locker 12”. @param {import('./loan-data.js').Place | undefined} place */
+export const placeName = (place) =>
+  (place ? tell(`place-${/** @type {'LOCKER'} */ (place.kind)}`, { label: place.label }) : '');
+
+/** @param {string} day such as `2027-04-01` */
+export const dayName = (day) => new Date(day).toLocaleDateString(locale, { dateStyle: 'medium', timeZone: 'UTC' });
+
+/** @param {{first_day: string, last_day: string}} period */
+export const daysOf = (period) => `${dayName(period.first_day)} – ${dayName(period.last_day)}`;
+
+/** Writes a moment with its year. @param {string | undefined} text @param {string} [timeZone] the branch's */
+export const momentName = (text, timeZone = zoneNow()) =>
+  new Date(text ?? 0).toLocaleString(locale, { dateStyle: 'medium', timeStyle: 'short', timeZone });
+
+/** @param {number} number @param {'hour' | 'day'} unit */
+export const amount = (number, unit) => number.toLocaleString(locale, { style: 'unit', unit, unitDisplay: 'long' });

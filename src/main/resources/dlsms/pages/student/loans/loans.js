@@ -1,0 +1,71 @@
+/** The page of long loans: the user's offers and places, and the allocations in which places are drawn. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { allocationCard, drawLink } from './allocation-card.js';
+import { asOf } from '../reservations/card.js';
+import { outcome } from './loan-actions.js';
+import { loanCard, pastLoan } from './loan-card.js';
+import { loanProblem, overview, refreshLoans } from './loan-data.js';
+import { hasKey } from './loan-hints.js';
+import { wishesPage } from './loan-wishes.js';
+import { daysOf, tell } from './loan-words.js';
+import { page } from '../page.js';
+
+/** @typedef {import('./loan-data.js').Allocation} Allocation */
+
+export function loansPage() {
+  const all = overview();
+  const problem = page.asOf ? '' : loanProblem();
+  return (all && wishesPage(all)) ?? html`
+    <main class="reads loans">
+      <h1 tabindex="-1">${say('nav.loans')}</h1>
+      ${asOf()}
+      ${outcome() ? html`<p class="done">${outcome()}</p>` : nothing}
+      ${problem ? html`
+        <p class="offline" role="status">${all ? tell('old') : problem}</p>
+        <button @click=${refreshLoans}>${say('here.again')}</button>` : nothing}
+      ${all ? sections(all) : problem ? nothing : html`<p role="status">${say('here.wait')}</p>`}
+    </main>`;
+}
+
+/** @param {import('./loan-data.js').Overview} all */
+function sections({ allocations, applications, loans, lacksMail }) {
+  const own = (/** @type {Allocation} */ { id }) => applications.find((each) => each.allocation_id === id);
+  const card = (/** @type {Allocation} */ each) => allocationCard(each, own(each));
+  const part = (/** @type {ReturnType<typeof partOf>} */ name) =>
+    allocations.filter((each) => partOf(each, own(each)) === name);
+  const held = loans.filter((each) => each.state !== 'OVER' || hasKey(each));
+  const past = loans.filter((each) => !held.includes(each));
+  const mayGetOffer = allocations.some((each) => each.stage === 'OPEN'
+    || (['LISTED', 'WAITING'].includes(own(each)?.status ?? '') && !['OVER', 'CANCELLED'].includes(each.stage)));
+  return html`
+    ${lacksMail && mayGetOffer ? html`
+      <p class="offline no-mail">${tell('no-mail')} <a href="#me">${tell('add-mail')}</a></p>` : nothing}
+    ${allocations.length || loans.length ? nothing : html`<p>${tell('none')}</p>`}
+    ${section('offers', part('offers').map(card))}
+    ${section('held', held.map((loan) => loanCard(loan, allocations.find(({ id }) => id === loan.allocation_id),
+    applications.find((each) => each.loan_id === loan.id))))}
+    ${section('allocations', part('current').map(card))}
+    ${section('earlier', [...part('earlier').map(card), ...list(past.map(pastLoan))])}
+    ${section('others', list(part('others').map(other)))}`;
+}
+
+/** @param {Allocation} allocation @param {import('./loan-data.js').Application | undefined} application */
+function partOf({ stage }, application) {
+  if (!application) {
+    return stage === 'OPEN' ? 'current' : 'others';
+  }
+  return application.status === 'OFFERED' ? 'offers' : stage === 'OVER' || stage === 'ARCHIVED' ? 'earlier' : 'current';
+}
+
+/** @param {import('./loan-words.js').Text} title @param {unknown[]} parts */
+const section = (title, parts) => (parts.length ? html`<h2>${tell(title)}</h2>${parts}` : nothing);
+
+/** @param {unknown[]} items */
+const list = (items) => (items.length ? [html`<ul class="plain">${items}</ul>`] : []);
+
+/** @param {Allocation} allocation is one in which the user takes no part */
+const other = (allocation) => html`
+  <li><a href=${drawLink(allocation)}>${allocation.terms.title}</a>
+    <small>${daysOf(allocation.terms)} · ${tell(`stage-${/** @type {'OPEN'} */ (allocation.stage)}`)}</small></li>`;

@@ -1,0 +1,149 @@
+/** How the user hears of their seats when no page is open: the mail address, and what they want to hear. */
+
+import { ask } from '../../api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { language, say } from '../../words.js';
+import { attempt, page, show } from '../page.js';
+
+/** @typedef {import('dlsms/api').components['schemas']['MessageSettings']} MessageSettings */
+/** @typedef {import('dlsms/api').components['schemas']['MessageChoice']} MessageChoice */
+
+const path = '/v1/users/me/messageSettings';
+
+/** What mails are about, in the order of the page. */
+const topics = /** @type {const} */ ({
+  OFFERS: 'messages.offers',
+  REMINDERS: 'messages.reminders',
+  CHANGES: 'messages.changes',
+  RESERVATIONS: 'messages.reservations',
+  ACCOUNT: 'messages.account',
+});
+
+const mails = {
+  visit: -1,
+  /** @type {MessageSettings | undefined} undefined: not known yet */
+  settings: undefined,
+  /** The address to which a code was sent. */
+  unconfirmed: '',
+  /** Whether the user wants another address. */
+  isChanging: false,
+};
+
+async function look() {
+  mails.visit = page.visit;
+  mails.settings = await ask(path).catch(() => undefined);
+  show();
+}
+
+/** @param {object} body */
+async function change(body) {
+  mails.settings = await ask(path, { verb: 'PATCH', body });
+}
+
+/** Mails have the language of the pages. @param {string} next */
+export const writeIn = (next) => ask(path, { verb: 'PATCH', body: { language: next } });
+
+/** @param {SubmitEvent} event */
+const fieldsOf = (event) => {
+  event.preventDefault();
+  return Object.fromEntries(new FormData(/** @type {HTMLFormElement} */ (event.target)));
+};
+
+/** @param {SubmitEvent} event */
+function sendCode(event) {
+  const { email } = fieldsOf(event);
+  attempt(async () => {
+    await ask('/v1/users/me:sendEmailCode', { verb: 'POST', body: { email } });
+    mails.unconfirmed = String(email);
+  });
+}
+
+/** @param {string} email @param {string} [code] */
+const confirm = (email, code) => attempt(async () => {
+  mails.settings = await ask('/v1/users/me:confirmEmail', { verb: 'POST', body: { email, code } });
+  mails.unconfirmed = '';
+  mails.isChanging = false;
+  if (email && !mails.settings?.language) {
+    await change({ language });
+  }
+});
+
+export function messages() {
+  if (mails.visit !== page.visit) {
+    look();
+  }
+  const { settings, unconfirmed, isChanging } = mails;
+  return settings?.sends_mail ? html`
+    <section class="card messages">
+      <h2>${say('messages.title')}</h2>
+      ${unconfirmed ? codeForm() : settings.email && !isChanging ? known(settings) : addressForm(settings)}
+    </section>` : nothing;
+}
+
+/** @param {MessageSettings} settings */
+const addressForm = ({ email = '' }) => html`
+  <p>${say('messages.why')}</p>
+  <form @submit=${sendCode}>
+    <label>${say('messages.email')}
+      <input name="email" type="email" autocomplete="email" maxlength="254" .value=${email} required></label>
+    <button class="main">${say('messages.send-code')}</button>
+  </form>
+  ${email ? html`
+    <button class="quiet" @click=${() => confirm('')}>${say('messages.remove')}</button>
+    <button class="quiet" @click=${() => { mails.isChanging = false; show(); }}>${say('messages.keep')}</button>`
+    : nothing}`;
+
+const codeForm = () => html`
+  <p>${say('messages.sent', { email: mails.unconfirmed })}</p>
+  <form @submit=${(/** @type {SubmitEvent} */ event) =>
+    confirm(mails.unconfirmed, String(fieldsOf(event).code))}>
+    <label>${say('messages.code')}
+      <input name="code" inputmode="numeric" autocomplete="one-time-code" required></label>
+    <button class="main">${say('messages.confirm')}</button>
+  </form>
+  <button class="quiet" @click=${() => { mails.unconfirmed = ''; show(); }}>${say('messages.other')}</button>`;
+
+/** @param {MessageSettings} settings */
+const known = ({ email = '', email_bounce_time: bounced }) => bounced ? stopped(email) : html`
+  <div class="row"><p class="grow">${say('messages.to', { email })}</p>
+    <button class="quiet" @click=${changeAddress}>${say('messages.change')}</button></div>
+  ${switches('mail')}
+  <p class="small">${say('messages.page')}</p>`;
+
+function changeAddress() {
+  mails.isChanging = true;
+  show();
+}
+
+const resume = () => attempt(async () => {
+  mails.settings = await ask('/v1/users/me:resumeMail', { verb: 'POST', body: {} });
+});
+
+/** @param {string} email */
+const stopped = (email) => html`
+  <p class="alert">${say('messages.bounced', { email })}</p>
+  <button class="main" @click=${changeAddress}>${say('messages.correct')}</button>
+  <button class="quiet" @click=${resume}>${say('messages.resume')}</button>`;
+
+/** @typedef {'mail' | 'phone'} Channel */
+
+/** What the user wants to hear over a channel. @param {Channel} channel */
+export const switches = (channel) => html`
+  <ul class="switches">${Object.entries(topics)
+    .filter(([topic]) => channel === 'mail' || topic !== 'RESERVATIONS') // those are for calendars
+    .map(([topic, text]) => html`
+      <li><label>${say(text)}
+        <input type="checkbox" role="switch" name=${topic} .checked=${isWanted(channel, topic)}
+          @change=${(/** @type {Event} */ event) => choose(channel, topic, event)}></label></li>`)}</ul>`;
+
+/** @param {Channel} channel @param {string} topic */
+const isWanted = (channel, topic) =>
+  mails.settings?.choices?.find((each) => each.topic === topic)?.[channel] ?? false;
+
+/** @param {Channel} channel @param {string} topic @param {Event} event */
+async function choose(channel, topic, event) {
+  const box = /** @type {HTMLInputElement} */ (event.target);
+  const before = mails.settings?.choices?.find((each) => each.topic === topic);
+  await attempt(() => change({ choices: [{ ...before, [channel]: box.checked }] }));
+  box.checked = isWanted(channel, topic); // the choice may have been refused
+}

@@ -1,0 +1,140 @@
+/** The page of somebody who has scanned the code on a desk. It shows what they can do there now. */
+
+import { ask } from '../../api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { words } from '../../room.js';
+import { nameOf, overlaps, standing } from '../../standing.js';
+import { clock, libraryNow } from '../../times.js';
+import { say } from '../../words.js';
+import { moveTo, reserve, sitDown, wait } from '../act.js';
+import { asOf, card, waitsNote, whyNot } from '../reservations/card.js';
+import { nearestTo } from '../seats/choice.js';
+import { watch } from '../data.js';
+import { reportButton } from './empty.js';
+import { areaName, attempt, go, page, seatName, whereIs } from '../page.js';
+import { ticket } from './proof.js';
+import { lengthChips } from '../reservations/sheet.js';
+import { canHave, endAt, wanted } from '../reservations/wish.js';
+
+/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('../../standing.js').Wish} Wish */
+
+const desk = {
+  visit: -1,
+  /** @type {Seat | undefined} */
+  seat: undefined,
+  /** @type {import('dlsms/api').components['schemas']['SeatAction'][]} */
+  actions: [],
+};
+
+/** @param {number} id */
+function look(id) {
+  desk.visit = page.visit;
+  desk.seat = undefined;
+  desk.actions = [];
+  page.start = undefined;
+  attempt(async () => {
+    const [seat, { actions }] = await Promise.all([ask(`/v1/seats/${id}`), ask(`/v1/seats/${id}/actions`)]);
+    desk.seat = seat;
+    desk.actions = actions;
+    if (page.branch !== seat.branch) {
+      watch(seat.branch, seat.area);
+    }
+    page.area = seat.area;
+  });
+}
+
+export function deskPage() {
+  const id = page.desk ?? 0;
+  if (desk.visit !== page.visit && !page.isBusy) { // else the next drawing does it
+    look(id);
+  }
+  const seat = page.live?.seats.get(id) ?? desk.seat;
+  if (!seat) {
+    return html`<main class="reads">${page.isBusy ? nothing : html`
+      <h1>${say('desk.unknown')}</h1>
+      <button class="main wide" @click=${() => go('seats')}>${say('desk.others')}</button>`}</main>`;
+  }
+  const wish = wanted();
+  const soon = new Date(libraryNow().getTime() + 3.6e6);
+  const own = page.mine.find((each) => each.seat_id === id && overlaps(each, libraryNow(), soon));
+  return html`
+    <main class="reads desk">
+      <small>${whereIs(seat)}</small>
+      <h1>${nameOf(seat)}</h1>
+      ${asOf()}
+      ${own ? card(own) : html`<fieldset ?disabled=${!!page.asOf}>${offer(seat, wish)}${waitsNote()}</fieldset>`}
+      <button class="quiet" @click=${() => go('seats')}>${say('desk.others')}</button>
+    </main>`;
+}
+
+/** @param {Seat} seat @param {Wish} wish */
+function offer(seat, wish) {
+  const now = standing(seat, wish, page.mine);
+  if (!canHave({ now }, wish)) {
+    return taken(seat, now, wish);
+  }
+  const end = endAt(wish, now);
+  const other = page.mine.find((each) => overlaps(each, wish.from, end));
+  const sitting = desk.actions.find((each) => each.kind === 'SIT_DOWN');
+  if (!other && sitting?.reason === 'RESERVATION_NEEDED') {
+    return reserveFirst(seat, now, whyNot(sitting));
+  }
+  // The API says whether an hour is possible. That the seat is taken then is no obstacle, because a shorter time may be
+  // free.
+  const why = whyNot(desk.actions.find((each) => each.kind === 'SIT_DOWN' && !each.reason?.endsWith('TAKEN')
+    && !(each.reason === 'CODE_NEEDED' && ticket())));
+  return html`
+    <p class="state free">${words(now)}</p>
+    ${other ? html`
+      <p>${say('desk.has-other', { seat: seatName(other.seat_id), time: clock(new Date(other.end_time ?? 0)) })}</p>
+      <button class="main wide" @click=${() => moveTo(other, seat)}>${say('seats.move')}</button>` : html`
+      ${lengthChips(wish, now)}
+      <button class="main wide" @click=${() => sitDown(seat, end)}>${say('desk.sit', { time: clock(end) })}</button>
+      <p class="small">${why ?? say('desk.at-once')}</p>`}`;
+}
+
+/**
+ * Leads to the seat on the plan, where nobody may sit down without a reservation.
+ *
+ * @param {Seat} seat
+ * @param {import('../../standing.js').Standing} now
+ * @param {string | undefined} why
+ */
+function reserveFirst(seat, now, why) {
+  const choose = () => {
+    page.chosen = seat.id;
+    go('seats');
+  };
+  return html`
+    <p class="state free">${words(now)}</p>
+    <button class="main wide" @click=${choose}>${say('desk.reserve', { seat: nameOf(seat) })}</button>
+    <p class="small">${why}</p>`;
+}
+
+/**
+ * Shows until when the seat is taken, and which free seat is the nearest.
+ *
+ * @param {Seat} seat
+ * @param {import('../../standing.js').Standing} now
+ * @param {Wish} wish
+ */
+function taken(seat, now, wish) {
+  const free = [...(page.live?.seats.values() ?? [])]
+    .map((each) => ({ seat: each, now: standing(each, wish, page.mine), fits: true }))
+    .filter((each) => each.now.kind === 'free');
+  const next = nearestTo(seat, free);
+  const area = areaName(next?.seat.area);
+  return html`
+    <p class="state">${words(now)}</p>
+    ${next ? html`
+      <p>${next.seat.area === seat.area ? say('desk.next', { seat: nameOf(next.seat) })
+    : say('desk.next-area', { seat: nameOf(next.seat), area })}</p>
+      <button class="main wide" @click=${() => reserve(next.seat, wish.from, endAt(wish, next.now))}>
+        ${say('desk.reserve-next', { seat: nameOf(next.seat), time: clock(endAt(wish, next.now)) })}</button>`
+    : html`<p>${say('desk.none')}</p>`}
+    ${now.kind === 'taken' ? html`
+      <button class="wide" @click=${() => wait(wish.from, wish.until, seat.id)}>${say('seats.wait-this')}</button>`
+    : nothing}
+    ${reportButton(seat.id)}`;
+}

@@ -1,0 +1,103 @@
+/** The page of somebody who has scanned a screen, and the page that asks for a screen's digits. */
+
+import { ask, Problem } from '../../api.js';
+import { digitsForm } from '../../digits.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { say } from '../../words.js';
+import { cardsOf } from '../reservations/card.js';
+import { refreshMine, watch, watchArea } from '../data.js';
+import { attempt, go, page, show } from '../page.js';
+import { endArrival, exchange, proof } from './proof.js';
+
+/** @typedef {import('./proof.js').Scan} Scan */
+
+/** Checks in what was due at the time of the scan. @param {Scan} scan */
+const arrive = (scan) => attempt(async () => {
+  try {
+    const answer = await ask('/v1/presence:arrive', { verb: 'POST', body: { ticket: scan.ticket?.ticket } });
+    endArrival();
+    await refreshMine().catch(() => {}); // the user is checked in, even if their card comes later
+    scan.arrived = answer.reservations ?? [];
+    page.said = say(scan.arrived?.length ? 'here.arrived' : 'here.lost');
+  } catch (error) {
+    if (!(error instanceof Problem) || error.isSignedOut) {
+      throw error; // the arrival is repeated after the sign-in
+    }
+    scan.problem = error;
+    page.said = error.reason === 'NOTHING_DUE' ? say('here.nothing') : '';
+    if (!error.isPassing) {
+      endArrival();
+    }
+  }
+});
+
+/** @param {Scan} scan */
+function tryAgain(scan) {
+  scan.problem = undefined;
+  if (!scan.ticket) {
+    exchange(scan.code ?? '');
+  }
+  show();
+}
+
+/** Shows the seats of the screen's place. @param {Scan} scan */
+function findSeat({ ticket }) {
+  if (ticket?.branch && ticket.branch !== page.branch) {
+    watch(ticket.branch, ticket.area);
+  } else if (ticket?.area) {
+    watchArea(ticket.area);
+  }
+  page.start = undefined;
+  go('seats');
+}
+
+export function herePage() {
+  const scan = proof.scan ?? {};
+  if (scan.ticket && !scan.arrived && !scan.problem && !page.isBusy) { // else the next drawing does it
+    arrive(scan);
+  }
+  return html`<main class="reads here">${result(scan)}</main>`;
+}
+
+/** @param {Scan} scan */
+function result(scan) {
+  const { arrived, problem } = scan;
+  const find = html`<button class="main wide" @click=${() => findSeat(scan)}>${say('mine.find')}</button>`;
+  if (arrived?.length) {
+    const cards = cardsOf(page.mine.filter((each) => arrived.some(({ id }) => id === each.id)));
+    return cards.length ? html`<h1 class="done">${say('here.arrived')}</h1>${cards}`
+      : html`<h1>${say('nav.here')}</h1>${toMine()}`;
+  }
+  if (arrived || problem?.reason === 'NOTHING_DUE') {
+    return html`
+      <h1>${say(arrived ? 'here.lost' : 'here.nothing')}</h1>
+      ${arrived ? html`<p>${say('here.no-strike')}</p>` : nothing}
+      <p>${say('here.sit-down')}</p>${find}`;
+  }
+  return html`
+    <h1>${say('nav.here')}</h1>
+    ${problem ? html`
+      <p class="alert" role="alert">${problem.message}</p>
+      ${problem.isPassing ? html`
+        <button class="main wide" @click=${() => tryAgain(scan)}>${say('here.again')}</button>` : nothing}
+      <p>${say('here.staff')}</p>${toMine()}` : html`<p role="status">${say('here.wait')}</p>`}`;
+}
+
+const toMine = () => html`<button class="wide" @click=${() => go('mine')}>${say('mine.title')}</button>`;
+
+export function digitsPage() {
+  if (!document.querySelector('.digits')) { // the field exists once this drawing is over
+    queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('.digits input'))?.focus());
+  }
+  const cancel = () => {
+    proof.asked = undefined;
+    page.notice = '';
+    show();
+  };
+  return html`
+    <main class="reads here">
+      <h1>${say('here.title')}</h1>
+      <p>${say('here.how')}</p>
+      ${digitsForm((digits) => proof.asked?.send(digits), cancel)}
+    </main>`;
+}

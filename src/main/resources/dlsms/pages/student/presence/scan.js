@@ -1,0 +1,97 @@
+/** Reads the code on a desk or a screen with the camera, if the browser can. Users can also type a seat's name. */
+
+import { ask } from '../../api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { nameOf } from '../../standing.js';
+import { plain, say } from '../../words.js';
+import { arrive, attempt, page, show } from '../page.js';
+import { takeScan } from './proof.js';
+
+/** @typedef {{detect: (image: HTMLVideoElement) => Promise<{rawValue: string}[]>}} Detector */
+
+/** @type {{BarcodeDetector?: new (how: {formats: string[]}) => Detector}} */
+const browser = /** @type {any} */ (window);
+
+const lookMillis = 200;
+
+/** @type {MediaStream | undefined} */
+let camera;
+let isRefused = false;
+
+/** @param {string} path of a desk or a screen */
+function found(path) {
+  stop();
+  history.pushState(null, '', path);
+  takeScan();
+  arrive();
+}
+
+/** Switches the camera off when the user leaves the page. */
+function stop() {
+  camera?.getTracks().forEach((each) => each.stop());
+  camera = undefined;
+}
+
+async function start() {
+  const { BarcodeDetector } = browser;
+  if (!BarcodeDetector) {
+    return;
+  }
+  try {
+    camera = await navigator.mediaDevices.getUserMedia({ video: { facingMode: 'environment' } });
+  } catch {
+    isRefused = true;
+    show();
+    return;
+  }
+  show();
+  const detector = new BarcodeDetector({ formats: ['qr_code'] });
+  const look = async () => {
+    const video = document.querySelector('video');
+    if (!camera || page.tab !== 'scan' || !video) {
+      stop();
+      return;
+    }
+    video.srcObject ??= camera;
+    const codes = await detector.detect(video).catch(() => []);
+    const path = codes.map((each) => each.rawValue.match(/\/(s\/\d{1,10}|#here\/[\w.-]+)$/)).find((each) => each);
+    if (path) {
+      found(path[0]);
+    } else {
+      setTimeout(look, lookMillis);
+    }
+  };
+  requestAnimationFrame(look);
+}
+
+/** Finds a seat by the name on its desk, or by its number if it has no name. @param {SubmitEvent} event */
+function typed(event) {
+  event.preventDefault();
+  const name = String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('seat')).trim();
+  attempt(async () => {
+    const isIt = (/** @type {import('../page.js').Seat} */ each) => plain(nameOf(each)) === plain(name);
+    const seat = [...(page.live?.seats.values() ?? [])].find(isIt)
+      ?? (await ask('/v1/branches/-/seats')).seats.find(isIt);
+    if (seat) {
+      found(`/s/${seat.id}`);
+    } else {
+      page.notice = say('scan.unknown', { seat: name });
+    }
+  });
+}
+
+export function scanTab() {
+  const canScan = browser.BarcodeDetector && navigator.mediaDevices && !isRefused;
+  return html`
+    <main class="reads scan">
+      <h1>${say('scan.title')}</h1>
+      <p>${canScan ? say('scan.how') : isRefused ? say('scan.refused') : say('scan.by-phone')}</p>
+      ${camera ? html`<video autoplay muted playsinline aria-label=${say('scan.camera')}></video>`
+    : canScan ? html`<button class="main wide" @click=${start}>${say('scan.start')}</button>` : nothing}
+      <form @submit=${typed}>
+        <label>${say('scan.seat')} <input name="seat" required autocomplete="off" autocapitalize="characters"
+          maxlength="20"></label>
+        <button class=${canScan ? 'wide' : 'main wide'}>${say('scan.show')}</button>
+      </form>
+    </main>`;
+}

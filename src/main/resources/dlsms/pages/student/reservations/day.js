@@ -1,0 +1,115 @@
+/** Draws a day as a bar: when others have the seat, and when the user would have it. Dragging on it sets the time. */
+
+import { html, nothing, svg } from '../../lib/lit-html.js';
+import { closes, takenOf } from '../../standing.js';
+import { clock, date, hourOf, libraryNow, moment, time, timeOfDay } from '../../times.js';
+import { say } from '../../words.js';
+import { page, show } from '../page.js';
+import { canStartNow, fromNow, possibleStarts } from './wish.js';
+
+/** @typedef {{start: number, end: number}} Day */
+
+const minute = 60_000;
+const hour = 60 * minute;
+
+/** Longer days are cut, so that a finger can hit a quarter of an hour. */
+const hoursMax = 16;
+const ticksMax = 5;
+
+/** A finger that moves less has tapped. */
+const tapPixels = 6;
+
+/** @param {Date} at */
+const fullHour = (at) => at.getTime() - (at.getTime() - moment(date(at), '00:00').getTime()) % hour;
+
+/** Returns the period from opening to closing. If it is too long, the bar begins now or in the morning. */
+function dayOf(/** @type {Date} */ from) {
+  const period = (page.open ?? []).find((each) => time(each.start_time) <= from && time(each.end_time) > from);
+  const opens = period ? time(period.start_time).getTime() : 0;
+  const end = period ? closes(page.open, from).getTime() : Infinity;
+  if (end - opens <= hoursMax * hour) {
+    return { start: opens, end };
+  }
+  const first = date(from) === date(libraryNow()) ? fullHour(libraryNow())
+    : moment(date(from), timeOfDay(from) < '07:00' ? '00:00' : '07:00').getTime();
+  const start = Math.max(first, opens, fullHour(from) - (hoursMax - 4) * hour);
+  return { start, end: Math.min(start + hoursMax * hour, end) };
+}
+
+/** @type {{day: Day, x: number, starts: Date[], hasMoved: boolean} | undefined} the day stays still under a finger */
+let held;
+
+/** @param {PointerEvent} event @param {Day} day */
+function grab(event, day) {
+  const later = [...possibleStarts().values()].flat();
+  const starts = [...(canStartNow() ? [fromNow(undefined)] : []), ...later]
+    .filter((each) => each.getTime() >= day.start && each.getTime() < day.end);
+  if (event.button === 0 && starts.length) {
+    held = { day, x: event.clientX, starts, hasMoved: false };
+    /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
+  }
+}
+
+// The bar may have left the page before the finger is lifted.
+for (const type of ['pointerup', 'pointercancel']) {
+  document.addEventListener(type, () => {
+    if (held) {
+      held = undefined;
+      show();
+    }
+  });
+}
+
+/** A tap sets the start, and a drag sets the start and the end. @param {PointerEvent} event */
+function drag(event) {
+  if (!held) {
+    return;
+  }
+  const { day, x, starts } = held;
+  const box = /** @type {Element} */ (event.currentTarget).getBoundingClientRect();
+  const [first, last] = [x, event.clientX].sort((one, other) => one - other)
+    .map((at) => day.start + Math.min(Math.max((at - box.left) / box.width, 0), 1) * (day.end - day.start));
+  held.hasMoved ||= Math.abs(event.clientX - x) > tapPixels;
+  if (held.hasMoved || event.type === 'pointerup') {
+    const off = (/** @type {Date} */ each) => Math.abs(each.getTime() - first);
+    const start = starts.reduce((one, other) => (off(other) < off(one) ? other : one));
+    page.start = start > libraryNow() ? start : undefined;
+    page.minutes = held.hasMoved ? Math.max(Math.round((last - start.getTime()) / minute), 1) : page.minutes;
+    show();
+  }
+}
+
+/** The full hours that are written under the bar. They keep away from its ends, where they would be cut off. */
+function ticks(/** @type {Day} */ { start, end }) {
+  const step = Math.ceil((end - start) / hour / ticksMax) * hour;
+  const margin = (end - start) / 14;
+  return Array.from({ length: ticksMax + 1 }, (_, at) => fullHour(new Date(start + margin)) + hour + at * step)
+    .filter((at) => at < end - margin);
+}
+
+/**
+ * @param {import('../page.js').Seat | undefined} seat undefined: none is chosen
+ * @param {Date} from
+ * @param {Date} until
+ */
+export function dayBar(seat, from, until) {
+  const day = held?.day ?? dayOf(from);
+  const { start, end } = day;
+  const x = (/** @type {number} */ at) => Math.min(Math.max((100 * (at - start)) / (end - start), 0), 100);
+  const part = (/** @type {string} */ kind, /** @type {number} */ first, /** @type {number} */ last) =>
+    svg`<rect class=${kind} rx="6" x=${`${x(first)}%`} width=${`${x(last) - x(first)}%`}></rect>`;
+  const taken = (seat ? takenOf(seat) : []).filter((each) => each.start < end && each.end > start);
+  const times = taken.map((each) => `${clock(new Date(Math.max(each.start, start)))} – `
+    + clock(new Date(Math.min(each.end, end)))).join(', ');
+  return html`
+    <svg class="day" role="img" aria-hidden=${!seat}
+        aria-label=${taken.length ? say('seats.day-taken', { times }) : say('seats.day-free')}
+        @pointerdown=${(/** @type {PointerEvent} */ event) => grab(event, day)}
+        @pointermove=${drag} @pointerup=${drag}>
+      ${part('open', start, end)}
+      ${libraryNow().getTime() > start ? part('over', start, libraryNow().getTime()) : nothing}
+      ${part('chosen', from.getTime(), until.getTime())}
+      ${taken.map((each) => part('taken', each.start, each.end))}
+      ${ticks(day).map((at) => svg`<text x=${`${x(at)}%`} y="96%">${hourOf(new Date(at))}</text>`)}
+    </svg>`;
+}

@@ -1,0 +1,52 @@
+/** The booking rules of the coming days. They differ from those of today where staff have set rules with dates. */
+
+import { ask } from '../../api.js';
+import { date, libraryNow } from '../../times.js';
+import { page, show } from '../page.js';
+import { daysAfter } from './slots.js';
+import { daysMax } from './starts.js';
+
+/** @typedef {import('../page.js').BookingRules} BookingRules */
+
+const known = {
+  /** @type {BookingRules | undefined} today's rules when the others were requested; both are renewed together */
+  beside: undefined,
+  place: '',
+  /** @type {Map<string, BookingRules>} only the days whose rules differ from today's */
+  byDay: new Map(),
+};
+
+const placeNow = () => String([page.branch, page.area]);
+
+/** The rules of the area on a day. Today's stand in until they are loaded. @param {string} day */
+export const rulesOn = (day) => (known.place === placeNow() && known.byDay.get(day)) || page.rules;
+
+/** Loads the rules of the coming days, unless they are as new as those of today. */
+export function keepDays() {
+  if (page.open && known.beside !== page.rules) {
+    known.beside = page.rules;
+    load().catch(() => {}); // the library names the rule if it refuses a time
+  }
+}
+
+async function load() {
+  const place = placeNow();
+  const path = `/v1/branches/${encodeURIComponent(page.branch)}/bookingRules?area=${encodeURIComponent(page.area)}`;
+  /** @type {{booking_rules: BookingRules[]}} */
+  const { booking_rules: all } = await ask('/v1/bookingRules');
+  const dated = all.filter((each) => each.first_day);
+  const periodOf = (/** @type {string} */ day) =>
+    dated.map(({ first_day: first = '', last_day: last = '' }) => first <= day && day <= last).join();
+  const today = date(libraryNow());
+  const days = Array.from({ length: daysMax }, (_, at) => daysAfter(today, at + 1))
+    .filter((day) => periodOf(day) !== periodOf(today));
+  /** @type {Map<string, BookingRules>} one request serves all days of a period */
+  const byPeriod = new Map();
+  await Promise.all([...new Map(days.map((day) => [periodOf(day), day]))]
+    .map(async ([period, day]) => byPeriod.set(period, await ask(`${path}&day=${day}`))));
+  if (place === placeNow()) {
+    known.place = place;
+    known.byDay = new Map(days.map((day) => [day, byPeriod.get(periodOf(day)) ?? page.rules]));
+    show();
+  }
+}

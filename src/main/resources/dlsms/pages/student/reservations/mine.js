@@ -1,0 +1,65 @@
+/** The user's reservations, current, future and past, and their notices. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { sentence } from '../../notices.js';
+import { clock, shortDay, time } from '../../times.js';
+import { say } from '../../words.js';
+import { asOf, cardsOf } from './card.js';
+import { noticesMax, refreshPast } from '../data.js';
+import { invitations } from './invitations.js';
+import { loanEntry } from '../loans/loan-data.js';
+import { go, page, seatAndArea, seatName, whereIs } from '../page.js';
+import { waits } from './waits.js';
+
+/** @typedef {import('../page.js').Reservation} Reservation */
+
+const become = /** @type {const} */ ({
+  COMPLETED: 'mine.was-completed', CANCELLED: 'mine.was-cancelled', NO_SHOW: 'mine.was-no-show',
+});
+
+/**
+ * The open reservations for which the past ones were loaded. When one of them is over, the past ones are loaded again.
+ */
+let known = '';
+
+function askForPast() {
+  const now = page.mine.map((each) => each.id).join() + page.user?.id;
+  if (known !== now && !page.asOf) {
+    known = now;
+    refreshPast().catch(() => { known = ''; });
+  }
+}
+
+export function mineTab() {
+  askForPast();
+  const invited = invitations();
+  return html`
+    <main class="reads">
+      <h1>${say('mine.title')}</h1>
+      ${asOf()}
+      ${page.mine.map((each) => html`${cardsOf([each])}${page.asOf ? code(each) : nothing}`)}
+      ${invited}
+      ${waits()}
+      ${page.mine.length || page.waiting.length || invited.length ? nothing : html`
+        <p>${say('mine.none')}</p>
+        <button class="main" @click=${() => go('seats')}>${say('mine.find')}</button>`}
+      ${loanEntry()}
+      ${page.told.length ? html`
+        <h2>${say('news.title')}</h2>
+        <ul class="plain">${page.told.slice(0, noticesMax).map((each) => html`
+          <li><small>${shortDay(time(each.create_time))}, ${clock(time(each.create_time))}</small>
+            ${sentence(each, seatAndArea(each.seat_id))}</li>`)}</ul>` : nothing}
+      ${page.past.length ? html`
+        <h2>${say('mine.past')}</h2>
+        <ul class="plain">${page.past.map(over)}</ul>` : nothing}
+    </main>`;
+}
+
+/** The number by which staff at a desk can find the reservation. @param {Reservation} reservation */
+const code = ({ id }) => html`<p class="code">${say('mine.code')} <b>${id}</b></p>`;
+
+/** @param {Reservation} reservation */
+const over = ({ seat_id: seat, start_time: start, end_time: end, status, ...place }) => html`
+  <li><small>${shortDay(time(start))}, ${clock(time(start))} – ${clock(time(end))}</small>
+    ${say('mine.was', { seat: seatName(seat), what: say(become[/** @type {'COMPLETED'} */ (status)]) })}
+    <small>${whereIs(place)}</small></li>`;

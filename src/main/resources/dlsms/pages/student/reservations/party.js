@@ -1,0 +1,127 @@
+/** The people who share a room: the form in which the host names them, and their answers on the host's card. */
+
+import { ask } from '../../api.js';
+import { html, nothing } from '../../lib/lit-html.js';
+import { isRoom } from '../../standing.js';
+import { time, when } from '../../times.js';
+import { count, say } from '../../words.js';
+import { act } from '../act.js';
+import { rulesAt } from '../data.js';
+import { page, show } from '../page.js';
+
+/** @typedef {import('../page.js').BookingRules} BookingRules */
+/** @typedef {import('../page.js').Reservation} Reservation */
+/** @typedef {import('../page.js').Seat} Seat */
+/** @typedef {import('dlsms/api').components['schemas']['Guest']} Guest */
+/** @typedef {{people: number, guests: string[]}} People the host counts as one of the people */
+
+const peopleMax = 1_000;
+
+const answers = /** @type {const} */ ({
+  INVITED: 'party.invited', CONFIRMED: 'party.confirmed', DECLINED: 'party.declined',
+});
+
+/** @param {BookingRules} rules */
+const peopleMin = (rules) => Math.max(rules.people_min ?? 1, (rules.confirmations_min ?? 0) + 1);
+
+/** Whether the user is asked who comes. @param {Seat | undefined} seat @param {BookingRules} rules */
+export const asksForPeople = (seat, rules) => isRoom(seat) || peopleMin(rules) > 1;
+
+/** Whether a reservation waits for guests or for approval. @param {Reservation} reservation */
+export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
+
+/** @param {BookingRules} rules */
+export const approvalHint = (rules) =>
+  (rules.approval_hours ? html`<p class="small">${say('party.needs-approval')}</p>` : nothing);
+
+/** @param {HTMLFormElement} form @returns {People} */
+function typedIn(form) {
+  const data = new FormData(form);
+  const guests = [...new Set(String(data.get('guests')).split(/[\n,;，；、]/).map((each) => each.trim()))]
+    .filter(Boolean);
+  return { people: Math.max(Number(data.get('people')), guests.length + 1), guests };
+}
+
+/**
+ * Returns the form for the number of people and the guests. Its fields keep what was typed when the page is drawn
+ * again.
+ *
+ * @param {{seat: Seat | undefined, rules: BookingRules, known?: People}} room
+ * @param {string} button
+ * @param {(people: People) => void} send
+ */
+export function peopleForm({ seat, rules, known }, button, send) {
+  const submit = (/** @type {SubmitEvent} */ event) => {
+    event.preventDefault();
+    send(typedIn(/** @type {HTMLFormElement} */ (event.target)));
+  };
+  const least = peopleMin(rules);
+  const needed = rules.confirmations_min ?? 0;
+  return html`
+    <form class="people" @submit=${submit}>
+      <label class="count">${say('party.people')}
+        <input name="people" type="number" min=${least} max=${Math.max(seat?.people ?? peopleMax, least)}
+          value=${known?.people ?? least} required></label>
+      <label>${say('party.guests')}
+        <textarea name="guests" rows="2" autocapitalize="off" spellcheck="false" ?required=${needed > 0}
+          .defaultValue=${known?.guests.join('\n') ?? ''}></textarea></label>
+      <p class="small">${needed ? count('rule.one-confirms', 'rule.many-confirm', needed)
+    : say('party.guests-optional')}</p>
+      <button class="main wide">${button}</button>
+    </form>`;
+}
+
+/** @type {number | undefined} the reservation whose guests are being changed */
+let changing;
+
+/** @param {Reservation} reservation */
+function toggle({ id }) {
+  changing = changing === id ? undefined : id;
+  show();
+}
+
+/** @param {Reservation} reservation @param {People} people */
+const save = (reservation, people) => act(async () => {
+  await ask(`/v1/reservations/${reservation.id}:setParty`, { verb: 'POST', body: people });
+  changing = undefined;
+  return say('party.said-saved');
+});
+
+/** The sentences about whom a reservation waits for. @param {Reservation} reservation */
+function waitsFor({ party }) {
+  const confirmed = (party?.guests ?? []).filter((each) => each.answer === 'CONFIRMED').length;
+  const missing = (party?.confirmations_needed ?? 0) - confirmed;
+  return [
+    party?.confirm_deadline
+      && count('party.waits-one', 'party.waits-many', missing, { time: when(time(party.confirm_deadline)) }),
+    party?.approval_deadline && say('party.waits-approval', { time: when(time(party.approval_deadline)) }),
+    party?.approved && say('party.approved'),
+  ].filter(Boolean);
+}
+
+/** @param {Guest} guest */
+const guestLine = ({ name, invited_as: invited = '', answer }) =>
+  html`<li>${say(answers[/** @type {'INVITED'} */ (answer)], { guest: name || invited })}</li>`;
+
+/** The part of a reservation's card that shows its people. @param {Reservation} reservation */
+export function partyOf(reservation) {
+  const seat = page.live?.seats.get(reservation.seat_id ?? 0);
+  const { people = 1, guests = [] } = reservation.party ?? {};
+  const isShared = isRoom(seat) || people > 1;
+  if (!isShared && !reservation.party) {
+    return nothing;
+  }
+  const isOpen = changing === reservation.id && !page.asOf;
+  const known = { people, guests: guests.map((each) => each.invited_as ?? '') };
+  return html`
+    <div class="party">
+      ${waitsFor(reservation).map((each) => html`<p>${each}</p>`)}
+      ${guests.length ? html`<ul>${guests.map(guestLine)}</ul>` : nothing}
+      ${isShared ? html`<div class="row">
+        <small class="grow">${say('party.count', { count: people })}</small>
+        ${page.asOf ? nothing : html`<button class="quiet" aria-expanded=${isOpen} @click=${() => toggle(reservation)}>
+          ${say('party.change')}</button>`}</div>` : nothing}
+      ${isOpen ? peopleForm({ seat, rules: rulesAt(reservation), known }, say('party.save'),
+    (typed) => save(reservation, typed)) : nothing}
+    </div>`;
+}

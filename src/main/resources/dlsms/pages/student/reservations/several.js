@@ -1,0 +1,77 @@
+/** The choice of several reservations at once: seats that stand together, and the same time every week. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { isRoom } from '../../standing.js';
+import { date, libraryNow, moment, timeOfDay } from '../../times.js';
+import { say } from '../../words.js';
+import { page, show } from '../page.js';
+import { daysAfter } from './slots.js';
+import { rulesThen } from './wish.js';
+
+/** @typedef {import('../page.js').Seat} Seat */
+
+const togetherMax = 4;
+
+/** The last one is a whole term. */
+const weekChoices = [2, 3, 4, 6, 8, 10, 12, 15];
+
+/** The most seats that the rules give one person at once. @param {Seat[]} seats of the area */
+function seatsMax(seats) {
+  const { seats_at_a_time_max: atOnce = togetherMax, open_reservations_max: open = togetherMax } = rulesThen();
+  return page.changing ? 1 : Math.min(togetherMax, atOnce, open, seats.filter((each) => !isRoom(each)).length);
+}
+
+/** @param {Seat[]} seats of the area */
+export const seatsWanted = (seats) => Math.max(Math.min(page.together, seatsMax(seats)), 1);
+
+/** @param {Event} event */
+const number = (event) => Number(/** @type {HTMLSelectElement} */ (event.target).value);
+
+/** @param {Seat[]} seats of the area */
+export function togetherFilter(seats) {
+  const [most, wanted] = [seatsMax(seats), seatsWanted(seats)];
+  const choose = (/** @type {Event} */ event) => {
+    page.together = number(event);
+    page.chosen = undefined;
+    show();
+  };
+  return most > 1 ? html`
+    <select class="chip together" aria-label=${say('several.seats')} @change=${choose}>
+      ${Array.from({ length: most }, (_, at) => html`<option value=${at + 1} .selected=${at + 1 === wanted}>
+        ${at ? say('several.together', { count: at + 1 }) : say('several.alone')}</option>`)}
+    </select>` : nothing;
+}
+
+/** The numbers of weeks that the rules allow from the chosen start on. */
+function possibleWeeks() {
+  const { ahead_days_max: days = 366, ahead_hours_max: hours = Infinity, open_reservations_max: open } = rulesThen();
+  const { start } = page;
+  return weekChoices.filter((weeks) => start && !page.changing && weeks * page.together <= (open ?? Infinity)
+    && daysAfter(date(start), 7 * (weeks - 1)) <= daysAfter(date(libraryNow()), days)
+    && start.getTime() - libraryNow().getTime() + (weeks - 1) * 168 * 3.6e6 <= hours * 3.6e6);
+}
+
+export const weeksWanted = () => (page.weeks > 1 && possibleWeeks().includes(page.weeks) ? page.weeks : 1);
+
+export function weeksChoice() {
+  const [all, wanted] = [possibleWeeks(), weeksWanted()];
+  return all.length ? html`
+    <select name="weeks" aria-label=${say('several.repeat')}
+        @change=${(/** @type {Event} */ event) => { page.weeks = number(event); show(); }}>
+      ${[1, ...all].map((count) => html`<option value=${count} .selected=${count === wanted}>
+        ${count > 1 ? say('several.weeks', { count }) : say('several.once')}</option>`)}
+    </select>` : nothing;
+}
+
+/**
+ * Returns the reservations to make. Each week has the same time of day, even if the clocks change in between.
+ *
+ * @param {Seat[]} seats @param {Date} from @param {Date} until
+ * @returns {import('../act.js').Wanted[]}
+ */
+export function weekly(seats, from, until) {
+  const later = (/** @type {Date} */ at, /** @type {number} */ week) =>
+    (week ? moment(daysAfter(date(at), 7 * week), timeOfDay(at)) : at);
+  return Array.from({ length: weeksWanted() }, (_, week) => seats.map(({ id }) =>
+    ({ seat_id: id, start_time: later(from, week), end_time: later(until, week) }))).flat();
+}

@@ -1,0 +1,66 @@
+/** The ends of a reservation that the rules `slots` and `length_step_minutes` allow. */
+
+import { date, moment } from '../../times.js';
+
+/** @typedef {import('../page.js').BookingRules} BookingRules */
+
+const minute = 60_000;
+const dayMinutes = 1440;
+
+/** The items of a rule that is a list. @param {string} [list] */
+export const items = (list) => (list ? list.split(', ') : []);
+
+/** The date that is so many days later. @param {string} day such as `2026-12-24` @param {number} days */
+export const daysAfter = (day, days) =>
+  new Date(Date.parse(day) + days * dayMinutes * minute).toISOString().slice(0, 10);
+
+/**
+ * Returns the slots that begin on a day, in order. An end that is not later than its start is on the next day.
+ *
+ * @param {BookingRules} rules @param {string} day
+ */
+export const slotsOn = (rules, day) => items(rules.slots).map((each) => {
+  const [from, until] = each.split('-');
+  return { start: moment(day, from), end: moment(until > from ? day : daysAfter(day, 1), until) };
+});
+
+/**
+ * Returns the end of the slot in which a moment lies, and the ends of those that follow it without a gap.
+ *
+ * @param {BookingRules} rules @param {Date} from
+ */
+function slotEnds(rules, from) {
+  /** @type {Set<number>} */
+  const reached = new Set();
+  for (const { start, end } of [-1, 0, 1].flatMap((days) => slotsOn(rules, daysAfter(date(from), days)))) {
+    if ((start <= from && end > from) || reached.has(start.getTime())) {
+      reached.add(end.getTime());
+    }
+  }
+  return [...reached].sort((one, other) => one - other);
+}
+
+/**
+ * Returns the possible ends in order, whatever the limits for the duration are.
+ *
+ * @param {BookingRules} rules @param {Date} from
+ * @returns {number[] | undefined} undefined: every end is possible
+ */
+export function possibleEnds(rules, from) {
+  const step = rules.length_step_minutes ?? 1;
+  if (rules.slots) {
+    return slotEnds(rules, from);
+  }
+  return step === 1 ? undefined
+    : Array.from({ length: Math.floor(dayMinutes / step) }, (_, at) => from.getTime() + (at + 1) * step * minute);
+}
+
+/**
+ * Returns the minutes by which a reservation can be extended: the next slot, or whole steps.
+ *
+ * @param {BookingRules} rules @param {Date} end @param {number} usual the minutes where these rules are not set
+ */
+export function minutesMore(rules, end, usual) {
+  const ends = possibleEnds(rules, end)?.map((each) => (each - end.getTime()) / minute);
+  return ends?.find((each) => rules.slots || each >= usual) ?? usual;
+}

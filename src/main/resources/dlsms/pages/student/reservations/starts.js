@@ -1,0 +1,76 @@
+/** The possible starts of a reservation. The rules set their interval, which is counted from midnight in the branch. */
+
+import { date, moment, time, timeOfDay } from '../../times.js';
+import { daysAfter, slotsOn } from './slots.js';
+
+/** @typedef {import('../page.js').BookingRules} BookingRules */
+
+const minute = 60_000;
+const dayMinutes = 1440;
+
+/** The shortest interval: more choices would only make the list longer. */
+const leastMinutes = 15;
+
+/** Starts are offered up to this many days ahead. */
+export const daysMax = 13;
+
+/** A start is offered if the library stays open for more than one interval, or for more than this. */
+const enoughMinutes = 60;
+
+/** The interval that is offered where a rule has this one. */
+export const stepOf = (step = leastMinutes) => Math.ceil(leastMinutes / step) * step;
+
+/** Returns the steps of the clock on a day. @param {string} day @param {number} step @returns {Date[]} */
+export function ofDay(day, step) {
+  const midnight = moment(day, '00:00').getTime();
+  const isUsual = moment(day, '23:59').getTime() - midnight === (dayMinutes - 1) * minute;
+  const all = Array.from({ length: Math.ceil(dayMinutes / step) }, (_, at) => at * step);
+  if (isUsual) {
+    return all.map((minutes) => new Date(midnight + minutes * minute));
+  }
+  return all.flatMap((minutes) => { // on days when clocks change, some times don't exist
+    const text = new Date(minutes * minute).toISOString().slice(11, 16);
+    const start = moment(day, text);
+    return timeOfDay(start) === text ? [start] : [];
+  });
+}
+
+/**
+ * Returns the starts that the rules of a day allow on it.
+ *
+ * @param {string} day @param {BookingRules} rules @param {Date} now
+ */
+function allowed(day, rules, now) {
+  if (rules.only_for_now || day > daysAfter(date(now), rules.ahead_days_max ?? 366)) {
+    return [];
+  }
+  const earliest = now.getTime() + (rules.reserve_before_minutes ?? 0) * minute;
+  const all = rules.slots ? slotsOn(rules, day).map((each) => each.start)
+    : ofDay(day, stepOf(rules.start_step_minutes));
+  return all.filter((start, at) => start.getTime() > earliest && start.getTime() !== all[at - 1]?.getTime());
+}
+
+/**
+ * Returns the possible starts after now, by day in the branch.
+ *
+ * @param {{start_time?: string, end_time?: string}[]} open
+ * @param {BookingRules | ((day: string) => BookingRules)} rules of all days, or of each
+ * @param {Date} now
+ * @returns {Map<string, Date[]>}
+ */
+export function starts(open, rules, now) {
+  /** @type {Map<string, Date[]>} */
+  const days = new Map();
+  for (const period of open) {
+    const [opens, closes] = [time(period.start_time), time(period.end_time)];
+    for (const day of new Set([date(opens), date(new Date(closes.getTime() - 1))])) {
+      const then = typeof rules === 'function' ? rules(day) : rules;
+      const last = closes.getTime() - Math.min(stepOf(then.start_step_minutes), enoughMinutes) * minute;
+      const fits = allowed(day, then, now).filter((start) => start >= opens && start.getTime() < last);
+      if (fits.length) {
+        days.set(day, [...(days.get(day) ?? []), ...fits]);
+      }
+    }
+  }
+  return days;
+}

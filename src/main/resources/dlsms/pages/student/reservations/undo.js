@@ -1,0 +1,27 @@
+/** The bar that takes the last action back. It stays until the next one, because people need time to notice. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { overlaps } from '../../standing.js';
+import { libraryNow, time } from '../../times.js';
+import { say } from '../../words.js';
+import { page, show } from '../page.js';
+
+/** @param {import('../page.js').Reservation} freed */
+const isOffered = ({ seat_id: seat, start_time: start, end_time: end }) =>
+  page.live?.seats.get(seat)?.taken?.some((each) => each.offered && overlaps(each, time(start), time(end)));
+
+export function undoBar() {
+  const { undo } = page;
+  if (!undo || undo.freed.some((each) => time(each.end_time) <= libraryNow())) {
+    return nothing;
+  }
+  const isGone = undo.freed.some(isOffered);
+  return html`
+    <section class="undo row" aria-label=${say('undo.title')}>
+      <p class="grow" id="undone">${undo.text}${isGone ? html`<br>${say('undo.offered')}` : nothing}</p>
+      ${isGone ? nothing : html`<button class="quiet again" aria-describedby="undone" ?disabled=${!!page.asOf}
+        @click=${undo.act}>${say('undo.act')}</button>`}
+      <button class="quiet" aria-label=${say('seats.close')}
+        @click=${() => { page.undo = undefined; show(); }}>✕</button>
+    </section>`;
+}

@@ -1,0 +1,75 @@
+/** Cards for the user's entries on the waitlist. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { clock, left, libraryNow, period, time, when } from '../../times.js';
+import { say } from '../../words.js';
+import { reserve, waitNoLonger } from '../act.js';
+import { waitsNote } from './card.js';
+import { rulesAt } from '../data.js';
+import { lazily, page, seatName, whereIs } from '../page.js';
+import { asksForPeople, peopleForm } from './party.js';
+import { fromNow, wanted } from './wish.js';
+
+/** @typedef {import('../page.js').WaitlistEntry} WaitlistEntry */
+
+export const waits = () => page.waiting.map((each) => (each.held ? offer(each) : inLine(each)));
+
+/** @param {WaitlistEntry} entry */
+function inLine(entry) {
+  const wish = entry.desired_time && entry.desired_end_time
+    ? { from: when(time(entry.desired_time)), until: clock(time(entry.desired_end_time)) } : undefined;
+  return html`
+    <section class="card waits" aria-label=${say('waiting.title')}>
+      <div class="grow"><h2>${say('waiting.place', { place: entry.place ?? 0 })}</h2>
+        ${placeOf(entry)}
+        <small>${wish ? say('waiting.for-time', wish) : say('waiting.then')}</small></div>
+      ${phone()?.tellMe() ?? nothing}
+      <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.stop')}</button>
+      ${waitsNote()}
+    </section>`;
+}
+
+const phone = lazily(() => import('../messages/phone.js'));
+
+/** Asks whether the user wants the seat that is held for them. @param {WaitlistEntry} entry */
+function offer(entry) {
+  const id = entry.offered_seat_id ?? 0;
+  const { from, until } = offeredTime(entry);
+  const seat = seatName(id);
+  const room = page.live?.seats.get(id);
+  const rules = rulesAt(room ?? entry);
+  const answerBy = time(entry.offer_end_time);
+  return html`
+    <section class="card offer" aria-label=${say('waiting.offer-title')}>
+      <div class="grow"><h2>${from > libraryNow()
+    ? say('waiting.offer-later', { seat, when: period(from, until) })
+    : say('waiting.offer', { seat, time: clock(until) })}</h2>
+        ${placeOf(entry)}
+        <small>${say('waiting.answer-by', { time: clock(answerBy), left: left(answerBy) })}</small></div>
+      ${asksForPeople(room, rules)
+    ? peopleForm({ seat: room, rules }, say('waiting.take'), (people) => reserve({ id }, from, until, people))
+    : html`<button class="main" ?disabled=${!!page.asOf} @click=${() => reserve({ id }, from, until)}>
+        ${say('waiting.take')}</button>`}
+      <button ?disabled=${!!page.asOf} @click=${() => waitNoLonger(entry)}>${say('waiting.refuse')}</button>
+      ${waitsNote()}
+    </section>`;
+}
+
+/** @param {WaitlistEntry} entry */
+function placeOf({ branch, area, offered_seat_id: offered, seat_id: wanted }) {
+  const seat = page.live?.seats.get(offered || wanted);
+  return html`<p class="where">${whereIs({ branch: branch || seat?.branch, area: area || seat?.area })}</p>`;
+}
+
+/** The desired time, whichever time is chosen on the page. @param {WaitlistEntry} entry */
+function offeredTime(entry) {
+  const from = fromNow(entry.desired_time ? time(entry.desired_time) : undefined);
+  if (entry.desired_end_time) {
+    return { from, until: time(entry.desired_end_time) };
+  }
+  const wish = wanted();
+  const until = new Date(from.getTime() + wish.until.getTime() - wish.from.getTime());
+  const held = page.live?.seats.get(entry.offered_seat_id ?? 0)?.taken
+    ?.find((each) => each.offered && time(each.start_time) < until && time(each.end_time) > from);
+  return { from, until: held && time(held.end_time) < until ? time(held.end_time) : until };
+}

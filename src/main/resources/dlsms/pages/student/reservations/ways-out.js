@@ -1,0 +1,93 @@
+/** Offers other seats and times when the user can't have the chosen one. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { isRoom, nameOf, standing } from '../../standing.js';
+import { clock, date, libraryNow, shortDay } from '../../times.js';
+import { count, say } from '../../words.js';
+import { reserve, wait } from '../act.js';
+import { nearestTo, neighbours } from '../seats/choice.js';
+import { watchArea } from '../data.js';
+import { areaName, page, show } from '../page.js';
+import { asksForPeople } from './party.js';
+import { daysAfter } from './slots.js';
+import { canHave, endAt, possibleStarts, rulesThen, startAt } from './wish.js';
+
+/** @typedef {import('../../room.js').Shown} Shown */
+/** @typedef {import('../../standing.js').Wish} Wish */
+
+/** @param {Shown} shown */
+function choose({ seat }) {
+  page.chosen = seat.id;
+  show();
+}
+
+/** Offers the free seat nearest to a taken one. @param {Shown} taken @param {Wish} wish @param {Shown[]} area */
+export function neighbour({ seat }, wish, area) {
+  const next = nearestTo(seat, area.filter((each) =>
+    each.fits && each.now.kind === 'free' && each.seat.id !== seat.id && isRoom(each.seat) === isRoom(seat)));
+  if (!next) {
+    return nothing;
+  }
+  const text = say(neighbours(area)(seat, next.seat) ? 'out.beside' : 'out.nearest', { seat: nameOf(next.seat) });
+  const take = () => (asksForPeople(next.seat, rulesThen()) || page.changing || page.together > 1 || page.weeks > 1
+    ? choose(next) : reserve(next.seat, wish.from, endAt(wish, next.now)));
+  return html`<button class="main wide beside" @click=${take}>${text}</button>`;
+}
+
+/** Leads to the first possible start from a moment on. @param {Date} from */
+function later(from) {
+  const start = [...possibleStarts().values()].flat().find((each) => each >= from);
+  if (!start) {
+    return nothing;
+  }
+  const today = date(libraryNow());
+  const day = date(start) === today ? say('when.today')
+    : date(start) === daysAfter(today, 1) ? say('when.tomorrow') : shortDay(start);
+  return html`<button class="main then" @click=${() => startAt(start)}>
+    ${say('out.from', { day, time: clock(start) })}</button>`;
+}
+
+/** Offers a shorter time, or says when the first seat falls free. @param {Wish} wish @param {Shown[]} fitting */
+function inThisArea(wish, fitting) {
+  const end = (/** @type {Shown} */ { now }) => now.until?.getTime() ?? Infinity;
+  const [longest] = fitting.filter((each) => each.now.kind === 'short').sort((one, other) => end(other) - end(one));
+  if (longest && canHave(longest, wish)) {
+    return html`<button class="main" @click=${() => choose(longest)}>
+      ${say('out.shorter', { seat: nameOf(longest.seat), time: clock(endAt(wish, longest.now)) })}</button>`;
+  }
+  const first = Math.min(...fitting.filter((each) => each.now.kind === 'taken').map(end));
+  return first < wish.closing.getTime()
+    ? html`<p>${say('out.first-free', { time: clock(new Date(first)) })}</p>${later(new Date(first))}`
+    : later(wish.closing);
+}
+
+/** Offers the area that has the most free seats. @param {Wish} wish */
+function inAnotherArea(wish) {
+  /** @type {Map<string, number>} */
+  const free = new Map();
+  for (const seat of page.live?.seats.values() ?? []) {
+    if (seat.area !== page.area && standing(seat, wish, page.mine).kind === 'free') {
+      free.set(seat.area, (free.get(seat.area) ?? 0) + 1);
+    }
+  }
+  const [area, number] = [...free].sort((one, other) => other[1] - one[1])[0] ?? [];
+  return area && number ? html`<button @click=${() => watchArea(area)}>
+    ${count('seats.one-there', 'seats.many-there', number, { area: areaName(area) })}</button>` : nothing;
+}
+
+/** Offers another time, another area or the waitlist. @param {Wish} wish @param {Shown[]} seats of the area */
+export const noneFree = (wish, seats) => html`
+  <div class="none">${wish.closing < wish.until ? later(wish.closing) : html`
+    ${inThisArea(wish, seats.filter((each) => each.fits))}
+    ${inAnotherArea(wish)}
+    ${page.waiting.length ? nothing : html`
+      <button class="wait" @click=${() => wait(wish.from, wish.until)}>${say('seats.wait')}</button>`}`}
+  </div>`;
+
+/** @param {Wish} wish @param {number} wanted the number of seats that don't stand together anywhere */
+export const noneTogether = (wish, wanted) => html`
+  <div class="none"><p>${say('several.none', { count: wanted })}</p>
+    <button class="main" @click=${() => { page.together = wanted - 1; show(); }}>
+      ${wanted > 2 ? say('several.together', { count: wanted - 1 }) : say('several.alone')}</button>
+    ${inAnotherArea(wish)}
+  </div>`;

@@ -1,0 +1,86 @@
+/** The choice of the time: with a tap, by dragging on the day's bar, or from lists. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { clock, date, libraryNow, moment, shortDay, timeOfDay } from '../../times.js';
+import { say } from '../../words.js';
+import { dayBar } from './day.js';
+import { page, show } from '../page.js';
+import { weeksChoice } from './several.js';
+import { daysAfter } from './slots.js';
+import { canStartNow, endsToChoose, lengthName, possibleStarts, someLengths, startAt } from './wish.js';
+
+/** @typedef {import('../../standing.js').Wish} Wish */
+/** @typedef {Map<string, Date[]>} Days the possible starts */
+
+/** Another day begins at this time, unless the user has chosen one. */
+const morning = '08:00';
+
+/** @param {Event} event */
+const value = (event) => /** @type {HTMLSelectElement} */ (event.target).value;
+
+/** @param {string} day @param {Days} days */
+function startOn(day, days) {
+  const isToday = day === date(libraryNow());
+  const wish = moment(day, page.start && date(page.start) !== date(libraryNow()) ? timeOfDay(page.start) : morning);
+  const all = days.get(day) ?? [];
+  startAt((isToday ? undefined : all.find((each) => each >= wish)) ?? all[0]);
+}
+
+/** @param {Wish} wish */
+export function timeChoice(wish) {
+  const days = possibleStarts();
+  const today = date(libraryNow());
+  const quick = (/** @type {'today' | 'tomorrow'} */ name, /** @type {string} */ day) => html`
+    <button class=${`chip ${name}`} aria-pressed=${!!page.start && date(page.start) === day} ?disabled=${!days.has(day)}
+      @click=${() => startOn(day, days)}>${say(`when.${name}`)}</button>`;
+  return html`
+    <div class="asks" role="group" aria-label=${say('when.title')}>
+      <div class="lengths">
+        <button class="chip" aria-pressed=${!page.start} ?disabled=${!canStartNow()}
+          @click=${() => startAt(undefined)}>${say('when.now')}</button>
+        ${quick('today', today)}${quick('tomorrow', daysAfter(today, 1))}
+      </div>
+      ${wish.closing > wish.from ? dayBar(undefined, wish.from, wish.until) : nothing}
+      ${lists(wish, days)}
+      <div class="lengths">
+        ${someLengths(wish, 4).map((each) => html`
+          <button class="chip" aria-pressed=${each.end.getTime() === wish.until.getTime()}
+            @click=${() => { page.minutes = each.minutes; show(); }}>${lengthName(each)}</button>`)}
+      </div>
+      ${weeksChoice()}
+    </div>`;
+}
+
+/** @param {Date} at @param {Date | undefined} chosen */
+const option = (at, chosen) =>
+  html`<option value=${at.getTime()} .selected=${at.getTime() === chosen?.getTime()}>${clock(at)}</option>`;
+
+/** Everything that dragging can set. @param {Wish} wish @param {Days} days */
+function lists(wish, days) {
+  const [today, chosen] = [date(libraryNow()), date(wish.from)];
+  const all = [...new Set([...(canStartNow() ? [today] : []), ...days.keys()])];
+  const starts = new Set([...(days.get(chosen) ?? []), page.start ?? []].flat().map(Number)); // it may not be round
+  const chooseStart = (/** @type {Event} */ e) => startAt(value(e) ? new Date(Number(value(e))) : undefined);
+  const chooseEnd = (/** @type {Event} */ e) => {
+    page.minutes = (Number(value(e)) - wish.from.getTime()) / 60_000;
+    show();
+  };
+  return html`
+    <div class="lists">
+      <label>${say('when.day')}
+        <select name="day" @change=${(/** @type {Event} */ e) => startOn(value(e), days)}>
+          ${all.map((day) => html`
+            <option value=${day} .selected=${day === chosen}>${shortDay(moment(day, '12:00'))}</option>`)}
+        </select></label>
+      <label>${say('when.start')}
+        <select name="start" @change=${chooseStart}>
+          ${chosen === today && canStartNow() ? html`
+            <option value="" .selected=${!page.start}>${say('when.now')}</option>` : nothing}
+          ${[...starts].sort((one, other) => one - other).map((each) => option(new Date(each), page.start))}
+        </select></label>
+      <label>${say('when.end')}
+        <select name="end" @change=${chooseEnd}>
+          ${endsToChoose(wish).map((each) => option(each, wish.until))}
+        </select></label>
+    </div>`;
+}

@@ -1,0 +1,120 @@
+/** Chooses the seats that the page proposes, and keeps the user's favourites on this device. */
+
+import { place } from '../../room.js';
+import { isRoom } from '../../standing.js';
+import { page } from '../page.js';
+
+/** @typedef {import('../../room.js').Shown} Shown */
+/** @typedef {import('../page.js').Seat} Seat */
+
+/** Seats are neighbours up to this multiple of the usual distance in their area. No seat fits in between. */
+const reach = 1.95;
+const samples = 15;
+
+/** Chooses a favourite, else the seat that is nearest to the one that the user had last. @param {Shown[]} free */
+export function best(free) {
+  const liked = favourites();
+  const last = page.live?.seats.get(lastSeat());
+  return free.find((each) => liked.includes(each.seat.id ?? 0)) ?? nearestTo(last, free);
+}
+
+/** Step-free desks and rooms stay for those who need them, unless nothing else is free. @param {Shown[]} free */
+function ordinary(free) {
+  const last = lastSeat();
+  const desks = free.filter(({ seat }) => !isRoom(seat));
+  const usual = desks.filter(({ seat }) => seat.id === last || !seat.features?.includes('accessible'));
+  return usual.length ? usual : desks.length ? desks : free;
+}
+
+/** @param {Seat} one @param {Seat} other */
+function distance(one, other) {
+  const [from, to] = [place(one), place(other)];
+  return (other.area === one.area ? 0 : 1e6) + Math.hypot(from.x - to.x, from.y - to.y)
+    + Math.abs(other.id - one.id) / 1e6;
+}
+
+/** @param {Seat | undefined} seat @param {Shown[]} free @returns {Shown | undefined} */
+export function nearestTo(seat, free) {
+  const all = ordinary(free);
+  return seat && all.length
+    ? all.reduce((one, other) => (distance(seat, other.seat) < distance(seat, one.seat) ? other : one)) : all[0];
+}
+
+/** The median distance to the nearest other seat. A few seats stand for all. @param {Seat[]} seats */
+function usualDistance(seats) {
+  const some = seats.filter((_, at) => at % Math.ceil(seats.length / samples) === 0);
+  const distances = some.map((one) =>
+    seats.reduce((least, other) => (other === one ? least : Math.min(least, distance(one, other))), Infinity));
+  return distances.sort((one, other) => one - other)[Math.floor(distances.length / 2)];
+}
+
+/**
+ * Returns a test of whether two seats of an area are neighbours. Without a plan they follow each other in the list.
+ *
+ * @param {Shown[]} area all its seats
+ * @returns {(one: Seat, other: Seat) => boolean}
+ */
+export function neighbours(area) {
+  if (area.every(({ seat }) => seat.position)) {
+    const most = reach * usualDistance(area.map(({ seat }) => seat));
+    return (one, other) => distance(one, other) <= most;
+  }
+  const numbers = new Map(area.map(({ seat }, at) => [seat.id, at]));
+  return (one, other) => Math.abs((numbers.get(one.id) ?? 0) - (numbers.get(other.id) ?? 0)) === 1;
+}
+
+/**
+ * Finds free desks that stand together, as near as possible to the chosen one or the best one.
+ *
+ * @param {number} count
+ * @param {{area: Shown[], free: Shown[], chosen: Shown | undefined}} seats
+ * @returns {Shown[] | undefined} undefined: there are not enough
+ */
+export function together(count, { area, free, chosen }) {
+  const isBeside = neighbours(area);
+  const desks = free.filter(({ seat }) => !isRoom(seat));
+  for (const among of [ordinary(desks), desks]) {
+    const around = chosen ?? best(among);
+    const off = (/** @type {Shown} */ { seat }) => (around ? distance(around.seat, seat) : 0);
+    for (const first of [...new Set([around ?? [], ...among].flat())].sort((one, other) => off(one) - off(other))) {
+      const group = [first];
+      while (group.length < count) {
+        const next = nearestTo(first.seat,
+          among.filter((each) => !group.includes(each) && group.some(({ seat }) => isBeside(seat, each.seat))));
+        if (!next) {
+          break;
+        }
+        group.push(next);
+      }
+      if (group.length === count) {
+        return group;
+      }
+    }
+  }
+  return undefined;
+}
+
+const favouritesKey = 'dlsms.favourites';
+
+/** @returns {number[]} */
+export function favourites() {
+  const text = localStorage.getItem(favouritesKey) ?? '';
+  return text.split(',').map(Number).filter((each) => each > 0);
+}
+
+/** @param {number} seat */
+export const isFavourite = (seat) => favourites().includes(seat);
+
+/** @param {number} seat */
+export function toggleFavourite(seat) {
+  const others = favourites().filter((each) => each !== seat);
+  localStorage.setItem(favouritesKey, String(isFavourite(seat) ? others : [...others, seat]));
+}
+
+const lastKey = 'dlsms.last-seat';
+
+/** The seat that the user had last: people like to come back. */
+export const lastSeat = () => Number(localStorage.getItem(lastKey));
+
+/** @param {number | undefined} seat */
+export const rememberSeat = (seat) => localStorage.setItem(lastKey, String(seat ?? 0));

@@ -1,0 +1,83 @@
+/** The header, in which users choose the place, the time and the features of the seat. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { clock, when } from '../../times.js';
+import { byName, say } from '../../words.js';
+import { watch, watchArea } from '../data.js';
+import { favourites } from './choice.js';
+import { lazily, page, show } from '../page.js';
+import { sizeFilter } from './rooms.js';
+import { togetherFilter } from '../reservations/several.js';
+
+const features = /** @type {const} */ (['power', 'monitor', 'window', 'quiet', 'accessible', 'standing', 'group_room']);
+
+const panel = lazily(() => import('../reservations/when.js'));
+
+// The chosen seat is closed, because both together would leave no room for the plan.
+function ask() {
+  page.isAsking = !page.isAsking;
+  page.chosen = undefined;
+  show();
+}
+
+/** @param {string} feature */
+export const featureName = (feature) =>
+  (features.includes(/** @type {any} */ (feature)) ? say(`feature.${/** @type {'power'} */ (feature)}`) : feature);
+
+/** @param {string} feature */
+function toggle(feature) {
+  if (!page.features.delete(feature)) {
+    page.features.add(feature);
+  }
+  show();
+}
+
+/** @param {Event} event */
+const value = (event) => /** @type {HTMLSelectElement} */ (event.target).value;
+
+/** The areas that have seats, with their names. */
+function areas() {
+  const ids = new Set([...(page.live?.seats.values() ?? [])].map((seat) => seat.area ?? ''));
+  const names = new Map(page.areas.map((each) => [each.id, each.name]));
+  return [...ids].map((id) => ({ id, name: names.get(id) || id }))
+    .sort((one, other) => byName(one.name, other.name));
+}
+
+/** @param {import('../../standing.js').Wish} wish */
+export function header(wish) {
+  const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
+  const there = features.filter((each) => seats.some((seat) => seat.features?.includes(each)));
+  const liked = favourites();
+  const hasLiked = page.features.has('favourite') || seats.some((seat) => liked.includes(seat.id ?? 0));
+  return html`
+    <header>
+      <h1 class="unseen">${say('seats.title')}</h1>
+      <div class="row">
+        <div class="grow">
+          <select class="branch" aria-label=${say('seats.branch')}
+              @change=${(/** @type {Event} */ e) => { watch(value(e)); show(); }}>
+            ${page.branches.map((each) => html`
+              <option value=${each.id} ?selected=${each.id === page.branch}>${each.name}</option>`)}
+          </select>
+          <select class="area" aria-label=${say('seats.area')}
+              @change=${(/** @type {Event} */ e) => watchArea(value(e))}>
+            ${areas().map(({ id, name }) => html`
+              <option value=${id} ?selected=${id === page.area}>${name}</option>`)}
+          </select>
+        </div>
+        <button class="quiet view" @click=${() => { page.isList = !page.isList; show(); }}>
+          ${page.isList ? say('seats.as-plan') : say('seats.as-list')}</button>
+      </div>
+      <div class="filters" role="group" aria-label=${say('seats.filters')}>
+        <button class="chip when" aria-expanded=${page.isAsking} @click=${ask}>
+          ${page.start ? when(wish.from) : say('when.now')} –
+          ${clock(wish.until)}</button>
+        ${sizeFilter(seats)}
+        ${togetherFilter(seats)}
+        ${[...there, ...(hasLiked ? ['favourite'] : [])].map((each) => html`
+          <button class="chip" aria-pressed=${page.features.has(each)} @click=${() => toggle(each)}>
+            ${each === 'favourite' ? say('feature.favourite') : featureName(each)}</button>`)}
+      </div>
+      ${page.isAsking ? panel()?.timeChoice(wish) : nothing}
+    </header>`;
+}

@@ -1,0 +1,45 @@
+/** Names rooms for groups, and filters them by their size. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { isRoom, nameOf } from '../../standing.js';
+import { say } from '../../words.js';
+import { page, show } from '../page.js';
+
+/** @typedef {import('../page.js').Seat} Seat */
+
+/** Such as “Seat 38” or “Room G3, for 8”. @param {Seat} seat */
+export const titleOf = (seat) => (isRoom(seat) ? say('room.title', { seat: nameOf(seat), people: seat.people ?? 1 })
+  : say('seats.seat', { seat: nameOf(seat) }));
+
+/** The features of a seat, without the one that makes it a room. @param {Seat} seat */
+export const featuresOf = (seat) => (seat.features ?? []).filter((each) => each !== 'group_room');
+
+/** The sizes of the rooms, in order. @param {Seat[]} seats */
+const sizesOf = (seats) =>
+  [...new Set(seats.filter(isRoom).map((each) => each.people ?? 1))].sort((one, other) => one - other);
+
+/**
+ * Returns the least size that the user has chosen. A size from another area doesn't count, because the filter could not
+ * show it.
+ *
+ * @param {Seat[]} seats of the area
+ */
+export const sizeWanted = (seats) => (page.people && sizesOf(seats).includes(page.people) ? page.people : 0);
+
+/** @param {Event} event */
+function choose(event) {
+  page.people = Number(/** @type {HTMLSelectElement} */ (event.target).value);
+  page.chosen = undefined;
+  show();
+}
+
+/** @param {Seat[]} seats of the area */
+export function sizeFilter(seats) {
+  const sizes = sizesOf(seats);
+  const wanted = sizeWanted(seats);
+  return sizes.length ? html`
+    <select class="chip size" aria-label=${say('room.size')} @change=${choose}>
+      ${[0, ...sizes].map((people) => html`<option value=${people} .selected=${people === wanted}>
+        ${people ? say('room.size-min', { people }) : say('room.any-size')}</option>`)}
+    </select>` : nothing;
+}

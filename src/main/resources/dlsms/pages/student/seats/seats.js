@@ -1,0 +1,224 @@
+/** The first page. It shows the seats of an area as a plan or a list, and proposes the one that fits best. */
+
+import { html, nothing } from '../../lib/lit-html.js';
+import { noticeCard, unseen } from '../../notices.js';
+import { arrange, room } from '../../room.js';
+import { isRoom, opensNext, overlaps, standing } from '../../standing.js';
+import { clock, day, libraryNow, period, time } from '../../times.js';
+import { count, say } from '../../words.js';
+import { asOf, cardsOf } from '../reservations/card.js';
+import { best, favourites, nearestTo, together } from './choice.js';
+import { header } from './header.js';
+import { Moves } from './moves.js';
+import { go, lazily, page, seatAndArea, seatName, show } from '../page.js';
+import { sizeWanted } from './rooms.js';
+import { seatsWanted } from '../reservations/several.js';
+import { sheet, waitingSheet, waysOut } from '../reservations/sheet.js';
+import { fitStart, wanted } from '../reservations/wish.js';
+
+/** @typedef {import('../../room.js').Shown} Shown */
+/** @typedef {import('../../standing.js').Wish} Wish */
+
+const listed = lazily(() => import('./list.js'));
+const waiting = lazily(() => import('../reservations/waits.js'));
+const loans = lazily(() => import('../loans/loan-data.js'));
+
+/** The user's reservations without the one that they are changing. */
+const kept = () => page.mine.filter((each) => each !== page.changing);
+
+/**
+ * The reservation that is being changed is not in its own way, even if it lies beyond the times that a seat lists.
+ *
+ * @param {import('../page.js').Seat} seat
+ */
+const vacated = (seat) => (seat.id !== page.changing?.seat_id ? seat : {
+  ...seat,
+  taken: seat.taken.filter((each) => each.start_time !== page.changing?.start_time),
+  more_taken_from: undefined,
+});
+
+/**
+ * All seats of the area. A filter hides none of them, so that the plan does not jump.
+ *
+ * @param {Wish} wish @returns {Shown[]}
+ */
+function areaSeats(wish) {
+  const features = [...page.features];
+  const liked = features.includes('favourite') ? new Set(favourites()) : undefined;
+  const seats = [...(page.live?.seats.values() ?? [])].filter((seat) => seat.area === page.area);
+  const size = sizeWanted(seats);
+  const mine = kept();
+  return seats.map(vacated)
+    .sort((one, other) => (one.id ?? 0) - (other.id ?? 0))
+    .map((seat) => ({
+      seat,
+      now: standing(seat, wish, mine),
+      fits: (seat.people ?? 1) >= size
+        && features.every((each) => (each === 'favourite' ? liked?.has(seat.id ?? 0) : seat.features?.includes(each))),
+    }));
+}
+
+/** @param {Event} event */
+function choose(event) {
+  const item = /** @type {HTMLElement} */ (event.target).closest('li');
+  if (item?.dataset.seat) {
+    const seat = Number(item.dataset.seat);
+    page.chosen = page.chosen === seat ? undefined : seat;
+    page.isAsking = false; // the sheet needs its room
+    show();
+  }
+}
+
+/**
+ * Returns the seats that the sheet offers: the chosen one, or those that fit best.
+ *
+ * @param {Wish} wish @param {Shown[]} area @param {Shown[]} free
+ * @returns {Shown[] | undefined} undefined: the user wants more seats than stand together
+ */
+function propose(wish, area, free) {
+  const chosen = area.find((each) => each.seat.id === page.chosen);
+  const wanted = seatsWanted(area.map((each) => each.seat));
+  if (wanted > 1 && (chosen ? free.includes(chosen) && !isRoom(chosen.seat) : free.length)) {
+    return together(wanted, { area, free, chosen });
+  }
+  const own = area.find((each) => each.seat.id === page.changing?.seat_id);
+  const hasOne = isTaking(wish) || page.waiting.some((each) => each.held);
+  const one = chosen ?? (own ? free.find((each) => each === own) ?? nearestTo(own.seat, free)
+    : hasOne && !page.changing ? undefined : best(free));
+  return one ? [one] : [];
+}
+
+/** @param {Wish} wish */
+const isTaking = (wish) => kept().some((each) => overlaps(each, wish.from, wish.until));
+
+/** @type {unknown} */
+let lastSheet = nothing;
+
+/** @type {number | undefined} the seat that the plan shows first */
+let leading;
+
+export function seatsTab() {
+  if (!page.branches.length && !page.live) {
+    return html`<main class="reads"><h1>${say('seats.title')}</h1><p>${say('seats.none-yet')}</p></main>`;
+  }
+  if (!page.live?.isKnown) {
+    return html`<main class="reads"><h1>${say('seats.title')}</h1>
+      ${page.live?.isOld() || page.asOf ? html`<p role="status">${say('seats.unknown')}</p>` : nothing}</main>`;
+  }
+  page.changing = page.mine.find((each) => each.id === page.changing?.id);
+  fitStart();
+  const wish = wanted();
+  const seats = areaSeats(wish);
+  const isOld = page.live.isOld();
+  const free = seats.filter((each) => each.fits && each.now.kind === 'free');
+  const found = propose(wish, seats, free);
+  const group = found ?? [];
+  leading = (group[0] ?? seats.find((each) => each.now.kind === 'yours'))?.seat.id;
+  // A seat that is being reserved is taken a moment before it belongs to the user. No other one is proposed meanwhile.
+  lastSheet = page.isBusy ? lastSheet : isOld ? waitingSheet() : group.length ? sheet(group, wish, seats) : nothing;
+  return html`
+    ${header(wish)}
+    <main class=${isOld ? 'find old' : 'find'}>
+      <div class="own">${page.changing ? changing(page.changing) : cards()}</div>
+      ${page.isList ? listed()?.list(seats, group) : html`
+        <div class="map"><div class="hall" @click=${choose}>${room(seats, group, planOf())}</div></div>`}
+      <div class="under">
+        ${isOld ? html`<div class="legend">${asOf()}</div>` : legend(wish, free.length, seats)}
+        <div class="zoom">
+          <button aria-label=${say('seats.further')} @click=${() => moves?.further()}>−</button>
+          <button aria-label=${say('seats.closer')} @click=${() => moves?.closer()}>+</button>
+        </div>
+      </div>
+      ${isOld || group.length ? nothing
+    : !found ? waysOut()?.noneTogether(wish, seatsWanted(seats.map((each) => each.seat)))
+    : seats.length && !free.length && !isTaking(wish) ? waysOut()?.noneFree(wish, seats) : nothing}
+      ${lastSheet}
+    </main>`;
+}
+
+const planOf = () => page.areas.find((each) => each.id === page.area)?.plan;
+
+/** The cards that need an answer: the current reservation, an offer and notices. */
+function cards() {
+  const news = unseen(page.told);
+  const soon = new Date(libraryNow().getTime() + 3.6e6);
+  return html`
+    ${page.waiting.length ? waiting()?.waits() : nothing}
+    ${cardsOf(page.mine.filter((each) => overlaps(each, libraryNow(), soon)))}
+    ${news.length ? noticeCard(news, seatAndArea, show) : nothing}
+    ${page.isSettled ? loans()?.loanHint() : nothing}`;
+}
+
+/** @param {import('../page.js').Reservation} old */
+const changing = ({ seat_id: seat, start_time: start, end_time: end }) => html`
+  <section class="card changing" aria-label=${say('change.act')}>
+    <p class="grow">
+      ${say('change.title', { seat: seatName(seat), when: period(time(start), time(end)) })}
+    </p>
+    <button class="quiet" @click=${() => go('mine')}>${say('change.keep')}</button>
+  </section>`;
+
+/** Screen readers hear the number of free seats when the user chooses something, not whenever others come and go. */
+const announced = { choice: '', text: '' };
+
+/** @param {Wish} wish @param {number} free @param {Shown[]} seats */
+function legend({ from, until, closing }, free, seats) {
+  const kinds = /** @type {const} */ (['short', 'taken', 'lent', 'closed', 'yours']);
+  const there = kinds.filter((kind) => seats.some((each) => each.fits && each.now.kind === kind));
+  const isOpen = closing >= until;
+  const text = isOpen ? count('seats.one-free', 'seats.many-free', free) : closedUntil(from, closing);
+  const choice = [page.area, page.start, page.minutes, page.people, isOpen, ...page.features].join();
+  const isNews = announced.choice && (choice !== announced.choice || text === announced.text);
+  Object.assign(announced, { choice, text: isNews ? text : '' });
+  return html`
+    <p class="unseen" role="status">${announced.text}</p>
+    <div class="legend small">
+      <span>${isOpen ? html`<i class="free"></i>` : nothing}${text}</span>
+      ${isOpen ? there.map((kind) => html`
+        <span aria-hidden="true"><i class=${kind}></i>${say(`seats.legend-${kind}`)}</span>`) : nothing}
+    </div>`;
+}
+
+/** @param {Date} from @param {Date} closing */
+function closedUntil(from, closing) {
+  const opens = opensNext(page.open ?? [], from);
+  return closing > from ? say('seats.closes-at', { time: clock(closing) })
+    : opens ? say('seats.opens', { day: day(opens), time: clock(opens) }) : say('seats.closed-long');
+}
+
+/** @type {Moves | undefined} */
+let moves;
+let arranged = '';
+
+let inSight = '';
+
+/** Updates the plan after each drawing. */
+export function settle() {
+  const hall = /** @type {HTMLElement | null} */ (document.querySelector('.hall'));
+  if (!hall) {
+    moves = undefined;
+    return;
+  }
+  const isNew = furnish(hall);
+  const choice = [page.chosen, page.together, page.visit].join();
+  if (isNew || choice !== inSight) {
+    inSight = choice;
+    moves?.reveal(hall.querySelector(`[data-seat="${leading}"]`));
+  }
+}
+
+/** Arranges the seats anew only if one was added, removed or moved. @param {HTMLElement} hall */
+function furnish(hall) {
+  const plan = planOf();
+  const place = [page.branch, page.area, page.live?.layout, plan?.shapes?.length].join();
+  if (moves?.hall === hall && arranged === place) {
+    return false;
+  }
+  moves = moves?.hall === hall ? moves : new Moves(hall);
+  arranged = place;
+  const floor = /** @type {HTMLElement} */ (hall.querySelector('.floor'));
+  const size = arrange(floor, areaSeats(wanted()).map((each) => each.seat), plan);
+  hall.parentElement?.classList.toggle('is-plan', size !== undefined);
+  moves.show(size);
+  return true;
+}
