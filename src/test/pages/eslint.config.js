@@ -1,5 +1,6 @@
 import css from '@eslint/css';
 import js from '@eslint/js';
+import imports from 'eslint-plugin-import-x';
 import globals from 'globals';
 
 /** Missing in the oldest browsers of docs/using/pages.md. The pages can do without, or have another line beside it. */
@@ -24,8 +25,11 @@ export default [
   { files: ['**/*.js'], ...js.configs.recommended },
   {
     files: ['**/*.js'],
+    plugins: { imports },
     languageOptions: { globals: { ...globals.browser, SwaggerUIBundle: 'readonly' } },
     rules: {
+      // A module that is loaded on demand may import the module that loads it.
+      'imports/no-cycle': ['error', { allowUnsafeDynamicCyclicDependency: true }],
       eqeqeq: 'error',
       'no-var': 'error',
       'prefer-const': 'error',

@@ -5,9 +5,7 @@ import { sentence } from '../refusals.js';
 import { clock, libraryNow, period, shortDay, time } from '../times.js';
 import { say } from '../words.js';
 import { refreshMine, refreshPlace } from './data.js';
-import { rememberSeat } from './seats/choice.js';
-import { attempt, go, page, seatName, seatNames } from './page.js';
-import { isPending } from './reservations/party.js';
+import { attempt, go, isPending, page, rememberSeat, seatName, seatNames } from './page.js';
 import { withProof } from './presence/proof.js';
 import { fromNow } from './reservations/wish.js';
 

@@ -4,7 +4,6 @@ import { Problem } from '../api.js';
 import { floorName } from '../library.js';
 import { sessionBegins, sessionEnds } from '../session.js';
 import { nameOf } from '../standing.js';
-import { rememberSeat } from './seats/choice.js';
 
 /** @typedef {import('dlsms/api').components['schemas']['Seat']} Seat */
 /** @typedef {import('dlsms/api').components['schemas']['Reservation']} Reservation */
@@ -118,6 +117,17 @@ export function seatAndArea(id = 0) {
   const area = areaName(page.live?.seats.get(id)?.area);
   return area ? `${seatName(id)} (${area})` : seatName(id);
 }
+
+/** Whether a reservation waits for guests or for approval. @param {Reservation} reservation */
+export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
+
+const lastKey = 'dlsms.last-seat';
+
+/** The seat that the user had last: people like to come back. */
+export const lastSeat = () => Number(localStorage.getItem(lastKey));
+
+/** @param {number | undefined} seat */
+export const rememberSeat = (seat) => localStorage.setItem(lastKey, String(seat ?? 0));
 
 let draw = () => {};
 let isDue = false;

@@ -10,8 +10,8 @@ import { clock, left, libraryNow, period, shortDay, span, time, when } from '../
 import { say } from '../../words.js';
 import { change, changeEnd, giveBack } from '../act.js';
 import { rulesAt, watchSeat } from '../data.js';
-import { go, page, seatNames, show, whereIs } from '../page.js';
-import { isPending, partyOf } from './party.js';
+import { go, isPending, page, seatNames, show, whereIs } from '../page.js';
+import { partyOf } from './party.js';
 import { minutesMore } from './slots.js';
 
 /** @typedef {import('../page.js').Reservation} Reservation */

@@ -27,9 +27,6 @@ const peopleMin = (rules) => Math.max(rules.people_min ?? 1, (rules.confirmation
 /** Whether the user is asked who comes. @param {Seat | undefined} seat @param {BookingRules} rules */
 export const asksForPeople = (seat, rules) => isRoom(seat) || peopleMin(rules) > 1;
 
-/** Whether a reservation waits for guests or for approval. @param {Reservation} reservation */
-export const isPending = ({ party }) => Boolean(party?.confirm_deadline || party?.approval_deadline);
-
 /** @param {BookingRules} rules */
 export const approvalHint = (rules) =>
   (rules.approval_hours ? html`<p class="small">${say('party.needs-approval')}</p>` : nothing);

@@ -2,7 +2,7 @@
 
 import { place } from '../../room.js';
 import { isRoom } from '../../standing.js';
-import { page } from '../page.js';
+import { lastSeat, page } from '../page.js';
 
 /** @typedef {import('../../room.js').Shown} Shown */
 /** @typedef {import('../page.js').Seat} Seat */
@@ -110,11 +110,3 @@ export function toggleFavourite(seat) {
   const others = favourites().filter((each) => each !== seat);
   localStorage.setItem(favouritesKey, String(isFavourite(seat) ? others : [...others, seat]));
 }
-
-const lastKey = 'dlsms.last-seat';
-
-/** The seat that the user had last: people like to come back. */
-export const lastSeat = () => Number(localStorage.getItem(lastKey));
-
-/** @param {number | undefined} seat */
-export const rememberSeat = (seat) => localStorage.setItem(lastKey, String(seat ?? 0));
