@@ -42,6 +42,12 @@ export const shortDay = (moment) => format(moment, { weekday: 'short', day: 'num
 /** The day with its year, for times that last for months. @param {Date} moment */
 export const fullDate = (moment) => format(moment, { dateStyle: 'medium' });
 
+/**
+ * Formats a calendar date with its year. The result does not depend on the time zone.
+ * @param {string} day such as `2027-04-01`
+ */
+export const calendarDay = (day) => format(new Date(day), { dateStyle: 'medium', timeZone: 'UTC' });
+
 /** The last day of a time that ends at this moment, which is often midnight. @param {Date} end */
 export const lastDay = (end) => fullDate(new Date(end.getTime() - 1));
 

@@ -1,7 +1,7 @@
 /** The texts of the public page, and its way to write figures and times. */
 
 import { html } from '../lib/lit-html.js';
-import { time } from '../times.js';
+import { calendarDay, time } from '../times.js';
 import { language, locale } from '../words.js';
 
 /** @typedef {keyof typeof import('../texts/en-draw.js').texts} Text */
@@ -19,11 +19,8 @@ export const figure = new Intl.NumberFormat(locale).format;
 export const moment = (at, zone) =>
   time(at).toLocaleString(locale, { timeZone: zone || undefined, dateStyle: 'medium', timeStyle: 'short' });
 
-/** @param {string} day such as `2027-04-01` */
-const dayOf = (day) => new Date(day).toLocaleDateString(locale, { timeZone: 'UTC', dateStyle: 'medium' });
-
 /** @param {import('./list.js').Allocation} allocation */
-export const periodOf = ({ terms }) => `${dayOf(terms.first_day)} – ${dayOf(terms.last_day)}`;
+export const periodOf = ({ terms }) => `${calendarDay(terms.first_day)} – ${calendarDay(terms.last_day)}`;
 
 /** @param {import('./list.js').Allocation} allocation */
 export const stageOf = ({ stage }) => tell(/** @type {Text} */ (`stage.${stage}`));

@@ -1,9 +1,8 @@
 /** Turns entries of the audit log into sentences. The texts are in texts/en-history-staff.js and its translations. */
 
-import { clock, date, shortDay, time } from '../../times.js';
+import { calendarDay, clock, date, shortDay, time } from '../../times.js';
 import { languages, say } from '../../words.js';
 import { seatName } from '../desk.js';
-import { calendarDay } from '../settings/rule-draft.js';
 import { ofDay, ruleNames, ruleText } from '../settings/rule-sentences.js';
 import { weekdayName, weekdays } from '../weekdays.js';
 

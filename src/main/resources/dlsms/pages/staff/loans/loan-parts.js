@@ -2,12 +2,11 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask, Problem } from '../../api.js';
-import { clock, date, time } from '../../times.js';
+import { calendarDay, clock, date, time } from '../../times.js';
 import { byName, say } from '../../words.js';
 import { refreshAttention } from '../attention.js';
 import { areaName, close, desk, look, show } from '../desk.js';
 import { box, field, value } from '../parts.js';
-import { calendarDay } from '../settings/rule-draft.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 /** @typedef {import('../desk.js').Drawn} Drawn */

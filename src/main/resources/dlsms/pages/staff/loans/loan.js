@@ -1,14 +1,13 @@
 /** Shows one long loan, and all that staff can do with it and its key. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, time } from '../../times.js';
+import { calendarDay, date, time } from '../../times.js';
 import { say } from '../../words.js';
 import { attempt, desk, open, show } from '../desk.js';
 import {
   change, daysAfter, facts, holderName, momentName, placeInArea, placeName, publicReason, termName, wordFor,
 } from './loan-parts.js';
 import { box, field, form } from '../parts.js';
-import { calendarDay } from '../settings/rule-draft.js';
 
 /** @typedef {import('../desk.js').Schemas['Loan']} Loan */
 

@@ -2,12 +2,12 @@
 
 import { html, nothing } from '../../lib/lit-html.js';
 import { ask } from '../../api.js';
-import { date, time } from '../../times.js';
+import { calendarDay, date, time } from '../../times.js';
 import { say } from '../../words.js';
 import { areaName, attempt, desk, open, path, show } from '../desk.js';
 import { areaChoices, field, form, select, value } from '../parts.js';
 import { dayAndTime } from '../reservations/reservation.js';
-import { calendarDay, draft } from '../settings/rule-draft.js';
+import { draft } from '../settings/rule-draft.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
 

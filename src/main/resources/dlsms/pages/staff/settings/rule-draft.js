@@ -1,6 +1,7 @@
 /** Holds the rules of the place, group and period that the page shows, with what staff have typed since. */
 
-import { locale, say } from '../../words.js';
+import { calendarDay } from '../../times.js';
+import { say } from '../../words.js';
 import { areaName, branchName, desk } from '../desk.js';
 
 /** @typedef {import('../desk.js').Schemas} Schemas */
@@ -61,7 +62,3 @@ export const scopeName = (scope) => [
 /** The rules that are set for the chosen branch, its areas or all branches. */
 export const ofBranch = () => draft.all.filter((each) => !each.branch || each.branch === desk.branch);
 
-const days = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeZone: 'UTC' });
-
-/** Writes a date with its year. @param {string} day such as `2027-01-18` */
-export const calendarDay = (day) => days.format(new Date(`${day}T12:00Z`));

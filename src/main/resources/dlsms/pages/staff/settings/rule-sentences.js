@@ -1,12 +1,12 @@
 /** Shows each booking rule as a sentence with a gap for its value. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { date, time } from '../../times.js';
+import { calendarDay, date, time } from '../../times.js';
 import { say } from '../../words.js';
 import { close, open, show } from '../desk.js';
 import { form, value } from '../parts.js';
 import { presenceCheck } from '../presence/presence.js';
-import { calendarDay, draft, edited, fromElsewhere, scopeName } from './rule-draft.js';
+import { draft, edited, fromElsewhere, scopeName } from './rule-draft.js';
 
 /** @typedef {import('../../words.js').Text} Text */
 /** @typedef {import('./rule-draft.js').Value} Value */

@@ -1,11 +1,11 @@
 /** The card of one of the user's loans, with its key, its extension and the way to give it back. */
 
 import { html, nothing } from '../../lib/lit-html.js';
-import { libraryNow, time, zoneNow } from '../../times.js';
+import { calendarDay, libraryNow, time, zoneNow } from '../../times.js';
 import { canMoveUp, keepButton } from './allocation-card.js';
 import { confirmed, send } from './loan-actions.js';
 import { hasKey } from './loan-hints.js';
-import { dayName, daysOf, momentName, placeName, tell } from './loan-words.js';
+import { daysOf, momentName, placeName, tell } from './loan-words.js';
 import { whereIs } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Loan} Loan */
@@ -40,7 +40,7 @@ function keyState(loan) {
   }
   const key = loan.key ? tell('key-numbered', { key: loan.key }) : tell('key-plain');
   return loan.is_code ? tell('key-code')
-    : tell(loan.overdue ? 'key-overdue' : 'key-out', { key, day: dayName(loan.last_day) });
+    : tell(loan.overdue ? 'key-overdue' : 'key-out', { key, day: calendarDay(loan.last_day) });
 }
 
 /** @param {Loan} loan @param {string | undefined} zone */
@@ -48,9 +48,9 @@ function extension(loan, zone) {
   if (!loan.extend_until_day) {
     return html`<small>${tell(loan.extended ? 'extended' : 'no-extension')}</small>`;
   }
-  const day = dayName(loan.extend_until_day);
+  const day = calendarDay(loan.extend_until_day);
   const extend = () => send(`/v1/loans/${loan.id}:extend`, {},
-    (longer) => tell('said-extended', { place: placeName(longer.place), day: dayName(longer.last_day) }));
+    (longer) => tell('said-extended', { place: placeName(longer.place), day: calendarDay(longer.last_day) }));
   return time(loan.extend_from_time) > libraryNow()
     ? html`<small>${tell('extend-later', { day, time: momentName(loan.extend_from_time, zone) })}</small>`
     : html`<button class="main extend" @click=${extend}>${tell('extend', { day })}</button>`;

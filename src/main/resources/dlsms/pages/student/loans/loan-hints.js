@@ -1,8 +1,9 @@
 /** Leads from the other pages to the page of loans, and says what needs the user's attention there. */
 
 import { html, nothing } from '../../lib/lit-html.js';
+import { calendarDay } from '../../times.js';
 import { plain, say } from '../../words.js';
-import { dayName, momentName, placeName, tell } from './loan-words.js';
+import { momentName, placeName, tell } from './loan-words.js';
 import { go, page, show } from '../page.js';
 
 /** @typedef {import('./loan-data.js').Overview} Overview */
@@ -29,7 +30,7 @@ function lines({ allocations, applications, loans }) {
   const open = allocations.filter(({ id, stage, terms }) =>
     stage === 'OPEN' && isForMyGroup(terms) && !applications.some((each) => each.allocation_id === id));
   const held = loans.filter((each) => each.state !== 'OVER')
-    .map((each) => tell('hint-held', { place: placeName(each.place), day: dayName(each.last_day) }));
+    .map((each) => tell('hint-held', { place: placeName(each.place), day: calendarDay(each.last_day) }));
   return /** @type {Line[]} */ ([
     ...offers.map((text) => ({ text, kind: 'offer' })),
     ...overdue.map((text) => ({ text, kind: 'overdue' })),

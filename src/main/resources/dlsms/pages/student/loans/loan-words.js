@@ -1,6 +1,6 @@
 /** Loads the texts and the style of loans and allocations, and writes their places, days and times. */
 
-import { zoneNow } from '../../times.js';
+import { calendarDay, zoneNow } from '../../times.js';
 import { fillIn, language, locale } from '../../words.js';
 
 /** @typedef {keyof typeof import('../../texts/en-student-loans.js').texts} Text */
@@ -20,11 +20,8 @@ export const tell = (text, values) => fillIn(texts[text], values);
 export const placeName = (place) =>
   (place ? tell(`place-${/** @type {'LOCKER'} */ (place.kind)}`, { label: place.label }) : '');
 
-/** @param {string} day such as `2027-04-01` */
-export const dayName = (day) => new Date(day).toLocaleDateString(locale, { dateStyle: 'medium', timeZone: 'UTC' });
-
 /** @param {{first_day: string, last_day: string}} period */
-export const daysOf = (period) => `${dayName(period.first_day)} – ${dayName(period.last_day)}`;
+export const daysOf = (period) => `${calendarDay(period.first_day)} – ${calendarDay(period.last_day)}`;
 
 /** Writes a moment with its year. @param {string | undefined} text @param {string} [timeZone] the branch's */
 export const momentName = (text, timeZone = zoneNow()) =>
