@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code accounts}: ends accounts that nobody needs, and shows how full the cluster is. */
+/** The {@code accounts} command: ends accounts that are no longer needed, and shows how full the cluster is. */
 @Command(description = "Ends accounts that nobody needs any more.", synopsisSubcommandLabel = "COMMAND")
 final class AccountsCommand {
 
@@ -102,7 +102,7 @@ final class AccountsCommand {
                     .toList();
             if (options.count == 0) {
                 String next = "Nothing was changed. To end these accounts, add --end " + users.size() + ".";
-                return print(output, users, users.isEmpty() ? "Nobody is missing." : next + rest(found));
+                return print(output, users, users.isEmpty() ? "Nobody is missing." : next + omittedNote(found));
             }
             if (options.count != users.size()) {
                 throw new FatalCondition(
@@ -124,7 +124,7 @@ final class AccountsCommand {
             return print(
                     output,
                     found.getUsersList(),
-                    "Accounts that will end: " + found.getTotalCount() + "." + rest(found));
+                    "Accounts that will end: " + found.getTotalCount() + "." + omittedNote(found));
         }
     }
 
@@ -144,7 +144,7 @@ final class AccountsCommand {
         }
     }
 
-    private static String rest(UserList list) {
+    private static String omittedNote(UserList list) {
         int more = list.getTotalCount() - list.getUsersCount();
         return more == 0 ? "" : " " + more + " more are not shown.";
     }

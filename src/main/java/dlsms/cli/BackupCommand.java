@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code backup}: saves the state of a running cluster in a file. */
+/** The {@code backup} command: saves the state of a running cluster to a file. */
 @Command(description = "Writes the state of the first node that answers into a file, as it is at one moment.")
 final class BackupCommand implements Callable<Integer> {
 

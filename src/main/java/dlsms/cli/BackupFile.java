@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A file that appears at its path only when it is complete; until then it is written beside it. Only the owner can read
- * it, because it holds password hashes.
+ * A backup file that is written under a temporary name and renamed when it is complete. Only its owner can read it,
+ * because it contains password hashes.
  */
 final class BackupFile implements AutoCloseable {
 
@@ -28,7 +28,7 @@ final class BackupFile implements AutoCloseable {
     private final FolderSync folderSync;
     private long bytes;
 
-    /** @throws FatalCondition if the file exists and {@code replace} is false, or if it can't be written */
+    /** @throws FatalCondition if the file exists and {@code replace} is false, or if the file can't be written */
     BackupFile(Path file, boolean replace) {
         this(file, replace, BackupFile::sync);
     }
@@ -68,10 +68,10 @@ final class BackupFile implements AutoCloseable {
     }
 
     /**
-     * Syncs the file and moves it to its path.
+     * Syncs the file and moves it to its final path.
      *
-     * @param check throws if the content is invalid; then nothing is kept
-     * @return the number of bytes
+     * @param check throws if the content is invalid, in which case the file is not kept
+     * @return the size of the file in bytes
      */
     long keep(Consumer<Path> check) {
         try {
@@ -95,7 +95,7 @@ final class BackupFile implements AutoCloseable {
         return new FatalCondition(ExitCode.DISK_FAILED, "can't write " + file + ": " + why, why);
     }
 
-    /** Deletes the file unless it was {@link #keep kept}. */
+    /** Deletes the temporary file, unless {@link #keep} has moved it to its final path. */
     @Override
     public void close() {
         try {

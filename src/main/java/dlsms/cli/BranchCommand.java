@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code branch}: lists and changes branches and their areas. */
+/** The {@code branch} command: lists and changes branches and their areas. */
 @Command(description = "Branches and their areas.", synopsisSubcommandLabel = "COMMAND")
 final class BranchCommand {
 
@@ -66,7 +66,7 @@ final class BranchCommand {
                 area.getContact().isEmpty() ? "-" : area.getContact());
     }
 
-    /** The options that change what people see of a branch or area. */
+    /** The options that change the displayed details of a branch or area. */
     static final class Details {
 
         @Option(names = "--area", paramLabel = "AREA", description = "change this area of it")

@@ -15,15 +15,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code certs}: creates the cluster's certificate authority and the keys of its nodes. */
+/** The {@code certs} command: creates the cluster's certificate authority and the keys of its nodes. */
 @Command(
         name = "certs",
         description = "Makes a certificate authority for a cluster, and each node's keys: a folder for its --tls. The"
                 + " next time it renews the keys, and the authority stays.")
 final class CertsCommand implements Callable<Integer> {
 
-    /** The names under which programs on the node's own machine call it. */
-    private static final String HERE = "localhost,127.0.0.1,::1";
+    /** The host names that local programs use to reach a node. */
+    private static final String LOCAL_HOSTS = "localhost,127.0.0.1,::1";
 
     @Option(
             names = "--peers",
@@ -57,7 +57,7 @@ final class CertsCommand implements Callable<Integer> {
         try {
             var authority = Authority.in(folder, now);
             for (var node : ServerConfig.hosts(peers).entrySet()) {
-                var hosts = Stream.concat(Stream.of(node.getValue()), Stream.of((names + "," + HERE).split(",")))
+                var hosts = Stream.concat(Stream.of(node.getValue()), Stream.of((names + "," + LOCAL_HOSTS).split(",")))
                         .map(String::strip)
                         .filter(host -> !host.isEmpty())
                         .toList();

@@ -10,13 +10,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code clock}: corrects the cluster's time. */
+/** The {@code clock} command: corrects the cluster's time. */
 @Command(
         description = "Mends the cluster's time; status shows how far each machine's clock is off.",
         subcommands = ClockCommand.SetBack.class)
 final class ClockCommand {
 
-    /** For use after a wrong clock: without it the state's time would stand still until real time has caught up. */
+    /**
+     * The {@code clock set-back} command. If a wrong clock has moved the cluster's time into the future, that time
+     * would otherwise stand still until real time caught up.
+     */
     @Command(
             name = "set-back",
             description = "Where a wrong clock has moved the state's time into the future, sets it back to what the"

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** The options that say which nodes a command calls and with which token. */
+/** The options that select the nodes to call and the token to send. */
 final class ClusterOptions {
 
-    private static final int USUAL_SECONDS = 10;
+    private static final int DEFAULT_SECONDS = 10;
     private static final int LONG_SECONDS = 60;
 
     @Option(
@@ -55,9 +55,9 @@ final class ClusterOptions {
             description = "how long to go on trying (10; for tables and reports 60)")
     private Integer timeoutSeconds;
 
-    private final LocalNodes here = LocalNodes.ofThisProcess();
+    private final LocalNodes localNodes = LocalNodes.ofThisProcess();
 
-    /** For calls that may take a while, such as tables and reports of a whole university. */
+    /** Opens a client with a longer default timeout, for slow calls such as large imports and reports. */
     LibraryClient openForLong() {
         return open(timeout(LONG_SECONDS));
     }
@@ -90,7 +90,7 @@ final class ClusterOptions {
     }
 
     Duration timeout() {
-        return timeout(USUAL_SECONDS);
+        return timeout(DEFAULT_SECONDS);
     }
 
     private Duration timeout(int usual) {
@@ -102,7 +102,7 @@ final class ClusterOptions {
     }
 
     List<NodeAddress> addresses() {
-        String text = isGiven(nodes) ? nodes : here.addresses().orElse("127.0.0.1:9090");
+        String text = isGiven(nodes) ? nodes : localNodes.addresses().orElse("127.0.0.1:9090");
         try {
             return NodeAddress.parseAll(text);
         } catch (IllegalArgumentException e) {
@@ -110,7 +110,8 @@ final class ClusterOptions {
         }
     }
 
-    // The file is read for every call, because a node renews its token and has none before the cluster is founded.
+    // Returns the token to send. Reads the token file on every call, because a node renews its token and has none until
+    // the cluster is founded.
     private Optional<String> token() {
         if (isGiven(tokenFile)) {
             return Optional.of(LocalNodes.readToken(Path.of(tokenFile)));
@@ -118,7 +119,7 @@ final class ClusterOptions {
         if (isGiven(data)) {
             return LocalNodes.tokenIn(Path.of(data));
         }
-        return here.newestToken();
+        return localNodes.newestToken();
     }
 
     private static boolean isGiven(String text) {

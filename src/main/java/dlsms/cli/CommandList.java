@@ -8,10 +8,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * All commands by name, in the order in which help shows them.
+ * All commands by name, in the order in which the help lists them.
  *
- * <p>They call today's API, except for status, upgrade, submit, transfer, member, backup and projection status. An
- * operator needs these during an upgrade from commit 9b81a0e, whose nodes have only the original's OperatorService.
+ * <p>Commands use the current API, except for status, upgrade, submit, transfer, member, backup and projection status.
+ * An operator needs those commands during an upgrade from commit 9b81a0e, whose nodes offer only the original system's
+ * OperatorService.
  */
 final class CommandList {
 
@@ -65,8 +66,9 @@ final class CommandList {
     }
 
     /**
-     * Adds the named command in full. Unless the arguments begin with its name, it also adds the names and descriptions
-     * of the other commands, which the help shows. Building all commands in full takes longer than most of them run.
+     * Adds the command named in the arguments, with all its options. Unless that name is the first argument, also adds
+     * the names and descriptions of the other commands for the help text. Building all commands takes longer than
+     * running most of them.
      */
     static void addNeeded(CommandLine main, String... arguments) {
         String named = Stream.of(arguments)

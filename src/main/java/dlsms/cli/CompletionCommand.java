@@ -9,11 +9,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code completion}: prints a script that completes commands in a shell. */
+/** The {@code completion} command: prints a shell completion script. */
 @Command(description = "Prints a script with which a shell completes commands and options of dlsms.")
 final class CompletionCommand implements Callable<Integer> {
 
-    /** Both shells get the same script, which finds out by which of them it is read. */
+    /** The supported shells. Both get the same script, which detects the shell that runs it. */
     enum Shell {
         bash,
         zsh

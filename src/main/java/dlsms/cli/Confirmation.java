@@ -3,12 +3,12 @@ package dlsms.cli;
 import dlsms.server.ExitCode;
 import dlsms.server.FatalCondition;
 
-/** Asks for confirmation before something that can't be undone. */
+/** Asks the operator to confirm an irreversible action. */
 final class Confirmation {
 
     private Confirmation() {}
 
-    /** @throws FatalCondition if there is no terminal on which to ask */
+    /** @throws FatalCondition if there is no terminal for the prompt */
     static boolean given(Output output, String question) {
         if (output.isForPrograms()) {
             throw new FatalCondition(ExitCode.USAGE, "with --json nobody is asked whether this is meant: give --yes");

@@ -43,7 +43,7 @@ final class FailureReport {
                 .orElse("");
     }
 
-    /** Sorts a word's letters. picocli suggests nothing if two letters near the beginning were swapped. */
+    /** Sorts a word's letters, to detect swapped letters near the start, for which picocli suggests nothing. */
     private static String sorted(String word) {
         return word.chars().sorted().mapToObj(Character::toString).collect(Collectors.joining());
     }
@@ -81,14 +81,14 @@ final class FailureReport {
             return oneLine(error.getMessage());
         }
         if (error.unreachable()) {
-            // gRPC's text names the timeout of a single attempt, as if --timeout were ignored.
+            // gRPC's message gives the timeout of a single attempt, which would suggest that --timeout was ignored.
             String why = error.code().equals("DEADLINE_EXCEEDED") ? "no answer in time" : error.getMessage();
             return "no node can be reached: " + why + WHICH_NODES;
         }
         return oneLine(error.code() + ": " + error.getMessage() + times(error) + hint(error));
     }
 
-    /** Tells the period of the conflict, and the earliest time at which the request would succeed. */
+    /** Describes the conflicting period and the earliest time at which the request would succeed. */
     private static String times(ClusterError error) {
         String from = error.named().get("start_time");
         String possible = error.named().get("possible_from_time");

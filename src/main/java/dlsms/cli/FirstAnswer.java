@@ -7,12 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** For commands that any single node can answer from its own disk. */
+/** Runs a query that any single node can answer from its own disk. */
 final class FirstAnswer {
 
     private FirstAnswer() {}
 
-    /** Asks one node after the other until one answers. @throws ClusterError a refusal if there was one */
+    /**
+     * Tries the nodes in turn and returns the first answer.
+     *
+     * @throws ClusterError if all nodes fail; a refusal takes precedence over a connection error
+     */
     static <T> T of(LibraryClient client, Function<NodeAddress, T> question) {
         List<ClusterError> errors = new ArrayList<>();
         for (NodeAddress node : client.nodes()) {

@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hours holidays}: closures from a calendar. */
+/** The {@code hours holidays} command: imports closures from a calendar file. */
 @Command(
         name = "holidays",
         description = {

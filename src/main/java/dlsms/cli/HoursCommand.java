@@ -26,7 +26,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hours}: when the library is open. */
+/** The {@code hours} command: shows and sets opening hours. */
 @Command(
         description = "Shows and sets opening hours.",
         synopsisSubcommandLabel = "COMMAND",

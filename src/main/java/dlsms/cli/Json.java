@@ -14,10 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** Writes the JSON that commands print: an object on one line, or a list with a line for each element. */
+/** Formats the JSON output of commands: an object on one line, or an array with one line per element. */
 final class Json {
 
-    /** Matches a whole escape sequence. In JSON, a backslash outside of one always begins the next. */
+    /** Matches a whole JSON escape sequence, so that an escaped backslash is not taken as the start of another one. */
     private static final Pattern ESCAPED = Pattern.compile("\\\\(u202[89]|.)");
 
     private Json() {}
@@ -28,14 +28,14 @@ final class Json {
                         .map(JsonElement::toString)
                         .collect(Collectors.joining(",\n ", "[", "]"))
                 : value.toString();
-        return ESCAPED.matcher(text).replaceAll(escaped -> Matcher.quoteReplacement(asBefore(escaped.group())));
+        return ESCAPED.matcher(text).replaceAll(escaped -> Matcher.quoteReplacement(toReleasedEscape(escaped.group())));
     }
 
     /**
-     * Escapes control characters by number, and nothing else, as the first release did: scripts may compare the text.
-     * Gson uses letters for some of them.
+     * Converts one of Gson's escape sequences to the format of the first release, because scripts may compare the text.
+     * That format writes control characters as numeric escapes and doesn't escape line or paragraph separators.
      */
-    private static String asBefore(String escaped) {
+    private static String toReleasedEscape(String escaped) {
         return switch (escaped) {
             case "\\b" -> "\\u0008";
             case "\\t" -> "\\u0009";
@@ -58,7 +58,7 @@ final class Json {
         return list(texts, JsonPrimitive::new);
     }
 
-    /** Uses the field names of proto/, like the API over HTTP. */
+    /** Converts a protobuf message to JSON. Uses the field names in proto/, as the HTTP API does. */
     static JsonElement of(Message message) {
         try {
             return JsonParser.parseString(JsonFormat.printer()

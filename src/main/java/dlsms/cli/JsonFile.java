@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Reads files with JSON objects whose fields are those of an API message. */
+/** Reads JSON files into API messages. */
 final class JsonFile {
 
     private JsonFile() {}
 
-    /** Reads one object or a list of them. It fails if any of them can't be read. */
+    /** Reads a file that contains one JSON object or an array of objects. Fails if any object is invalid. */
     static <M extends Message> List<M> readAll(Path file, Supplier<? extends Message.Builder> message, String what) {
         try {
             JsonElement json = JsonParser.parseString(text(file));
@@ -28,7 +28,7 @@ final class JsonFile {
             for (JsonElement each : json.isJsonArray() ? json.getAsJsonArray().asList() : List.of(json)) {
                 Message.Builder builder = message.get();
                 merge(file, each.toString(), builder, what);
-                @SuppressWarnings("unchecked") // a message's builder makes such a message
+                @SuppressWarnings("unchecked") // the supplied builder builds messages of type M
                 M built = (M) builder.build();
                 all.add(built);
             }
@@ -38,7 +38,11 @@ final class JsonFile {
         }
     }
 
-    /** Fills a message from a file. @param what names the content in the error if the file holds something else */
+    /**
+     * Fills a message from a JSON file.
+     *
+     * @param what a description of the expected content, for the error message
+     */
     static void read(Path file, Message.Builder message, String what) {
         merge(file, text(file), message, what);
     }

@@ -19,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code library}: shows and changes what the pages show of the whole library. */
+/** The {@code library} command: shows and changes the library's name, logo and links. */
 @Command(description = "Name, logo and links that all pages show.", synopsisSubcommandLabel = "COMMAND")
 final class LibraryCommand {
 
@@ -32,7 +32,7 @@ final class LibraryCommand {
             "webp", "image/webp",
             "svg", "image/svg+xml");
 
-    /** Longer values are cut off in the table. */
+    /** The maximum length of a value in the table. Longer values are truncated. */
     private static final int SHOWN_MAX = 80;
 
     @Command(name = "show", description = "Shows them.")
@@ -45,7 +45,7 @@ final class LibraryCommand {
         }
     }
 
-    /** The options that change what people see. */
+    /** The options of {@code library change}. */
     static final class Details {
 
         @Option(names = "--name", paramLabel = "TEXT", description = "the library's name")

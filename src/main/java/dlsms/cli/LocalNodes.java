@@ -20,8 +20,8 @@ record LocalNodes(List<Path> roots) {
     private static final Path INSTALLED = Path.of("/var/lib/dlsms");
 
     /**
-     * Searches the folders of the checkout and of {@code dlsms-cluster}, which the scripts name, and {@link
-     * #INSTALLED}.
+     * Creates an instance that searches the data folders of the checkout and of {@code dlsms-cluster} (the start
+     * scripts pass their locations), and {@link #INSTALLED}.
      */
     static LocalNodes ofThisProcess() {
         Stream<Path> folders = Stream.of(
@@ -40,7 +40,7 @@ record LocalNodes(List<Path> roots) {
                 .map(home -> Path.of(home).resolve(Path.of(first, more)));
     }
 
-    /** The addresses that {@code dlsms-cluster} has written down. */
+    /** Returns the node addresses that {@code dlsms-cluster} has saved. */
     Optional<String> addresses() {
         return roots.stream()
                 .map(root -> root.resolve("nodes"))
@@ -59,8 +59,9 @@ record LocalNodes(List<Path> roots) {
     }
 
     /**
-     * Reads a node's token. Absent if the node has not written one yet. @throws FatalCondition if the folder doesn't
-     * exist
+     * Returns the token in a node's data folder, or empty if the node has not written one yet.
+     *
+     * @throws FatalCondition if the folder doesn't exist
      */
     static Optional<String> tokenIn(Path node) {
         if (!Files.isDirectory(node)) {

@@ -17,13 +17,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code log}: shows a node's log and searches the audit log. */
+/** The {@code log} command: shows a node's Raft log and searches the audit log. */
 @Command(description = "Reads a node's log.", synopsisSubcommandLabel = "COMMAND")
 final class LogCommand {
 
     static final int LINES_MAX = 1_000;
 
-    private static final List<String> FOUND = List.of("TIME", "WHO", "WHAT", "DETAILS", "REASON");
+    private static final List<String> AUDIT_HEADER = List.of("TIME", "WHO", "WHAT", "DETAILS", "REASON");
 
     private static final List<String> HEADER = List.of("INDEX", "TERM", "TIME", "HASH", "ENTRY");
 
@@ -68,9 +68,9 @@ final class LogCommand {
                     ListAuditEntriesResponse::getEntriesList,
                     ListAuditEntriesResponse::getNextPageToken);
             if (file == null) {
-                output.print(() -> TextTable.of(FOUND, found, LogCommand::row), () -> Json.list(found, Json::of));
+                output.print(() -> TextTable.of(AUDIT_HEADER, found, LogCommand::row), () -> Json.list(found, Json::of));
             } else {
-                TableFiles.save(output, file, FOUND, found, LogCommand::row);
+                TableFiles.save(output, file, AUDIT_HEADER, found, LogCommand::row);
             }
             return ExitCode.OK.number();
         }

@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code mail}: tests the settings of the mail server. */
+/** The {@code mail} command: tests the mail server settings. */
 @Command(description = "Looks after the mails to people.", synopsisSubcommandLabel = "COMMAND")
 final class MailCommand {
 
@@ -25,7 +25,7 @@ final class MailCommand {
         return NodeCommand.withTest(new MailCommand(), new Test());
     }
 
-    /** {@code mail test}. */
+    /** The {@code mail test} command: sends a test email. */
     @Command(
             name = "test",
             description = "Sends a mail with a node's settings, and says what to do if the server refuses it; then the"

@@ -24,7 +24,7 @@ public final class Main {
     static final String NAME = "dlsms";
     static final String VERSION = "DL-SMS 1.0.0";
 
-    /** The security properties that say for how many seconds the JVM caches resolved names. */
+    /** The security properties that set how many seconds the JVM caches DNS results. */
     static final List<String> KEPT_NAMES = List.of("networkaddress.cache.ttl", "networkaddress.cache.negative.ttl");
 
     public static void main(String[] arguments) {
@@ -38,7 +38,7 @@ public final class Main {
         int exitCode = commandLineFor(asked).execute(asked);
         System.out.flush();
         System.err.flush();
-        // System.exit would search all libraries for a System.Logger, only to log this call.
+        // System.exit would scan all libraries for a System.Logger just to log the exit.
         Runtime.getRuntime().halt(exitCode);
     }
 
@@ -51,10 +51,11 @@ public final class Main {
     }
 
     /**
-     * Switches off the JVM's cache of resolved names, because a restarted machine or container may have another
-     * address. The JVM would cache a name for 30 seconds and a failure for 10; the system's resolver knows how long an
-     * answer is valid. Call this before the first name is resolved. The scripts set the properties already, because
-     * setting one here makes the JVM search all libraries.
+     * Disables the JVM's DNS cache, because a restarted server or container may have a new address. By default the JVM
+     * caches a result for 30 seconds and a failure for 10, whereas the system's resolver knows the real TTL.
+     *
+     * <p>Call this before the first lookup. The start scripts already set the properties, because setting one here
+     * makes the JVM scan all libraries.
      */
     static void resolveNamesAnew() {
         for (String kept : KEPT_NAMES) {
@@ -64,10 +65,7 @@ public final class Main {
         }
     }
 
-    /**
-     * Starts a node without building the other commands. If its options are simple, it doesn't even build its own
-     * command.
-     */
+    /** Starts a node without building the other commands. Skips picocli entirely if the options are simple. */
     private static int node(String[] arguments) {
         var plain = NodeCommand.plainOptions(arguments);
         if (plain.isEmpty()) {
@@ -83,32 +81,32 @@ public final class Main {
     static CommandLine nodeAlone() {
         var commandLine = NodeCommand.commandLine();
         commandLine.getCommandSpec().name(NAME + " " + NodeCommand.NAME).version(VERSION);
-        return settled(commandLine);
+        return configure(commandLine);
     }
 
-    /** Builds all commands in full. */
+    /** Builds the complete command line, with all commands and their options. */
     static CommandLine commandLine() {
         CommandLine commandLine = withoutCommands();
         CommandList.addAll(commandLine);
-        return settled(commandLine);
+        return configure(commandLine);
     }
 
-    /** Builds only what these arguments need, which is faster. */
+    /** Builds only the commands that these arguments need, which is faster than building all of them. */
     static CommandLine commandLineFor(String... arguments) {
         CommandLine commandLine = withoutCommands();
         CommandList.addNeeded(commandLine, arguments);
-        return settled(commandLine);
+        return configure(commandLine);
     }
 
     private static CommandLine withoutCommands() {
         var commandLine = new CommandLine(new Main());
-        // Without a release name, the version is one line as in the first release.
+        // If there is no release name, --version prints a single line, as in the first release.
         Release.text().ifPresent(text -> commandLine.getCommandSpec().version(VERSION, text));
         return commandLine;
     }
 
-    private static CommandLine settled(CommandLine commandLine) {
-        // An argument that begins with '@' is a text and not the name of a file with arguments.
+    private static CommandLine configure(CommandLine commandLine) {
+        // Treat an argument that starts with '@' as plain text, not as the name of an argument file.
         commandLine.setExpandAtFiles(false);
         commandLine.setParameterExceptionHandler(FailureReport::badArguments);
         commandLine.setExecutionExceptionHandler((failure, command, parsed) -> FailureReport.failed(failure, command));

@@ -16,12 +16,12 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /**
- * Writes the manual pages for packages, from the descriptions that {@code --help} shows: one for {@code dlsms}, and one
- * for each command with its subcommands. {@code bin/package} calls it.
+ * Generates man pages from the {@code --help} descriptions: one page for {@code dlsms}, and one for each command with
+ * its subcommands. Called by {@code bin/package}.
  */
 final class ManPages {
 
-    /** These say nothing about the command that has them. */
+    /** Options that every command has. The man pages omit them. */
     private static final List<String> COMMON = List.of("--help", "--version");
 
     private ManPages() {}
@@ -120,15 +120,15 @@ final class ManPages {
     }
 
     private static String description(ArgSpec argument) {
-        return shown(argument.description());
+        return render(argument.description());
     }
 
     private static String description(CommandSpec spec) {
-        return shown(spec.usageMessage().description());
+        return render(spec.usageMessage().description());
     }
 
-    /** As help shows it: picocli's descriptions are formats. */
-    private static String shown(String... lines) {
+    /** Renders a description as the help does: picocli treats descriptions as format strings. */
+    private static String render(String... lines) {
         return Ansi.OFF.string(String.format(String.join(" ", lines)));
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code member}: lists, adds, promotes and removes the members of the cluster. */
+/** The {@code member} command: lists, adds, promotes and removes cluster members. */
 @Command(
         description = "Shows and changes the members of the cluster, one at a time. Run it on the machine of a member:"
                 + " a new node's own machine has no token yet.",
@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
 final class MemberCommand {
 
     private static final List<String> HEADER = List.of("MEMBER", "ADDRESS", "ROLE", "DISK");
-    private static final Duration ASKED_EVERY = Duration.ofMillis(500);
+    private static final Duration RETRY_INTERVAL = Duration.ofMillis(500);
     private static final int ATTEMPTS_MAX = 3;
 
     @Spec
@@ -93,7 +93,7 @@ final class MemberCommand {
                     if (!e.reason().equals("NOT_NOW") || System.nanoTime() > end) {
                         throw e;
                     }
-                    LockSupport.parkNanos(ASKED_EVERY.toNanos());
+                    LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
                 }
             }
         }
@@ -114,7 +114,7 @@ final class MemberCommand {
         return member.filter(each -> each.getRole().equals("voter")).isPresent();
     }
 
-    /** Makes a change. If the answer is lost, it checks whether the change was made, and repeats it if it wasn't. */
+    /** Changes the membership. If the response is lost, checks whether the change took effect and retries if not. */
     private static List<Member> change(
             LibraryClient client, ChangeMemberRequest request, String id, Predicate<Optional<Member>> made) {
         for (int attempt = 1; ; attempt++) {
@@ -133,7 +133,7 @@ final class MemberCommand {
         }
     }
 
-    /** @param leader not shown if empty */
+    /** @param leader the leader's id, or empty to omit it from the output */
     private static int print(Output output, List<Member> members, String leader) {
         var json = new JsonObject();
         json.add("members", Json.list(members, StatusJson::member));

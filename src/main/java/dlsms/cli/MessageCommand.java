@@ -13,7 +13,7 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code message}: shows the messages to people that wait to be sent. */
+/** The {@code message} command: lists and retries the messages that are waiting to be sent. */
 @Command(
         description = "Shows messages to people that wait to be sent, and sends them again. Times are UTC.",
         synopsisSubcommandLabel = "COMMAND")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
-/** {@code node}: runs one node until it is told to stop. Its options are those of {@link NodeOption}. */
+/** The {@code node} command: runs one node until it is stopped. {@link NodeOption} defines its options. */
 @Command(description = "Runs one node. When it can be counted on, it prints one line that begins with READY.")
 final class NodeCommand implements Callable<Integer> {
 
@@ -48,7 +48,7 @@ final class NodeCommand implements Callable<Integer> {
         return spec;
     }
 
-    /** A command with a subcommand that tests the settings of a node, and so takes its options. */
+    /** Builds a command whose {@code test} subcommand accepts all node options, in order to test them. */
     static CommandLine withTest(Object command, Callable<Integer> test) {
         var tests = new CommandLine(test);
         withOptions(tests.getCommandSpec());
@@ -69,8 +69,9 @@ final class NodeCommand implements Callable<Integer> {
     }
 
     /**
-     * Reads the options without picocli, in a tenth of the time. Empty if an option is not written as {@code --option
-     * value} (or {@code --option} for a switch) or is repeated: then picocli must report the error or show the help.
+     * Parses the options without picocli, which is ten times faster. Returns empty if an option is repeated or is not
+     * of the form {@code --option value} ({@code --option} for a switch). The caller then lets picocli report the error
+     * or show the help.
      */
     static Optional<Map<NodeOption, String>> plainOptions(String... arguments) {
         Map<String, NodeOption> known = new TreeMap<>();
@@ -93,7 +94,11 @@ final class NodeCommand implements Callable<Integer> {
         return Optional.of(values);
     }
 
-    /** Runs the node until it is told to stop. @return the exit code */
+    /**
+     * Runs the node until it is stopped.
+     *
+     * @return the exit code
+     */
     static int serve(Map<NodeOption, String> options) {
         return NodeProcess.run(ServerConfig.read(options, System.getenv())).number();
     }

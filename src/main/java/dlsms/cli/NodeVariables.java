@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** Finds the settings of this machine's node, for commands that test them. */
+/** Finds the settings of the local node, for commands that test these settings. */
 final class NodeVariables {
 
-    private static final Path OF_PACKAGE = Path.of("/etc/dlsms/dlsms.conf");
+    private static final Path PACKAGE_CONFIG = Path.of("/etc/dlsms/dlsms.conf");
 
     @Option(
             names = "--variables",
@@ -20,11 +20,15 @@ final class NodeVariables {
                     + " option is given)")
     private Path variables;
 
-    /** Returns the environment in which the node runs. @param options those of a node on the command line */
+    /**
+     * Returns the node's environment variables.
+     *
+     * @param options the node options given on the command line
+     */
     Map<String, String> read(Map<NodeOption, String> options) {
         Map<String, String> environment = new HashMap<>();
-        if (variables != null || options.isEmpty() && Files.exists(OF_PACKAGE)) {
-            environment.putAll(SignInSettings.variables(variables == null ? OF_PACKAGE : variables));
+        if (variables != null || options.isEmpty() && Files.exists(PACKAGE_CONFIG)) {
+            environment.putAll(SignInSettings.variables(variables == null ? PACKAGE_CONFIG : variables));
         }
         environment.putAll(System.getenv());
         return environment;

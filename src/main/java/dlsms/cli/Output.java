@@ -21,7 +21,7 @@ final class Output {
 
     private final List<String> lines = new ArrayList<>();
 
-    /** Prints the whole result. Only the requested form is computed. */
+    /** Prints the whole result as text or as JSON. Calls only the supplier of the requested format. */
     void print(Supplier<String> text, Supplier<JsonElement> value) {
         print(json ? Json.text(value.get()) : text.get().stripTrailing());
     }

@@ -16,7 +16,7 @@ final class PageReader {
     @Option(names = "--limit", paramLabel = "COUNT", description = "show at most so many; without it, all")
     private int limit = Integer.MAX_VALUE;
 
-    /** The page size to request. */
+    /** Returns the page size to request. */
     int size() {
         if (limit < 1) {
             throw new FatalCondition(ExitCode.USAGE, "--limit must be at least 1, not " + limit);
@@ -25,10 +25,10 @@ final class PageReader {
     }
 
     /**
-     * Reads the elements in order.
+     * Reads the pages in order and returns their elements.
      *
-     * @param ask returns the page for a token, which is empty for the first page
-     * @param nextToken returns an empty token for the last page
+     * @param ask fetches the page for a page token; the token of the first page is empty
+     * @param nextToken extracts the token of the next page, which is empty on the last page
      */
     <A, E> List<E> read(Function<String, A> ask, Function<A, List<E>> elements, Function<A, String> nextToken) {
         List<E> found = new ArrayList<>();

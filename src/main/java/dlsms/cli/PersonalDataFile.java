@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import picocli.CommandLine.Mixin;
 
-/** {@code user data}: saves what is stored about a person who has asked for it. */
+/** The {@code user data} command: exports all data stored about a person, to answer a data access request. */
 final class PersonalDataFile {
 
     @Mixin

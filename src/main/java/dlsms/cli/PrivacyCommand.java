@@ -18,7 +18,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code privacy}: prints the record of processing activities. It asks each node, because each has its own options. */
+/**
+ * The {@code privacy} command: prints the record of processing activities. Queries every node, because each node has
+ * its own options.
+ */
 @Command(
         description = {
             "Prints the record for a data protection officer (Article 30 GDPR) in Markdown.",
@@ -50,11 +53,14 @@ final class PrivacyCommand implements Callable<Integer> {
         try {
             return Optional.of(client.callAt(node, PrivacyServiceGrpc.getGetPrivacyRecordMethod(), REQUEST));
         } catch (ClusterError e) {
-            return Optional.empty(); // The record names the nodes that are missing.
+            return Optional.empty(); // The merged record warns about missing nodes.
         }
     }
 
-    /** A place or a warning counts if one node has it, and a safeguard only if all have it. */
+    /**
+     * Merges the records of several nodes. Includes a storage location or a warning if any node reports it, but a
+     * safeguard only if all nodes do.
+     */
     static PrivacyRecord joined(List<PrivacyRecord> records) {
         PrivacyRecord first = records.getFirst();
         List<String> asked =

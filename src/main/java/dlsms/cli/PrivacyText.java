@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Writes the record of processing activities in Markdown. It has no tables, so that a terminal shows it well too. */
+/**
+ * Formats the record of processing activities as Markdown. Uses no tables, so that the text is also readable in a
+ * terminal.
+ */
 final class PrivacyText {
 
     private PrivacyText() {}
@@ -40,13 +43,13 @@ final class PrivacyText {
 
     private static String head(PrivacyRecord record) {
         return "# Record of processing activities: seat reservations"
-                + (record.getLibrary().isEmpty() ? "" : " of " + plain(record.getLibrary()))
+                + (record.getLibrary().isEmpty() ? "" : " of " + escape(record.getLibrary()))
                 + "\n\n"
                 + item("Purpose: to give out the library's seats and rooms fairly, and to report on their use")
                 + item("People: students, other users and staff; " + record.getPeople() + " have an account")
                 + item("Special categories of data (Article 9): none are asked for")
                 + item("Nodes: " + String.join(", ", record.getNodesList()))
-                + (record.getPrivacyUrl().isEmpty() ? "" : item("Privacy notice: " + plain(record.getPrivacyUrl())))
+                + (record.getPrivacyUrl().isEmpty() ? "" : item("Privacy notice: " + escape(record.getPrivacyUrl())))
                 + item("Made on "
                         + LocalDate.ofInstant(
                                 Instant.ofEpochSecond(record.getCreateTime().getSeconds()), ZoneId.systemDefault())
@@ -75,7 +78,7 @@ final class PrivacyText {
 
     private static String place(DataPlace place) {
         return item("**" + place.getTitle() + "**")
-                + detail("Where", plain(String.join("; ", place.getAddressesList())))
+                + detail("Where", escape(String.join("; ", place.getAddressesList())))
                 + detail("What", place.getWhat())
                 + detail("How long", place.getHowLong());
     }
@@ -93,8 +96,8 @@ final class PrivacyText {
         return item("**" + group.getTitle() + count + ":** " + group.getSees());
     }
 
-    /** Names and addresses that people have typed stay text. */
-    private static String plain(String text) {
+    /** Escapes Markdown syntax in user-supplied text. */
+    private static String escape(String text) {
         return text.replaceAll("[\\\\`*\\[\\]<>]", "\\\\$0");
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code projection}: checks and rebuilds the copy in PostgreSQL. */
+/** The {@code projection} command: checks and rebuilds the copy of the data in PostgreSQL. */
 @Command(description = "Looks after what the cluster puts into PostgreSQL.", synopsisSubcommandLabel = "COMMAND")
 final class ProjectionCommand {
 
@@ -67,7 +67,7 @@ final class ProjectionCommand {
                 projection.getProblem().isEmpty() ? "-" : projection.getProblem());
     }
 
-    /** The waiting time of the oldest entry that PostgreSQL lacks, in seconds with one decimal. */
+    /** Returns the age of the oldest entry that is not yet in PostgreSQL, in seconds with one decimal place. */
     static String seconds(ProjectionStatus projection) {
         return projection.getLagMillis() / 1_000 + "." + projection.getLagMillis() % 1_000 / 100;
     }

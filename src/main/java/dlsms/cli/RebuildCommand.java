@@ -11,7 +11,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code rebuild}: empties a node's data folder, so that the cluster sends it everything again. */
+/**
+ * The {@code rebuild} command: empties a node's data folder, so that the node receives all data from the cluster again.
+ */
 @Command(
         description = "Empties the data folder of a node that doesn't run; at its next start, with --peers, the cluster"
                 + " sends it everything. Asks the other nodes first, and refuses where they don't hold the library or"

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code recover}: lets the surviving nodes go on after a majority was lost for good. */
+/** The {@code recover} command: lets the surviving nodes continue after a majority has been permanently lost. */
 @Command(
         description = "Lets the survivors of a cluster go on where most of its machines are gone for good. On each"
                 + " survivor, stopped: first without --survivors, which prints how far its log goes, then with it.")

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code report}: shows how a branch was used. */
+/** The {@code report} command: shows the usage report of a branch. */
 @Command(
         name = "report",
         description = "Shows how the seats of a branch were used, in the last four weeks or other days.")
@@ -124,7 +124,7 @@ final class ReportCommand implements Callable<Integer> {
                 + TextTable.of(HEADER, report.getAreasList(), ReportCommand::row) + lentText(report);
     }
 
-    /** Is empty for a branch without long loans. */
+    /** Formats the loan section of the report. Returns an empty string if the branch has no loans. */
     private static String lentText(BranchReport report) {
         String seats = report.getAreasList().stream()
                 .filter(area -> area.getLentSeats() > 0)

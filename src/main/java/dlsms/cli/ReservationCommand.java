@@ -29,11 +29,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code reservation}: lists, creates and changes reservations. */
+/** The {@code reservation} command: lists, creates and changes reservations. */
 @Command(description = "Makes, shows and changes reservations. Times are UTC.", synopsisSubcommandLabel = "COMMAND")
 final class ReservationCommand {
 
-    private static final String WHY = "for the user and the audit log";
+    private static final String REASON_HELP = "for the user and the audit log";
     private static final List<String> HEADER =
             List.of("RESERVATION", "STATUS", "FROM", "TO", "SEAT", "BRANCH", "AREA", "USER", "STUDENT ID", "NAME");
 
@@ -59,14 +59,14 @@ final class ReservationCommand {
         }
     }
 
-    /** Describes how commands name a user. */
+    /** The help text for arguments that identify a user. */
     static final String WHO = "the student ID, or account:N where only the account's number is known";
 
     private static final String ACCOUNT = "account:";
 
     /**
-     * Converts a user argument to the form that the API expects. A plain number is a student ID, not an account's
-     * number.
+     * Converts a user argument to the form that the API expects. A plain number is treated as a student ID, not as an
+     * account ID.
      */
     static String name(String user) {
         return user.startsWith(ACCOUNT)
@@ -80,10 +80,10 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
         var request = GetReservationRequest.newBuilder().setReservationId(id).build();
-        return ask(cluster, output, client -> client.call(ReservationServiceGrpc.getGetReservationMethod(), request));
+        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getGetReservationMethod(), request));
     }
 
-    /** The options for the period of a reservation and its weekly repetition. */
+    /** The options for a reservation's start, end and weekly recurrence. */
     static final class Times {
 
         @Option(names = "--from", paramLabel = "TIME", required = true, converter = TimeText.class)
@@ -104,20 +104,20 @@ final class ReservationCommand {
             @Parameters(paramLabel = "SEAT", arity = "1..*", description = "the seats' numbers") List<Integer> seats,
             @Mixin Times times) {
         if (seats.size() > 1 || times.weeks > 0) {
-            return makeSeveral(cluster, output, several(user, seats, times));
+            return makeSeveral(cluster, output, batchRequest(user, seats, times));
         }
         var request = CreateReservationRequest.newBuilder()
                 .setUser(name(user))
                 .setSeatId(seats.getFirst())
                 .setStartTime(times.from)
                 .setEndTime(times.to);
-        return ask(
+        return callAndPrint(
                 cluster,
                 output,
                 client -> client.call(ReservationServiceGrpc.getCreateReservationMethod(), request.build()));
     }
 
-    private static BatchCreateReservationsRequest several(String user, List<Integer> seats, Times times) {
+    private static BatchCreateReservationsRequest batchRequest(String user, List<Integer> seats, Times times) {
         var each = SeatTime.newBuilder().setStartTime(times.from).setEndTime(times.to);
         return BatchCreateReservationsRequest.newBuilder()
                 .setUser(name(user))
@@ -144,7 +144,7 @@ final class ReservationCommand {
             @Option(names = "--to", paramLabel = "TIME", required = true, converter = TimeText.class) Timestamp to) {
         var request = UpdateReservationRequest.newBuilder().setReservationId(id);
         request.getReservationBuilder().setEndTime(to);
-        return ask(
+        return callAndPrint(
                 cluster,
                 output,
                 client -> client.call(ReservationServiceGrpc.getUpdateReservationMethod(), request.build()));
@@ -156,7 +156,7 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
         var request = CheckInRequest.newBuilder().setReservationId(id).build();
-        return ask(cluster, output, client -> client.call(ReservationServiceGrpc.getCheckInMethod(), request));
+        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getCheckInMethod(), request));
     }
 
     @Command(name = "end", description = "Says that a user who has come needs the seat no longer.")
@@ -165,10 +165,10 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
         var request = EndReservationRequest.newBuilder().setReservationId(id).build();
-        return ask(cluster, output, client -> client.call(ReservationServiceGrpc.getEndReservationMethod(), request));
+        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getEndReservationMethod(), request));
     }
 
-    private static int ask(ClusterOptions cluster, Output output, Function<LibraryClient, Reservation> call) {
+    private static int callAndPrint(ClusterOptions cluster, Output output, Function<LibraryClient, Reservation> call) {
         try (LibraryClient client = cluster.open()) {
             return print(output, call.apply(client));
         }
@@ -185,7 +185,7 @@ final class ReservationCommand {
             @Option(names = "--to", paramLabel = "TIME", required = true, converter = TimeText.class) Timestamp to) {
         var request =
                 SitDownRequest.newBuilder().setUser(name(user)).setSeatId(seat).setEndTime(to);
-        return ask(cluster, output, client -> client.call(ReservationServiceGrpc.getSitDownMethod(), request.build()));
+        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getSitDownMethod(), request.build()));
     }
 
     @Command(
@@ -196,7 +196,7 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "its number") int id) {
         var request = StepAwayRequest.newBuilder().setReservationId(id).build();
-        return ask(cluster, output, client -> client.call(ReservationServiceGrpc.getStepAwayMethod(), request));
+        return callAndPrint(cluster, output, client -> client.call(ReservationServiceGrpc.getStepAwayMethod(), request));
     }
 
     @Command(name = "cancel", description = "Gives the seat back, also where the user has come already.")
@@ -204,9 +204,9 @@ final class ReservationCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "its number") int id,
-            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = WHY) String reason) {
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason) {
         var request = CancelReservationRequest.newBuilder().setReservationId(id).setReason(reason);
-        return ask(
+        return callAndPrint(
                 cluster,
                 output,
                 client -> client.call(ReservationServiceGrpc.getCancelReservationMethod(), request.build()));
@@ -218,12 +218,12 @@ final class ReservationCommand {
             @Mixin Output output,
             @Parameters(paramLabel = "RESERVATION", description = "its number") int id,
             @Parameters(paramLabel = "SEAT", description = "the new seat's number") int seat,
-            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = WHY) String reason) {
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason) {
         var request = MoveReservationRequest.newBuilder()
                 .setReservationId(id)
                 .setSeatId(seat)
                 .setReason(reason);
-        return ask(
+        return callAndPrint(
                 cluster,
                 output,
                 client -> client.call(ReservationServiceGrpc.getMoveReservationMethod(), request.build()));

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code restore}: creates the first node of a new cluster from a backup. */
+/** The {@code restore} command: creates the first node of a new cluster from a backup. */
 @Command(description = "Makes a data folder of a backup: the first node of a new cluster, which others can join.")
 final class RestoreCommand implements Callable<Integer> {
 

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code retention}: shows or sets how long past reservations and names are kept. */
+/** The {@code retention} command: shows or sets how long past reservations and names are kept. */
 @Command(description = "Shows or sets how many days reservations and names are kept.")
 final class RetentionCommand implements Callable<Integer> {
 
@@ -60,7 +60,7 @@ final class RetentionCommand implements Callable<Integer> {
                     : client.call(OperatorServiceGrpc.getGetSettingsMethod(), GetSettingsRequest.getDefaultInstance());
             var json = new JsonObject();
             json.addProperty("retention_days", settings.getRetentionDays());
-            if (isAboutNames(settings)) {
+            if (showsNameRetention(settings)) {
                 json.addProperty("keep_names_days", settings.getKeepNamesDays());
             }
             output.print(() -> text(settings), () -> json);
@@ -68,14 +68,15 @@ final class RetentionCommand implements Callable<Integer> {
         }
     }
 
-    // Scripts that know only the retention get the output that they know.
-    private boolean isAboutNames(Settings settings) {
+    // Returns whether to print the retention of names. It is omitted unless it is set or being changed, so that
+    // existing scripts see the same output.
+    private boolean showsNameRetention(Settings settings) {
         return settings.getKeepNamesDays() > 0 || !keepNames.isEmpty();
     }
 
     private String text(Settings settings) {
         return text(settings.getRetentionDays())
-                + (isAboutNames(settings) ? "\nnames: " + text(settings.getKeepNamesDays()) : "");
+                + (showsNameRetention(settings) ? "\nnames: " + text(settings.getKeepNamesDays()) : "");
     }
 
     private static String text(int days) {

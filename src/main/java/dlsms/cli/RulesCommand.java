@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code rules}: shows and sets the rules for reservations. */
+/** The {@code rules} command: shows and sets the booking rules. */
 @Command(description = "Shows and sets the rules for booking.", synopsisSubcommandLabel = "COMMAND")
 final class RulesCommand {
 
@@ -101,7 +101,7 @@ final class RulesCommand {
                 .filter(each -> each.getKey().hasPresence()
                         || each.getKey().getNumber() == BookingRules.EXPLANATION_FIELD_NUMBER)
                 .map(each ->
-                        each.getKey().getName() + "=" + word(each.getValue().toString()))
+                        each.getKey().getName() + "=" + quoteIfNeeded(each.getValue().toString()))
                 .collect(Collectors.joining(" "));
         return List.of(
                 rules.getBranch().isEmpty() ? "all" : rules.getBranch(),
@@ -111,8 +111,8 @@ final class RulesCommand {
                 values.isEmpty() ? "-" : values);
     }
 
-    /** Quotes a value that is empty or has blanks, because blanks separate the rules. */
-    private static String word(String value) {
+    /** Quotes a value that is empty or contains whitespace, because the output separates rules with spaces. */
+    private static String quoteIfNeeded(String value) {
         return value.matches("\\S+") ? value : new JsonPrimitive(value).toString();
     }
 }

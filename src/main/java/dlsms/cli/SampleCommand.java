@@ -15,20 +15,20 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code sample-library}: the process that {@code bin/dlsms-cluster up} starts beside the nodes. */
+/** The {@code sample-library} command, which {@code bin/dlsms-cluster up} runs alongside the nodes. */
 @Command(hidden = true, description = "Fills nodes that have --sample-data with a living library, until it is stopped.")
 final class SampleCommand implements Callable<Integer> {
 
     static final String NAME = "sample-library";
 
-    /** The script waits for this line. */
+    /** The output line that {@code bin/dlsms-cluster} waits for. */
     private static final String HAS_PEOPLE = "the sample library has its people";
 
     private static final Duration PACE = Duration.ofSeconds(1);
-    private static final Duration WHILE_WAITING = Duration.ofMillis(100);
-    private static final Duration AFTER_FAILURE = Duration.ofSeconds(10);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
 
-    /** After so many failures in a row, which take a quarter of an hour or more, the nodes are gone for good. */
+    /** The number of consecutive failures after which the command gives up. Reaching it takes at least 15 minutes. */
     private static final int FAILURES_MAX = 90;
 
     @Mixin
@@ -53,14 +53,14 @@ final class SampleCommand implements Callable<Integer> {
             int failures = 0;
             while (failures < FAILURES_MAX) {
                 failures = live(library) ? 0 : failures + 1;
-                Thread.sleep(failures == 0 ? PACE : AFTER_FAILURE);
+                Thread.sleep(failures == 0 ? PACE : RETRY_DELAY);
             }
         }
         throw new FatalCondition(
                 ExitCode.CLUSTER_UNREACHABLE, "the nodes don't answer any more, so the visitors have gone home");
     }
 
-    /** A new cluster needs a moment for its operator's token and its own sample data. */
+    /** Waits until a new cluster has written its operator token and loaded its built-in sample data. */
     private void awaitSampleData(SampleLibrary library) throws InterruptedException {
         Instant deadline = Instant.now().plus(cluster.timeout().multipliedBy(6));
         String why = "the nodes have no sample data";
@@ -72,7 +72,7 @@ final class SampleCommand implements Callable<Integer> {
             } catch (ClusterError e) {
                 why = e.getMessage();
             }
-            Thread.sleep(WHILE_WAITING);
+            Thread.sleep(POLL_INTERVAL);
         }
         throw new FatalCondition(ExitCode.CLUSTER_REFUSED, "the sample library can't begin: " + why);
     }
@@ -83,15 +83,15 @@ final class SampleCommand implements Callable<Integer> {
                 library.furnish(StaffCommand.readPassword(passwordFile));
                 isFurnished = true;
             }
-            library.live(() -> say(HAS_PEOPLE)).ifPresent(this::say);
+            library.live(() -> printLine(HAS_PEOPLE)).ifPresent(this::printLine);
             return true;
         } catch (ClusterError e) {
-            say("the visitors wait: " + e.getMessage());
+            printLine("the visitors wait: " + e.getMessage());
             return false;
         }
     }
 
-    private void say(String line) {
+    private void printLine(String line) {
         var out = spec.commandLine().getOut();
         out.println(Instant.now().truncatedTo(ChronoUnit.MILLIS) + " " + line);
         out.flush();

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Option;
 
-/** The options of {@code seat change}, each of which changes something about a seat. */
+/** The options of {@code seat change}. */
 final class SeatChanges {
 
     private static final Set<String> FEATURES =

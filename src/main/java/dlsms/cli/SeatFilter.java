@@ -7,7 +7,7 @@ import dlsms.wire.v1.ListSeatsRequest;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options of {@code seat list}, which select seats. */
+/** The filter options of {@code seat list}. */
 final class SeatFilter {
 
     private static final String ALL_BRANCHES = "-";

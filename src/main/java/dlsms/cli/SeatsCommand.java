@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code seat}: lists, adds, changes, imports and exports seats. */
+/** The {@code seat} command: lists, adds, changes, imports and exports seats. */
 @Command(description = "Seats.", synopsisSubcommandLabel = "COMMAND")
 final class SeatsCommand {
 

@@ -17,7 +17,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code sign-in}: tests the settings of the services with which people sign in. */
+/** The {@code sign-in} command: tests the settings of the university's sign-in services. */
 @Command(
         description = "Looks after the services of the university with which people sign in.",
         synopsisSubcommandLabel = "COMMAND")
@@ -31,7 +31,7 @@ final class SignInCommand {
         return NodeCommand.withTest(new SignInCommand(), new Test());
     }
 
-    /** {@code sign-in test}. */
+    /** The {@code sign-in test} command. */
     @Command(
             name = "test",
             description = "Asks the services whether a node's settings are right, and says what to do; exit code 10 if"

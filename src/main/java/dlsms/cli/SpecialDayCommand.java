@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code hours special}: sets holidays and days with other opening hours. */
+/** The {@code hours special} command: sets holidays and days with special opening hours. */
 @Command(
         name = "special",
         description = {

@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code staff}: adds accounts for staff. */
+/** The {@code staff} command: adds staff accounts. */
 @Command(description = "Staff accounts.", synopsisSubcommandLabel = "COMMAND")
 final class StaffCommand {
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code status}: shows the status of each node. */
+/** The {@code status} command: shows the status of each node. */
 @Command(
         description = "Shows each node's role, term, log and leader; exit code 9 where no node answers, 15 where too"
                 + " few do for anything to be written.",
@@ -85,7 +85,7 @@ final class StatusCommand implements Callable<Integer> {
                             + first.getProblem());
             return Stream.concat(failed, off).toList();
         } catch (ClusterError e) {
-            return List.of(); // a node of an older release, or none that answers now
+            return List.of(); // the node runs an older release, or no node is reachable
         }
     }
 
@@ -103,7 +103,10 @@ final class StatusCommand implements Callable<Integer> {
         err.flush();
     }
 
-    /** The warning about a lost majority. Absent if any node knows a leader, because the others may only be cut off. */
+    /**
+     * Returns a warning if the cluster has lost its majority. Returns empty if any node knows a leader, because the
+     * nodes that report the loss may just be partitioned from that leader.
+     */
     private static Optional<String> withoutMajority(List<StatusResult> statuses) {
         List<GetStatusResponse> answers = answers(statuses);
         boolean led = answers.stream().anyMatch(status -> !status.getLeaderId().isEmpty());
@@ -114,7 +117,10 @@ final class StatusCommand implements Callable<Integer> {
                 .map(voters -> voters.getSentence() + " (away: " + String.join(", ", voters.getAwayList()) + ")");
     }
 
-    /** The warning about nodes that reject each other's tokens: users signed in at one are signed out at the other. */
+    /**
+     * Returns a warning if nodes have different token secrets. A user who signs in at one such node is then rejected by
+     * another.
+     */
     private static Optional<String> differingSecrets(List<StatusResult> statuses) {
         String pairs = answers(statuses).stream()
                 .filter(status -> status.getTokenSecretsDifferCount() > 0)

@@ -10,7 +10,7 @@ import dlsms.wire.library.Member;
 import dlsms.wire.library.PeerProgress;
 import java.util.List;
 
-/** Converts statuses to JSON, with one object for each node. */
+/** Converts node statuses to JSON, with one object per node. */
 final class StatusJson {
 
     private StatusJson() {}
@@ -93,14 +93,14 @@ final class StatusJson {
         json.addProperty("upgrade_held", status.getUpgradeHeld());
     }
 
-    /** The object that {@code upgrade} prints for a node. */
+    /** Returns the JSON object that {@code upgrade} prints for a node. */
     static JsonObject level(NodeAddress address, GetStatusResponse status) {
         JsonObject json = node(address, status);
         addLevel(json, status);
         return json;
     }
 
-    /** The object that {@code projection status} prints for a node. */
+    /** Returns the JSON object that {@code projection status} prints for a node. */
     static JsonObject projection(NodeAddress address, GetStatusResponse status) {
         JsonObject json = node(address, status);
         json.add("projection", projection(status));

@@ -11,7 +11,11 @@ sealed interface StatusResult {
 
     record Answered(NodeAddress address, GetStatusResponse status) implements StatusResult {}
 
-    /** @param refused the node answered with an error */
+    /**
+     * A node that returned no status.
+     *
+     * @param refused true if the node answered with an error, false if it was unreachable
+     */
     record Silent(NodeAddress address, boolean refused, String why) implements StatusResult {
 
         static Silent of(NodeAddress node, ClusterError error) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** Formats statuses as a table of text. */
+/** Formats node statuses as a text table. */
 final class StatusTable {
 
     /** Explains the columns in {@code status --help}. */
@@ -54,7 +54,7 @@ final class StatusTable {
             "LEVEL",
             "PEERS' MATCH");
 
-    /** The offset from which a node logs a warning. */
+    /** The clock offset at which a node starts to log a warning. */
     private static final long CLOCK_OFF_MILLIS = 1_000;
 
     private StatusTable() {}
@@ -107,7 +107,10 @@ final class StatusTable {
                 peers(status));
     }
 
-    /** The clock's offset in seconds, or the reason why it is unknown. "-" for a node of the first release. */
+    /**
+     * Returns the clock offset in seconds, or the reason why the offset is unknown. Returns "-" for a node that runs
+     * the first release.
+     */
     private static String clock(GetStatusResponse status) {
         if (status.getClocksAgree().isEmpty()) {
             return "-";
@@ -117,7 +120,7 @@ final class StatusTable {
         return status.getClocksAgree().equals("yes") ? offset : status.getClocksAgree();
     }
 
-    /** The cluster's level, and after a slash the highest level that the node knows if that is higher. */
+    /** Returns the cluster's level. If the node supports a higher level, appends a slash and that level. */
     private static String level(GetStatusResponse status) {
         boolean mayRise = status.getLevelKnown() > status.getLevel();
         return status.getLevel()
@@ -125,7 +128,7 @@ final class StatusTable {
                 + (status.getUpgradeHeld() && mayRise ? "(held)" : "");
     }
 
-    /** The state of PostgreSQL, and if known the number of missing entries and the lag. */
+    /** Returns the state of the PostgreSQL projection and, if known, its lag in entries and in seconds. */
     private static String postgres(GetStatusResponse status) {
         if (!status.hasProjection()) {
             return "-";
@@ -137,7 +140,7 @@ final class StatusTable {
                 + (lags ? "(" + ProjectionCommand.seconds(projection) + "s)" : "");
     }
 
-    /** The role in Raft, or {@code learner} or {@code returning} for a member that isn't a voter. */
+    /** Returns the node's Raft role, or {@code learner} or {@code returning} for a non-voting member. */
     private static String role(GetStatusResponse status) {
         if (status.getOutside()) {
             return "outside";

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code submit}: replicates a text through the whole path of a write, to test the cluster. */
+/** The {@code submit} command: tests the cluster by sending a text through the whole write path. */
 @Command(description = "Replicates a text as an entry of its own, and shows where it stands in the log.")
 final class SubmitCommand implements Callable<Integer> {
 

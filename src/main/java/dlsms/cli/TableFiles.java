@@ -26,13 +26,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Imports and exports tables of people or seats as files for spreadsheets. */
+/** Imports and exports spreadsheet files, such as lists of people or seats. */
 final class TableFiles {
 
     private static final List<String> PROBLEMS = List.of("ROW", "COLUMN", "PROBLEM");
     private static final List<String> ROWS = List.of("ROW", "", "WHO OR WHAT", "DETAILS");
 
-    /** The number of rows that are printed. More wouldn't help on a screen. */
+    /** The maximum number of rows to print. */
     private static final int LINES_MAX = 50;
 
     @Mixin
@@ -44,7 +44,7 @@ final class TableFiles {
     @Parameters(paramLabel = "FILE", description = "CSV or Excel's .xlsx")
     private Path file;
 
-    /** The options that only an import has. */
+    /** The options of the import commands. */
     static final class ImportOptions {
 
         @Option(names = "--yes", description = "carry it out; else it only says what would come of it")
@@ -58,7 +58,7 @@ final class TableFiles {
         private String encoding;
     }
 
-    /** A request that only checks the file. */
+    /** Returns an import request that only validates the file. */
     static ImportRequest.Builder request() {
         return ImportRequest.newBuilder().setValidateOnly(true);
     }
@@ -70,7 +70,7 @@ final class TableFiles {
         return importTable(method, options, codes, request());
     }
 
-    /** @param codes file for the one-time codes of new accounts; empty if the import creates no accounts */
+    /** @param codes the output file for the one-time codes of new accounts; empty if the import creates no accounts */
     int importTable(
             BiFunction<LibraryClient, ImportRequest, ImportReport> method,
             ImportOptions options,
@@ -91,10 +91,10 @@ final class TableFiles {
     }
 
     /**
-     * Restores the counts if the import was repeated at another node after a failure, whose report only covers the
-     * remaining rows.
+     * Returns the report for the whole import. If the import was retried on another node after a failure, that node's
+     * report covers only the remaining rows, so the counts are taken from the dry run.
      *
-     * @param trial the report of the check before the import
+     * @param trial the report of the dry run before the import
      */
     private static ImportReport whole(ImportReport trial, ImportReport done) {
         boolean isRest = done.getAdded() + done.getChanged() < trial.getAdded() + trial.getChanged();
@@ -114,7 +114,10 @@ final class TableFiles {
         }
     }
 
-    /** Creates the file before the import, because the codes can't be requested a second time. */
+    /**
+     * Creates the file for the one-time codes. This happens before the import, because the codes can't be fetched again
+     * if the file turns out to be unwritable.
+     */
     private static void create(Path path, int accounts) {
         if (accounts > 0) {
             try {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/** Aligns rows in columns. The last cell of a row doesn't widen its column. */
+/** Aligns rows in columns. If a row has fewer cells than the table has columns, its last cell may overflow. */
 final class TextTable {
 
     private static final String GAP = "  ";

@@ -6,7 +6,7 @@ import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts times from and to text, in UTC. */
+/** Parses and formats times in UTC. */
 final class TimeText implements ITypeConverter<Timestamp> {
 
     @Override

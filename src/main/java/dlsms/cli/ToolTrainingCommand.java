@@ -10,8 +10,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * Runs typical commands once during each build, so that the JVM records which classes {@code bin/dlsms} needs. {@link
- * TrainingCommand} starts it while its nodes run.
+ * Runs typical commands once per build, so that the JVM records which classes {@code bin/dlsms} needs. {@link
+ * TrainingCommand} starts this command while the training nodes are running.
  */
 @Command(hidden = true, description = "Asks a few nodes for this and that, for a build to look on.")
 final class ToolTrainingCommand implements Callable<Integer> {

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Makes the requests of a student's page during the trial run. It writes them by itself, because the classes of an HTTP
- * client would become part of the nodes' archive. For one thread.
+ * Simulates a student's browser during the JVM training run. Writes raw HTTP requests, because the classes of an HTTP
+ * client would end up in the nodes' AOT cache. Not thread-safe.
  */
 final class TrainingBrowser {
 
@@ -27,17 +27,21 @@ final class TrainingBrowser {
             "/v1/users/me/notices",
             "/v1/branches/Main%20Library/seats",
             "/v1/bookingRules",
-            "/seats"); // The original system's pages ask for this one.
+            "/seats"); // requested by the original system's pages
 
     private final int port;
     private String token = "";
 
-    /** Calls the node that has this HTTP port on this machine. */
+    /** Creates a browser that calls the local node on the given HTTP port. */
     TrainingBrowser(int port) {
         this.port = port;
     }
 
-    /** Signs in as a student of the sample data. @param student 1 to 10 */
+    /**
+     * Signs in as one of the sample students.
+     *
+     * @param student the student's number, 1 to 10
+     */
     void signIn(int student) throws IOException {
         String body = "{\"student_id\":\"S%d\",\"password\":\"password123\"}".formatted(2_021_000 + student);
         token = post("/v1/sessions", body).get("token").getAsString();
@@ -47,14 +51,18 @@ final class TrainingBrowser {
         return !token.isEmpty();
     }
 
-    /** Asks for what the page needs when it is opened. */
+    /** Sends the requests that the student page makes when it loads. */
     void open() throws IOException {
         for (String path : FIRST_VIEW) {
             send("GET", path, "");
         }
     }
 
-    /** Reserves the seat and cancels the reservation. @throws IOException if either is refused */
+    /**
+     * Reserves the seat and then cancels the reservation.
+     *
+     * @throws IOException if either request is refused
+     */
     void reserveAndCancel(int seat, Instant start, Instant end) throws IOException {
         String body = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}".formatted(seat, start, end);
         post("/v1/reservations/" + post("/v1/reservations", body).get("id").getAsInt() + ":cancel", "{}");
@@ -66,7 +74,11 @@ final class TrainingBrowser {
                 .getAsJsonObject();
     }
 
-    /** Returns the whole response. @throws IOException if its status is not a success */
+    /**
+     * Sends a request and returns the raw response, including headers.
+     *
+     * @throws IOException if the status is not 2xx
+     */
     private String send(String verb, String path, String body) throws IOException {
         String request = verb + " " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n"
                 + (token.isEmpty() ? "" : "Authorization: Bearer " + token + "\r\n")

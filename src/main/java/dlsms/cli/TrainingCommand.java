@@ -39,24 +39,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
- * Runs once during each build, so that the JVM records which classes a node needs and how its methods are used. Nodes
- * that start with this archive start faster. It runs three nodes under a {@link TrainingRush}, a fourth that joins
- * them, and a node that restarts. {@code bin/dlsms} is trained in a process of its own.
+ * The JVM training run. It runs once per build and records, in an AOT cache, which classes a node needs and how their
+ * methods are used. Nodes start faster with this cache.
+ *
+ * <p>The run loads three nodes with a {@link TrainingRush}, lets a fourth node join, and restarts one node. {@code
+ * bin/dlsms} is trained in a separate process.
  */
 @Command(hidden = true, description = "Runs a few nodes for a while, for a build to look on.")
 final class TrainingCommand implements Callable<Integer> {
 
     private static final int FOUNDERS = 3;
     private static final int LATECOMER = FOUNDERS;
-    private static final String LOG_ENTRIES_MAX = "400"; // so few that the latecomer needs a snapshot
-    private static final int ROUNDS_MIN = 20; // of each caller
+    private static final String LOG_ENTRIES_MAX = "400"; // so that the fourth node needs a snapshot
+    private static final int ROUNDS_MIN = 20; // per caller
     private static final Duration RUSH = Duration.ofSeconds(8);
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-    private static final Duration PATIENCE_WITH_LATECOMER = Duration.ofSeconds(10);
-    /** The installation of a package waits for the run, so it must end. */
+    private static final Duration CLIENT_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration PROMOTION_TIMEOUT = Duration.ofSeconds(10);
+    /** The time limit of the training run. Package installation waits for the run, so it must not hang. */
     private static final int RUN_MINUTES_MAX = 10;
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     @Parameters(index = "0", paramLabel = "FOLDER", description = "for the nodes' data; it is made")
     private Path folder;
@@ -101,7 +103,7 @@ final class TrainingCommand implements Callable<Integer> {
     }
 
     private void run() throws Exception {
-        // Each founder waits for the others.
+        // Start the founding nodes in parallel, because each waits for the others.
         List<Server> servers = all(IntStream.range(0, FOUNDERS)
                 .mapToObj(node -> threads.submit(() -> NodeProcess.start(config(node))))
                 .toList());
@@ -117,13 +119,16 @@ final class TrainingCommand implements Callable<Integer> {
             join(together);
             tool.get();
             servers.removeLast().close();
-            servers.add(NodeProcess.start(config(FOUNDERS - 1))); // with data, as nodes mostly start
+            servers.add(NodeProcess.start(config(FOUNDERS - 1))); // restart with data, the usual case
         } finally {
             servers.reversed().forEach(Server::close);
         }
     }
 
-    /** Waits for all tasks, but not after one has failed: the others may wait for it for ever. */
+    /**
+     * Waits for all tasks and returns their results. Throws as soon as one task fails, because the remaining tasks
+     * might wait for it forever.
+     */
     static <T> List<T> all(List<? extends Future<T>> running) throws Exception {
         while (running.stream().anyMatch(each -> each.state() == Future.State.RUNNING)) {
             for (Future<T> each : running) {
@@ -131,7 +136,7 @@ final class TrainingCommand implements Callable<Integer> {
                     throw new IllegalStateException("a part of the trial run has failed", each.exceptionNow());
                 }
             }
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
         var results = new ArrayList<T>();
         for (Future<T> each : running) {
@@ -181,7 +186,10 @@ final class TrainingCommand implements Callable<Integer> {
         return folder.resolve(id(node));
     }
 
-    /** The tool has its own archive, because one that also contains the nodes' classes takes longer to open. */
+    /**
+     * Creates a separate AOT cache for {@code bin/dlsms}, because a cache that also contains the nodes' classes takes
+     * longer to open.
+     */
     private int trainTool(String addresses) throws IOException, InterruptedException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -194,7 +202,7 @@ final class TrainingCommand implements Callable<Integer> {
         return new ProcessBuilder(command).inheritIO().start().waitFor();
     }
 
-    /** Adds a node with an empty disk, which receives a snapshot, is promoted to a voter and removed again. */
+    /** Adds an empty node, which receives a snapshot, is promoted to voter and is then removed. */
     private void join(String addresses) {
         var member = CreateMemberRequest.newBuilder().setId(id(LATECOMER)).setAddress(address(LATECOMER));
         try (LibraryClient client = client(addresses)) {
@@ -211,13 +219,13 @@ final class TrainingCommand implements Callable<Integer> {
                 latecomer.close();
             }
         } catch (ClusterError e) {
-            return; // on a busy machine it may fail: the rest is worth having
+            return; // joining may fail on a busy machine; the rest of the training is still useful
         }
     }
 
     private static void promote(LibraryClient client) {
         var request = PromoteMemberRequest.newBuilder().setMember(id(LATECOMER)).build();
-        Instant until = Instant.now().plus(PATIENCE_WITH_LATECOMER);
+        Instant until = Instant.now().plus(PROMOTION_TIMEOUT);
         while (true) {
             try {
                 client.call(OperatorServiceGrpc.getPromoteMemberMethod(), request);
@@ -226,7 +234,7 @@ final class TrainingCommand implements Callable<Integer> {
                 if (Instant.now().isAfter(until)) {
                     throw e;
                 }
-                LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }
@@ -234,7 +242,7 @@ final class TrainingCommand implements Callable<Integer> {
     private LibraryClient client(String addresses) {
         var settings = ClientSettings.of(
                 Stream.of(addresses.split(",")).map(NodeAddress::parse).toList());
-        return new LibraryClient(settings.withToken(this::token).withTimeout(PATIENCE));
+        return new LibraryClient(settings.withToken(this::token).withTimeout(CLIENT_TIMEOUT));
     }
 
     private Optional<String> token() {
@@ -244,7 +252,7 @@ final class TrainingCommand implements Callable<Integer> {
     /** Waits until the nodes have founded a cluster and written an operator token. */
     private void awaitToken() {
         while (token().isEmpty()) {
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
@@ -253,7 +261,7 @@ final class TrainingCommand implements Callable<Integer> {
             while (client.call(SeatServiceGrpc.getListBranchesMethod(), ListBranchesRequest.getDefaultInstance())
                             .getBranchesCount()
                     == 0) {
-                LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             }
         }
     }

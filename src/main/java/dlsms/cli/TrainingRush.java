@@ -21,15 +21,16 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The load of the trial run. It resembles a library's opening minute: students reserve on the page, and programs
- * through both APIs. The JVM records which methods it had to compile, so each of these ways needs hundreds of calls.
+ * Generates the load for the JVM training run. The load resembles a library's opening minute: students reserve through
+ * the web page, and programs through both APIs. The JVM records only the methods that it had to compile, so each of
+ * these paths needs hundreds of calls.
  */
 final class TrainingRush {
 
-    private static final int CALLERS_OF_EACH_API = 4; // at each node
-    private static final int SEATS = 50; // of the sample data
+    private static final int CALLERS_OF_EACH_API = 4; // per node
+    private static final int SEATS = 50; // the number of seats in the sample data
 
-    /** A student makes this many reservations for each time that the page is opened. */
+    /** The number of reservations that a student makes per page load. */
     private static final int RESERVATIONS_PER_VIEW = 4;
 
     private final int roundsMin;
@@ -38,25 +39,25 @@ final class TrainingRush {
             Instant.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
     private final AtomicInteger slots = new AtomicInteger();
 
-    /** A node with the sample data, and an operator's client that knows only this node. */
+    /** A node that has the sample data, with an operator client that calls only this node. */
     record Target(NodeAddress address, LibraryClient client, int httpPort) {}
 
-    /** One attempt at a reservation. */
+    /** One attempt to reserve a seat. */
     private interface Round {
         void run(int number, int seat, Instant start, Instant end) throws IOException;
     }
 
-    /** @param roundsMin each caller makes so many attempts, even if that takes longer than {@code time} */
+    /** @param roundsMin the minimum number of attempts per caller, even if they take longer than {@code time} */
     TrainingRush(int roundsMin, Duration time) {
         this.roundsMin = roundsMin;
         this.untilNanos = System.nanoTime() + time.toNanos();
     }
 
-    /** Returns the callers, who should run at the same time. Each returns the number of its successful attempts. */
+    /** Returns the callers, which should be run concurrently. Each returns its number of successful attempts. */
     List<Callable<Integer>> callers(List<Target> nodes) {
         var callers = new ArrayList<Callable<Integer>>();
         for (Target node : nodes) {
-            int student = 2 + nodes.indexOf(node); // the programs reserve for the first one
+            int student = 2 + nodes.indexOf(node); // the API callers reserve for student 1
             callers.add(() -> repeat(onPage(new TrainingBrowser(node.httpPort()), student)));
             for (int i = 0; i < CALLERS_OF_EACH_API; i++) {
                 callers.add(() -> repeat(throughApi(node.client())));
@@ -75,7 +76,7 @@ final class TrainingRush {
                 round.run(number, slot % SEATS + 1, start, start.plus(1, ChronoUnit.HOURS));
                 done += 1;
             } catch (ClusterError | IOException e) {
-                continue; // Some calls may fail on a busy machine. The others are enough.
+                continue; // Some calls may fail on a busy machine, which does no harm.
             }
         }
         return done;
@@ -116,7 +117,7 @@ final class TrainingRush {
         };
     }
 
-    /** Its clients send no request ids. */
+    /** Returns a round that uses the original system's API. Like that system's clients, it sends no request ids. */
     private static Round throughOriginalApi(Target node) {
         return (number, seat, start, end) -> {
             if (number % 2 == 0) {

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code transfer}: transfers leadership to another node. */
+/** The {@code transfer} command: transfers leadership to another node. */
 @Command(description = "Hands leadership over and waits until the other node leads.")
 final class TransferCommand implements Callable<Integer> {
 

@@ -15,21 +15,26 @@ import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code upgrade}: shows the cluster's level and controls when an upgrade becomes final. */
+/** The {@code upgrade} command: shows the cluster's level and controls when an upgrade becomes final. */
 @Command(
         description = "Shows the level of cluster and nodes, and keeps the cluster at its level or lets it rise.",
         synopsisSubcommandLabel = "COMMAND")
 final class UpgradeCommand {
 
     /**
-     * The prefix of the operation that holds or releases an upgrade. It is an operation because nodes of the first
-     * release can apply that too; {@code seat.UpgradeHold} reads it.
+     * The prefix of the text operation that holds or releases an upgrade; {@code seat.UpgradeHold} parses it. A text
+     * operation is used because nodes of the first release can also apply it.
      */
     private static final String OPERATION = "upgrade ";
 
-    private static final Duration ASK_EVERY = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** The answers of all nodes. @param rows the table for people @param json the same for programs */
+    /**
+     * The responses of all nodes.
+     *
+     * @param rows the rows of the text output
+     * @param json the JSON output
+     */
     private record NodeAnswers(List<GetStatusResponse> statuses, List<List<String>> rows, JsonArray json) {
 
         boolean shows(boolean held) {
@@ -37,7 +42,10 @@ final class UpgradeCommand {
         }
     }
 
-    /** Whether the cluster has the highest level that any node knows, so that it is too late to hold the upgrade. */
+    /**
+     * Returns whether the cluster is already at the highest level that any node supports. If so, it is too late to hold
+     * the upgrade.
+     */
     static boolean isRaised(List<GetStatusResponse> statuses) {
         int newest = statuses.stream()
                 .mapToInt(GetStatusResponse::getLevelKnown)
@@ -84,7 +92,7 @@ final class UpgradeCommand {
         }
     }
 
-    /** Waits until a node shows the change, because the first one called may not have applied it yet. */
+    /** Waits until a node reports the new hold state, because the nodes may not have applied the change yet. */
     private static NodeAnswers awaitChange(LibraryClient client, Duration timeout, boolean held) {
         long deadline = System.nanoTime() + timeout.toNanos();
         NodeAnswers answers = askAll(client);
@@ -92,7 +100,7 @@ final class UpgradeCommand {
             if (System.nanoTime() - deadline >= 0) {
                 throw new FatalCondition(ExitCode.CLUSTER_UNREACHABLE, "it was recorded, but no node shows it yet");
             }
-            LockSupport.parkNanos(ASK_EVERY.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             answers = askAll(client);
         }
         return answers;

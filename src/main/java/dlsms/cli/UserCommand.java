@@ -30,11 +30,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code user}: finds, shows, changes, imports and exports accounts. */
+/** The {@code user} command: finds, shows, changes, imports and exports accounts. */
 @Command(description = "Accounts of students and staff.", synopsisSubcommandLabel = "COMMAND")
 final class UserCommand {
 
-    private static final String WHY = "why, for the audit log";
+    private static final String REASON_HELP = "why, for the audit log";
     private static final List<String> HEADER =
             List.of("USER", "STUDENT ID", "NAME", "ROLE", "GROUP", "SINCE", "MAY RESERVE");
 
@@ -57,7 +57,7 @@ final class UserCommand {
         }
     }
 
-    /** The options of {@code user change}, each of which changes something about an account. */
+    /** The options of {@code user change}. */
     static final class Changes {
 
         @Option(names = "--name", paramLabel = "NAME", description = "the name")
@@ -111,7 +111,7 @@ final class UserCommand {
                 description = "the next person who signs in at the university with this ID gets the account")
         private boolean unlink;
 
-        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = WHY)
+        @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP)
         private String reason;
 
         UpdateUserRequest of(String user) {
@@ -122,7 +122,7 @@ final class UserCommand {
                     .setReason(reason);
             Optional.ofNullable(studentId).ifPresent(request::setStudentId);
             Optional.ofNullable(name).ifPresent(request::setName);
-            Optional.ofNullable(role).map(text -> one(text, ROLES)).ifPresent(request::setRole);
+            Optional.ofNullable(role).map(text -> parseChoice(text, ROLES)).ifPresent(request::setRole);
             Optional.ofNullable(group).ifPresent(request::setGroup);
             Optional.ofNullable(card).ifPresent(request::setCard);
             Optional.ofNullable(email).ifPresent(request::setEmail);
@@ -135,7 +135,7 @@ final class UserCommand {
                                     .toList()))
                     .ifPresent(request::setStaffOf);
             Optional.ofNullable(blocked)
-                    .map(text -> one(text, Map.of("yes", true, "no", false)))
+                    .map(text -> parseChoice(text, Map.of("yes", true, "no", false)))
                     .ifPresent(request::setBlocked);
             return request.build();
         }
@@ -143,7 +143,7 @@ final class UserCommand {
         private static final Map<String, User.Role> ROLES =
                 Map.of("student", User.Role.STUDENT, "operator", User.Role.OPERATOR, "staff", User.Role.STAFF);
 
-        private static <T> T one(String text, Map<String, T> known) {
+        private static <T> T parseChoice(String text, Map<String, T> known) {
             return Optional.ofNullable(known.get(text.toLowerCase(Locale.ROOT)))
                     .orElseThrow(() -> new FatalCondition(
                             ExitCode.USAGE,
@@ -200,7 +200,7 @@ final class UserCommand {
             @Mixin ClusterOptions cluster,
             @Mixin Output output,
             @Option(names = "--yes", description = "don't ask") boolean yes,
-            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = WHY) String reason,
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = REASON_HELP) String reason,
             @Parameters(paramLabel = "STUDENT_ID", description = "whom") String studentId) {
         if (!yes && !Confirmation.given(output, "Erase " + studentId + " for good? Type yes: ")) {
             return ExitCode.OK.number();
@@ -237,7 +237,7 @@ final class UserCommand {
         }
     }
 
-    /** The options for a program's role. Without them it has the rights of a student. */
+    /** The options that set the role of an API key. The default role is student. */
     static final class Rights {
 
         @Option(names = "--staff", description = "it may do what staff may; else what a student may")

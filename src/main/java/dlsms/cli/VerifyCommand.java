@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code verify}: checks the log and the state of a stopped node for damage. */
+/** The {@code verify} command: checks the log and state of a stopped node for corruption. */
 @Command(
         description =
                 "Reads the whole log and state of a node that doesn't run, and changes nothing; exit code 10 where"

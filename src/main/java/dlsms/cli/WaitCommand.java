@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code wait}: waits until nodes are ready, for scripts that have just started them. */
+/** The {@code wait} command: waits until the nodes are ready. Intended for start scripts. */
 @Command(description = "Waits until all nodes are ready; exit code 9 where they don't in time.")
 final class WaitCommand implements Callable<Integer> {
 
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Mixin
     private ClusterOptions cluster;
@@ -35,7 +35,7 @@ final class WaitCommand implements Callable<Integer> {
                 if (System.nanoTime() - deadline >= 0) {
                     throw new FatalCondition(ExitCode.CLUSTER_UNREACHABLE, "not serving yet: " + list(missing));
                 }
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(POLL_INTERVAL.toNanos());
                 missing = notServing(client);
             }
             var json = new JsonObject();

@@ -15,7 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code waitlist}: shows and changes the entries of the waitlist. */
+/** The {@code waitlist} command: shows and changes waitlist entries. */
 @Command(description = "Shows and changes who waits for a seat. Times are UTC.", synopsisSubcommandLabel = "COMMAND")
 final class WaitlistCommand {
 
@@ -37,7 +37,7 @@ final class WaitlistCommand {
         }
     }
 
-    /** The options that say for which seats and period a user waits. */
+    /** The options that select the seats and the period to wait for. */
     static final class SeatOptions {
 
         @Option(names = "--seat", paramLabel = "NUMBER", description = "only this seat")

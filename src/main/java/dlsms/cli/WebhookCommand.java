@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code webhook}: systems of the university that are told what happens to people. */
+/** The {@code webhook} command: manages the webhooks that send users' notices to other university systems. */
 @Command(
         description = "Tells other systems of the university what happens to people's seats. Times are UTC.",
         synopsisSubcommandLabel = "COMMAND")

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The comments in proto/, by the full name of the described element. The build stores them as a resource. */
+/**
+ * The comments of the .proto files, keyed by the full name of the documented element. The build stores them in a
+ * resource.
+ */
 final class ApiComments {
 
     private static final String RESOURCE = "/dlsms/api/v1.binpb";
@@ -31,7 +34,7 @@ final class ApiComments {
         return all;
     }
 
-    /** Empty if there is none. */
+    /** Returns the comment of the named element, or an empty string if it has none. */
     String of(String fullName) {
         return comments.getOrDefault(fullName, "");
     }
@@ -40,10 +43,10 @@ final class ApiComments {
         Map<List<Integer>, String> byPath = file.getSourceCodeInfo().getLocationList().stream()
                 .filter(Location::hasLeadingComments)
                 .collect(Collectors.toMap(Location::getPathList, ApiComments::text, (one, other) -> one));
-        var level = new Level(byPath, file.getPackage(), List.of());
+        var level = new Scope(byPath, file.getPackage(), List.of());
         for (int i = 0; i < file.getServiceCount(); i++) {
             ServiceDescriptorProto service = file.getService(i);
-            Level of = level.at(FileDescriptorProto.SERVICE_FIELD_NUMBER, i, service.getName());
+            Scope of = level.at(FileDescriptorProto.SERVICE_FIELD_NUMBER, i, service.getName());
             for (int j = 0; j < service.getMethodCount(); j++) {
                 of.at(
                         ServiceDescriptorProto.METHOD_FIELD_NUMBER,
@@ -59,8 +62,8 @@ final class ApiComments {
         }
     }
 
-    private void add(Level in, int kind, int place, DescriptorProto message) {
-        Level of = in.at(kind, place, message.getName());
+    private void add(Scope in, int kind, int place, DescriptorProto message) {
+        Scope of = in.at(kind, place, message.getName());
         for (int i = 0; i < message.getFieldCount(); i++) {
             of.at(DescriptorProto.FIELD_FIELD_NUMBER, i, message.getField(i).getName());
         }
@@ -72,8 +75,8 @@ final class ApiComments {
         }
     }
 
-    private static void add(Level in, int kind, int place, EnumDescriptorProto type) {
-        Level values = in.at(kind, place, type.getName());
+    private static void add(Scope in, int kind, int place, EnumDescriptorProto type) {
+        Scope values = in.at(kind, place, type.getName());
         for (int i = 0; i < type.getValueCount(); i++) {
             values.at(
                     EnumDescriptorProto.VALUE_FIELD_NUMBER, i, type.getValue(i).getName());
@@ -84,24 +87,24 @@ final class ApiComments {
         return location.getLeadingComments().strip().replaceAll("\\s*\\n\\s*", " ");
     }
 
-    /** A named element that may contain other named elements. */
-    private final class Level {
+    /** A named protobuf element, such as a service or message, that may contain other elements. */
+    private final class Scope {
 
         private final Map<List<Integer>, String> byPath;
         private final String name;
         private final List<Integer> path;
 
-        Level(Map<List<Integer>, String> byPath, String name, List<Integer> path) {
+        Scope(Map<List<Integer>, String> byPath, String name, List<Integer> path) {
             this.byPath = byPath;
             this.name = name;
             this.path = path;
             comments.put(name, byPath.getOrDefault(path, ""));
         }
 
-        Level at(int kind, int place, String inner) {
+        Scope at(int kind, int place, String inner) {
             var further = new java.util.ArrayList<>(path);
             further.addAll(List.of(kind, place));
-            return new Level(byPath, name + "." + inner, List.copyOf(further));
+            return new Scope(byPath, name + "." + inner, List.copyOf(further));
         }
     }
 }

@@ -19,7 +19,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-/** The routes of all API methods. Converts each request to the method's message and calls the method. */
+/**
+ * The HTTP routes of all API methods. Each route converts the HTTP request to a protobuf request and calls the method.
+ */
 final class ApiRoutes {
 
     static final String LAST_EVENT_ID = "Last-Event-ID";
@@ -60,8 +62,8 @@ final class ApiRoutes {
     }
 
     /**
-     * Reads a request again that has times without a zone. They are local times of the place that the request is about,
-     * which is only known after the first reading.
+     * Parses the request a second time, converting times without an offset in the time zone of the branch or seat
+     * concerned. That zone is known only after the first parse.
      */
     private void readAgain(HttpBinding binding, RoutingContext context, Message request) {
         Context thread = context.vertx().getOrCreateContext();
@@ -76,7 +78,7 @@ final class ApiRoutes {
                 }));
     }
 
-    /** Returns an empty result if the request can't be read; the caller has then been told why. */
+    /** Parses the request. If it is invalid, sends an error response and returns empty. */
     private Optional<Message> read(
             HttpBinding binding, RoutingContext context, Function<LocalDateTime, Instant> local) {
         try {
@@ -119,7 +121,8 @@ final class ApiRoutes {
         }
     }
 
-    // Pages of other sites may send other types than JSON without the browser asking this site first.
+    // Returns whether the request has a body that is not JSON. Such requests are refused, because browsers let other
+    // sites send them without a CORS preflight.
     private static boolean isOtherThanJson(RoutingContext context) {
         String type = Optional.ofNullable(context.request().getHeader(HttpHeaders.CONTENT_TYPE))
                 .map(text -> text.split(";", 2)[0].strip())

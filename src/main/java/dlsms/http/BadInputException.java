@@ -1,6 +1,6 @@
 package dlsms.http;
 
-/** A request can't be read. */
+/** Thrown when a request can't be parsed. */
 public final class BadInputException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -8,7 +8,7 @@ public final class BadInputException extends RuntimeException {
     private final String reason;
     private final String field;
 
-    /** @param field the wrong field; empty if the whole request is wrong */
+    /** @param field the name of the invalid field, or empty if the request as a whole is invalid */
     public BadInputException(String field, String text) {
         this("BAD_REQUEST", field, text);
     }
@@ -19,7 +19,7 @@ public final class BadInputException extends RuntimeException {
         this.field = field;
     }
 
-    /** Uses the reason that callers over gRPC get. */
+    /** Creates the exception for an invalid time, with the same error reason that gRPC callers get. */
     static BadInputException time(String field, String text) {
         return new BadInputException("BAD_TIME", field, text);
     }

@@ -20,8 +20,8 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * Gives browsers a session when the university has confirmed who uses them, and sends them to a page of this site. The
- * page learns from its address how it went. Only for the event loop.
+ * Creates a browser session once the university has authenticated the user, and redirects to a page of this site. A
+ * query parameter tells that page the result. Must be called on the event loop.
  */
 final class BrowserSignIn {
 
@@ -33,12 +33,12 @@ final class BrowserSignIn {
         this.calls = calls;
     }
 
-    /** Signs in a person whom this node has confirmed. */
+    /** Signs in a person whose identity this node has verified. */
     void signIn(RoutingContext context, Person person, String page) {
         signIn(context, person, page, (session, address) -> address);
     }
 
-    /** @param next returns where the browser goes after that, given the session and the address of the page */
+    /** @param next computes the redirect target from the new session and the page's URL */
     void signIn(RoutingContext context, Person person, String page, BiFunction<Session, String, String> next) {
         confirmations
                 .issue(person)
@@ -47,7 +47,7 @@ final class BrowserSignIn {
                         () -> refuse(context, page, "this node has no secret for tokens yet"));
     }
 
-    /** Signs the person in with the same method as all other clients. */
+    /** Signs the person in by calling CreateSession, as every other client does. */
     private void signIn(
             RoutingContext context,
             Person person,
@@ -74,7 +74,7 @@ final class BrowserSignIn {
                     public void send(Message session) {
                         thread.runOnContext(nothing -> {
                             SessionCookie.moved(context, (Session) session);
-                            go(context, next.apply((Session) session, with(page, "signed-in")));
+                            go(context, next.apply((Session) session, withQuery(page, "signed-in")));
                         });
                     }
 
@@ -93,10 +93,10 @@ final class BrowserSignIn {
                     .issue(person, ConfirmationTokens.TYPING)
                     .ifPresent(statement -> LinkCookie.keep(context, statement));
         }
-        go(context, with(page, "refused=" + reason));
+        go(context, withQuery(page, "refused=" + reason));
     }
 
-    /** Continues on the event loop with the result. If there is none, nobody is signed in. */
+    /** Passes the future's result to {@code next} on the event loop. If the future fails, refuses the sign-in. */
     static <T> void then(RoutingContext context, CompletableFuture<T> future, String page, Consumer<T> next) {
         Context thread = context.vertx().getOrCreateContext();
         future.whenComplete((value, error) -> thread.runOnContext(nothing -> {
@@ -108,7 +108,11 @@ final class BrowserSignIn {
         }));
     }
 
-    /** Signs nobody in. @param why for the log; people read a general sentence */
+    /**
+     * Refuses the sign-in.
+     *
+     * @param why the reason, for the log only; the user sees a generic message
+     */
     static void refuse(RoutingContext context, String page, String why) {
         HttpServerRequest request = context.request();
         var from = new CallOrigin(
@@ -116,11 +120,11 @@ final class BrowserSignIn {
                 Optional.of(RemoteAddress.address(request)),
                 Optional.ofNullable(request.getHeader(CallOrigin.FORWARDED_FOR)));
         LogIns.refused(why, from);
-        go(context, with(page, "refused=ID_TOKEN_INVALID"));
+        go(context, withQuery(page, "refused=ID_TOKEN_INVALID"));
     }
 
-    private static String with(String page, String told) {
-        return page + (page.contains("?") ? "&" : "?") + told;
+    private static String withQuery(String page, String parameter) {
+        return page + (page.contains("?") ? "&" : "?") + parameter;
     }
 
     static void go(RoutingContext context, String address) {

@@ -11,10 +11,11 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 
 /**
- * Sends browsers to the university's CAS server and receives them when they return with a ticket.
+ * Redirects browsers to the university's CAS server and handles their return with a ticket.
  *
- * <p>When somebody signs out there, the server sends a request to each address for which it issued a ticket. So after a
- * sign-in the browser fetches a second ticket, for an address that names the session. Nobody reads this ticket.
+ * <p>When a user signs out of CAS, the CAS server sends a request to every URL for which it issued a ticket. After a
+ * sign-in, the browser therefore fetches a second ticket for a URL that identifies the session. That second ticket is
+ * never read.
  */
 final class CasSignIn {
 
@@ -39,7 +40,7 @@ final class CasSignIn {
                 .handler(context -> BrowserSignIn.go(
                         context, VisitCookies.page(context.request().getParam("to")) + "?signed-in"));
         router.post(CasServer.SESSIONS + ":session").handler(this::end);
-        // The address of the first ticket names no session.
+        // Ignore sign-out requests for the first ticket, whose URL doesn't identify a session.
         router.post(CasServer.PAGE).handler(context -> context.response().end());
         signOut.addTo(router);
     }
@@ -56,7 +57,7 @@ final class CasSignIn {
         }
         String page = VisitCookies.pageOf(state);
         String ticket = request.getParam("ticket");
-        // Without the cookie, another site could sign people in as somebody else.
+        // The cookie check stops another site from signing a user in as somebody else.
         if (VisitCookies.end(context, state).isEmpty()) {
             BrowserSignIn.refuse(
                     context,
@@ -68,16 +69,16 @@ final class CasSignIn {
             boolean isPublic = VisitCookies.isPublic(page);
             BrowserSignIn.then(context, server.person(state, isPublic, ticket), page, person -> {
                 if (isPublic) {
-                    signIn.signIn(context, person, page); // the session ends with the visit
+                    signIn.signIn(context, person, page); // a kiosk session ends when the user leaves
                 } else {
                     signOut.remember(context);
-                    signIn.signIn(context, person, page, (session, address) -> named(session, page, address));
+                    signIn.signIn(context, person, page, (session, address) -> sessionUrl(session, page, address));
                 }
             });
         }
     }
 
-    private String named(Session session, String page, String address) {
+    private String sessionUrl(Session session, String page, String address) {
         return access.tokens()
                 .casSessions()
                 .name(new UserId(session.getUser().getId()))
@@ -85,7 +86,10 @@ final class CasSignIn {
                 .orElse(address);
     }
 
-    /** The address is secret, so the request needs no other proof. All tokens of a person end together. */
+    /**
+     * Handles a sign-out request from the CAS server by revoking all of the user's tokens. The URL is secret, so the
+     * request needs no other authentication.
+     */
     private void end(RoutingContext context) {
         access.tokens()
                 .casSessions()

@@ -7,15 +7,15 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 
 /**
- * Allows pages of other sites that an operator has listed to read answers (CORS). Vert.x's own handler can't be used,
- * because it also refuses pages of this site if it isn't in the list.
+ * Lets pages from the origins that an operator has listed read responses (CORS). Vert.x's own handler is unsuitable,
+ * because it also refuses this site's own pages unless their origin is listed.
  */
 final class CorsPolicy {
 
-    /** How long a browser may cache the permission. */
-    private static final String SECONDS = "600";
+    /** How long a browser may cache a preflight response. */
+    private static final String MAX_AGE_SECONDS = "600";
 
-    /** The one answer that names nobody, so that pages of all sites may read it and proxies may keep it. */
+    /** The path of the only response without personal data. Any site may read it, and proxies may cache it. */
     static final String FREE_SEATS = "/v1/free";
 
     private final List<String> origins;
@@ -45,7 +45,7 @@ final class CorsPolicy {
                             "Access-Control-Allow-Headers",
                             "Authorization, Content-Type, Idempotency-Key, If-None-Match, Last-Event-ID, "
                                     + "X-Dlsms-Consistency, X-Dlsms-Min-Index")
-                    .putHeader("Access-Control-Max-Age", SECONDS)
+                    .putHeader("Access-Control-Max-Age", MAX_AGE_SECONDS)
                     .setStatusCode(204)
                     .end();
         } else {

@@ -9,16 +9,16 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.regex.Pattern;
 
 /**
- * Pictures of the QR codes for desks and screens, from which phones read the address of a page. The page that requests
- * the picture provides the address, because only it knows how people reach this site. Only for the event loop.
+ * Serves QR codes for desks and screens; each code contains the URL of a page. The requesting page supplies that URL,
+ * because only it knows this site's public address. Must be called on the event loop.
  */
 final class DeskCodes {
 
     private static final Pattern ADDRESS =
             Pattern.compile("https?://[^\\s/]{1,150}/(?:s/[0-9]{1,10}|#here/[\\w.-]{1,1500})");
 
-    /** The width of the light margin that a QR code needs. */
-    private static final int QUIET = 4;
+    /** The width of the quiet zone, the blank margin around a QR code. */
+    private static final int QUIET_ZONE = 4;
 
     void addTo(Router router) {
         router.get("/code.svg").handler(DeskCodes::show);
@@ -36,15 +36,15 @@ final class DeskCodes {
 
     private static String picture(String address) {
         ByteMatrix modules = modules(address);
-        int size = modules.getWidth() + 2 * QUIET;
+        int size = modules.getWidth() + 2 * QUIET_ZONE;
         var dark = new StringBuilder();
         for (int y = 0; y < modules.getHeight(); y++) {
             for (int x = 0; x < modules.getWidth(); x++) {
                 if (modules.get(x, y) == 1) {
                     dark.append('M')
-                            .append(x + QUIET)
+                            .append(x + QUIET_ZONE)
                             .append(' ')
-                            .append(y + QUIET)
+                            .append(y + QUIET_ZONE)
                             .append("h1v1h-1z");
                 }
             }

@@ -13,15 +13,15 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * A message encoded for callers.
+ * A protobuf message encoded as an HTTP response body.
  *
- * @param plain the message in JSON
- * @param gzip the same compressed; empty if that is not worthwhile
- * @param tag changes whenever the message does
+ * @param plain the message as JSON
+ * @param gzip the compressed JSON, or empty if compression is not worthwhile
+ * @param tag the ETag, which changes whenever the message does
  */
 record EncodedMessage(Buffer plain, Buffer gzip, String tag) {
 
-    /** Shorter answers fit into one packet without compression. */
+    /** The minimum size of a body to compress. A smaller body fits into one packet anyway. */
     private static final int GZIP_BYTES_MIN = 1_400;
 
     private static final int TAG_BYTES = 12;
@@ -55,7 +55,7 @@ record EncodedMessage(Buffer plain, Buffer gzip, String tag) {
     private static String tag(byte[] plain) {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(plain);
-            // A weak tag, because it also applies to the compressed form.
+            // The ETag is weak because the compressed form shares it.
             return "W/\"" + HexFormat.of().formatHex(hash, 0, TAG_BYTES) + "\"";
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("SHA-256 is in every JDK", e);

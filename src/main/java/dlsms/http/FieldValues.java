@@ -21,15 +21,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Converts text to the value of a field. The text comes from a path, a query or JSON, where texts and numbers are
- * interchangeable. A time may omit seconds and zone, and 24:00 is the end of a day.
+ * Parses text from a path, a query or a JSON body into the value of a protobuf field. In JSON, strings and numbers are
+ * interchangeable. A time may omit the seconds and the zone, and 24:00 means the end of the day.
  */
 public final class FieldValues {
 
-    /** A time of day with a space in place of the offset's plus sign. */
+    /** Matches a time of day whose offset has a space instead of its plus sign. */
     private static final Pattern LOST_PLUS = Pattern.compile("([T ]\\d\\d:?\\d\\d\\S*) (\\d\\d(?::?\\d\\d)?)$");
 
-    /** Programs that encode files insert line breaks. */
+    /** Matches whitespace in Base64 text, because many encoders insert line breaks. */
     private static final Pattern SPACE = Pattern.compile("\\s");
 
     private static final int NUMBER_CHARS_MAX = 40;
@@ -37,7 +37,7 @@ public final class FieldValues {
     private FieldValues() {}
 
     /**
-     * Returns the value of one element. A time without a zone is in UTC.
+     * Parses a single value of the field. A time without a zone is taken as UTC.
      *
      * @throws BadInputException if the text is not valid for the field
      */
@@ -46,10 +46,10 @@ public final class FieldValues {
     }
 
     /**
-     * Returns the value of one element.
+     * Parses a single value of the field.
      *
-     * @param name name of the field for callers
-     * @param local converts a time without a zone
+     * @param name the field name to use in error messages
+     * @param local converts a time that has no zone
      * @throws BadInputException if the text is not valid for the field
      */
     static Object read(FieldDescriptor field, String name, String text, Function<LocalDateTime, Instant> local) {
@@ -72,14 +72,15 @@ public final class FieldValues {
         }
     }
 
-    // JSON has only one kind of number: 33, 33.0 and 3.3e1 are equal.
+    // Returns whether to parse the text as a plain integer. Other forms need BigDecimal, because 33, 33.0 and 3.3e1 are
+    // the same number in JSON.
     private static boolean isPlain(String text) {
         return text.length() > NUMBER_CHARS_MAX || text.chars().noneMatch(each -> ".eE".indexOf(each) >= 0);
     }
 
     /**
-     * Returns the value of a query parameter. In a query + stands for a space, so {@code 10:00+01:00} arrives as
-     * {@code 10:00 01:00}. This is corrected for times.
+     * Returns the value of a query parameter, restoring the plus sign in times. In a query, + means a space, so {@code
+     * 10:00+01:00} arrives as {@code 10:00 01:00}.
      */
     public static String ofQuery(String name, String text) {
         return name.endsWith("_time") || name.endsWith("Time")
@@ -87,7 +88,7 @@ public final class FieldValues {
                 : text;
     }
 
-    /** Whether values of the field are written as text. */
+    /** Returns whether the field's values are written as plain text rather than as JSON objects. */
     static boolean isText(FieldDescriptor field) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
             return true;

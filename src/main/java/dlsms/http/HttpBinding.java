@@ -14,16 +14,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The HTTP mapping of an API method, as defined by its option {@code google.api.http}.
+ * The HTTP mapping of an API method, as defined by its {@code google.api.http} option.
  *
- * @param path the path with each field in braces: {@code /v1/seats/{seat_id}}
- * @param body the field for the body; {@code *} for the whole message; empty if there is no body
+ * @param path the path template, such as {@code /v1/seats/{seat_id}}
+ * @param body the field that the body maps to; {@code *} for the whole message; empty if there is no body
  */
 public record HttpBinding(MethodDescriptor method, HttpMethod verb, String path, String body) {
 
     private static final Pattern FIELD = Pattern.compile("\\{([a-z_]+)}");
 
-    /** The mappings of all methods of today's API. */
+    /** Returns the mappings of all methods of the current API. */
     static List<HttpBinding> all() {
         return PublicApi.v1()
                 .flatMap(file -> file.getServices().stream())
@@ -45,14 +45,14 @@ public record HttpBinding(MethodDescriptor method, HttpMethod verb, String path,
         };
     }
 
-    /** The method's name in gRPC: {@code dlsms.v1.SeatService/GetSeat}. */
+    /** Returns the method's full gRPC name, such as {@code dlsms.v1.SeatService/GetSeat}. */
     public String name() {
         return method.getService().getFullName() + "/" + method.getName();
     }
 
     /**
-     * The path as a regular expression with a group for each field, in the order of {@link #pathFields}. The path may
-     * end with a slash.
+     * Returns the path as a regular expression with one group per field, in the order of {@link #pathFields}. A
+     * trailing slash is allowed.
      */
     public String pattern() {
         var pattern = new StringBuilder();
@@ -69,19 +69,19 @@ public record HttpBinding(MethodDescriptor method, HttpMethod verb, String path,
         return FIELD.matcher(path).results().map(found -> found.group(1)).toList();
     }
 
-    /** Whether the answer is a stream of messages. */
+    /** Returns whether the response is a stream of messages. */
     public boolean streams() {
         return method.toProto().getServerStreaming();
     }
 
-    /** Whether a request id prevents a repeated call from being executed twice. Operations on the cluster have none. */
+    /** Returns whether the method uses a request id to deduplicate retries. Cluster operations don't. */
     boolean takesRequestId() {
         boolean changes =
                 rule().getEffect() == MethodRule.Effect.WRITES || rule().getEffect() == MethodRule.Effect.OPERATES;
         return changes && verb != HttpMethod.GET && rule().getCallers() != MethodRule.Callers.OPERATOR;
     }
 
-    /** Whether a call may take longer than a minute. */
+    /** Returns whether a call may take longer than a minute. */
     boolean takesLong() {
         return rule().getTime() == MethodRule.Time.HOUR;
     }
@@ -90,7 +90,7 @@ public record HttpBinding(MethodDescriptor method, HttpMethod verb, String path,
         return method.getOptions().getExtension(MethodRuleProto.rule);
     }
 
-    /** The request's field that tells where an interrupted stream continues. */
+    /** Returns the request field that specifies where to resume an interrupted stream, if the method has one. */
     Optional<FieldDescriptor> resumesAfter() {
         return Optional.ofNullable(method.getInputType().findFieldByName("after_index"));
     }

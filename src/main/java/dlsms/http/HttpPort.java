@@ -45,15 +45,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The HTTP port with its own event loops. It serves the pages for monitoring immediately, and the API when the node is
- * open.
+ * The HTTP server, which has its own event loops. It serves the monitoring pages immediately, and the API once the node
+ * has started.
  */
 public final class HttpPort implements AutoCloseable {
 
-    /** Larger requests are answered with 413. */
+    /** The maximum size of a request body. Larger requests get status 413. */
     public static final int REQUEST_BYTES_MAX = 1 << 20;
 
-    /** The same limit for tables that staff import. */
+    /** The maximum size of a request body that contains a spreadsheet to import. */
     static final int IMPORT_BYTES_MAX = 8 << 20;
 
     private static final String IMPORTS = "/v1/[A-Za-z]+:(?:import|findMissing)/?";
@@ -62,24 +62,28 @@ public final class HttpPort implements AutoCloseable {
     private static final int LINE_BYTES_MAX = 8 << 10;
     private static final int IDLE_SECONDS_MAX = 60;
     private static final long REQUEST_MILLIS_MAX = 15_000;
-    /** It takes milliseconds, but a node also has to start while its machine is busy with other things. */
+    /**
+     * The timeout for opening the port. Opening normally takes milliseconds, but must also succeed on a heavily loaded
+     * machine.
+     */
     private static final long OPENING_SECONDS_MAX = 60;
 
     private static final long CLOSING_SECONDS_MAX = 10;
 
     /**
-     * The event loops share the connections. A single one would need too long to inform thousands of watchers of seats.
+     * The number of event loops that share the connections. One loop would be too slow to update thousands of seat
+     * watchers.
      */
     private static final int LOOPS = 2;
 
-    /** The paths of methods, both of today's API and of the original system. */
+    /** Matches the paths of API methods, in both the current API and the original system's API. */
     private static final String CALLS = "/(v1|auth|seats|branches|reservations|waitlist|notifications)(/.*)?";
 
-    /** Paths such as {@code /v1/reservations/7:checkIn}. */
+    /** Matches the paths of custom methods, such as {@code /v1/reservations/7:checkIn}. */
     private static final Pattern ACTION = Pattern.compile("/v1/.*:[A-Za-z]+");
 
-    /** Makes browsers use only TLS for a year. */
-    private static final String STAY_SECURE = "max-age=31536000";
+    /** The HSTS header value, which makes browsers use only TLS for one year. */
+    private static final String HSTS = "max-age=31536000";
 
     private static final Pattern BAD_ESCAPE = Pattern.compile("%(?![0-9A-Fa-f]{2})");
 
@@ -100,19 +104,19 @@ public final class HttpPort implements AutoCloseable {
     /**
      * Opens the port.
      *
-     * @throws IOException if that isn't possible
+     * @throws IOException if the port can't be opened
      */
     public HttpPort(InetSocketAddress address, Map<String, Supplier<Page>> pages, Gate gate) throws IOException {
         this.pages = pages;
         this.gate = gate;
-        router = without("The node is still starting");
+        router = monitoringOnly("The node is still starting");
         port = listen(HttpServerOptions::new, address).getFirst().actualPort();
     }
 
     /**
-     * Opens a second port with TLS for the same pages and calls, which also supports HTTP/2.
+     * Opens a second port that serves the same pages and API over TLS, with HTTP/2 support.
      *
-     * @throws IOException if that isn't possible
+     * @throws IOException if the port can't be opened
      */
     public void listen(InetSocketAddress address, KeyManagerFactory keys) throws IOException {
         secure = listen(
@@ -123,7 +127,7 @@ public final class HttpPort implements AutoCloseable {
                 address);
     }
 
-    /** Replaces key and certificate for new connections. */
+    /** Replaces the key and certificate used for new connections. */
     public void renew(KeyManagerFactory keys) {
         secure.forEach(each -> each.updateSSLOptions(
                 new ServerSSLOptions().setUseAlpn(true).setKeyCertOptions(KeyCertOptions.wrap(keys))));
@@ -145,7 +149,7 @@ public final class HttpPort implements AutoCloseable {
                 .requestHandler(this::handle);
     }
 
-    /** The present contents of a path. */
+    /** The current response of a monitoring page. */
     public record Page(int code, String contentType, String text) {
 
         public static Page json(int code, String text) {
@@ -165,7 +169,10 @@ public final class HttpPort implements AutoCloseable {
                         .setFileCachingEnabled(false));
     }
 
-    /** Opens a server for each event loop. They share one port, and Vert.x distributes the connections. */
+    /**
+     * Opens one HTTP server per event loop. The servers share one port, and Vert.x distributes the connections among
+     * them.
+     */
     private List<HttpServer> listen(Supplier<HttpServerOptions> options, InetSocketAddress address) throws IOException {
         SocketAddress shared = address.getPort() == 0
                 ? SocketAddress.sharedRandomPort(
@@ -174,7 +181,7 @@ public final class HttpPort implements AutoCloseable {
         List<HttpServer> made =
                 Stream.generate(() -> server(options.get())).limit(LOOPS).toList();
         Iterator<HttpServer> rest = made.iterator();
-        // Each deployed instance gets its own event loop. Servers opened by one thread would share one.
+        // Each verticle instance gets its own event loop. Servers opened from one thread would share a loop.
         await(vertx.deployVerticle(
                 () -> {
                     HttpServer next = rest.next();
@@ -198,12 +205,12 @@ public final class HttpPort implements AutoCloseable {
     }
 
     /**
-     * Starts to serve the API. Its routes are created by the first request or by {@link #prepare}.
+     * Starts serving the API. The routes are created lazily, by the first request or by {@link #prepare}.
      *
-     * @param others creates routes of another package when they are needed
-     * @param clocks converts times without a zone
-     * @param origins other sites whose pages may call the API with a token
-     * @param access says how people sign in
+     * @param others creates the routes that other packages contribute
+     * @param clocks converts times that have no zone
+     * @param origins the other sites whose pages may call the API with a token
+     * @param access provides the sign-in methods
      */
     public void open(
             DirectCalls calls,
@@ -219,12 +226,12 @@ public final class HttpPort implements AutoCloseable {
         });
     }
 
-    /** Does the work for which the first request would otherwise have to wait. */
+    /** Creates the routes now, so that the first request doesn't have to wait for them. */
     public void prepare() {
         Objects.requireNonNull(router.get());
     }
 
-    /** Returns the router that answers requests now. Tests add handlers to it. */
+    /** Returns the router that currently handles requests. Tests add handlers to it. */
     Router currentRouter() {
         return router.get();
     }
@@ -244,7 +251,8 @@ public final class HttpPort implements AutoCloseable {
             String path = context.request().path();
             if (context.request().method() == HttpMethod.POST
                     && ACTION.matcher(path).matches()) {
-                Responses.problem(context, 404, "NOT_FOUND", "Not found"); // an unknown action looks like an id
+                // an unknown action is matched as part of an id
+                Responses.problem(context, 404, "NOT_FOUND", "Not found");
                 return;
             }
             String allowed = Route.verbs(routes, path);
@@ -257,13 +265,15 @@ public final class HttpPort implements AutoCloseable {
         return all;
     }
 
-    /** Tells all further callers to use another node. Monitoring is served until the end. */
+    /**
+     * Answers all further API calls with 503, so that callers use another node. The monitoring pages stay available.
+     */
     public void refuseNewCalls() {
-        router = without("The node is stopping");
+        router = monitoringOnly("The node is stopping");
     }
 
     /** Returns a router that serves only the pages for monitoring, and answers all other requests with 503. */
-    private Supplier<Router> without(String why) {
+    private Supplier<Router> monitoringOnly(String why) {
         Router none = router();
         none.route().handler(context -> Responses.problem(context, 503, "NOT_READY", why));
         return () -> none;
@@ -273,7 +283,7 @@ public final class HttpPort implements AutoCloseable {
         Router next = Router.router(vertx);
         next.route().order(StaticPages.ORDER - 1).handler(context -> {
             if (Responses.isSecure(context.request())) {
-                context.response().putHeader("Strict-Transport-Security", STAY_SECURE);
+                context.response().putHeader("Strict-Transport-Security", HSTS);
             }
             context.next();
         });
@@ -313,7 +323,7 @@ public final class HttpPort implements AutoCloseable {
     private void connected(HttpConnection connection) {
         Permit permit = gate.connect(RemoteAddress.address(connection.remoteAddress()));
         silent.add(connection);
-        // A client that sends the header byte by byte never counts as idle.
+        // The idle timeout doesn't catch a client that sends its headers one byte at a time.
         long timer = vertx.setTimer(REQUEST_MILLIS_MAX, late -> {
             if (silent.contains(connection)) {
                 connection.close();
@@ -350,7 +360,7 @@ public final class HttpPort implements AutoCloseable {
         if (!request.isEnded()) {
             long timer = context.vertx().setTimer(REQUEST_MILLIS_MAX, late -> {
                 if (!request.isEnded()) {
-                    request.response().reset(); // ends the connection with HTTP/1, and one stream with HTTP/2
+                    request.response().reset(); // closes the connection in HTTP/1, only the stream in HTTP/2
                 }
             });
             context.addEndHandler(over -> context.vertx().cancelTimer(timer));
@@ -371,7 +381,7 @@ public final class HttpPort implements AutoCloseable {
         return port;
     }
 
-    /** Present if TLS is used. */
+    /** Returns the TLS port, or empty if TLS is not used. */
     public Optional<Integer> securePort() {
         return secure.stream().findFirst().map(HttpServer::actualPort);
     }

@@ -3,7 +3,7 @@ package dlsms.http;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** A value computed once, on first use. Other callers wait for it meanwhile. Thread-safe. */
+/** A value that is computed once, on first use. Concurrent callers block until it is ready. Thread-safe. */
 final class LazyValue<T> implements Supplier<T> {
 
     private final Supplier<T> make;

@@ -7,8 +7,8 @@ import io.vertx.core.http.Cookie;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Keeps the statement that the university has confirmed a person, while they type the password of an account with their
- * ID that isn't linked to them yet. Scripts can't read it.
+ * An HttpOnly cookie used to link an existing account to a university identity. It holds the token that confirms the
+ * identity while the user types the account's password.
  */
 final class LinkCookie {
 
@@ -16,12 +16,12 @@ final class LinkCookie {
 
     private LinkCookie() {}
 
-    /** Stores the statement in the browser. */
+    /** Stores the confirmation token in the cookie. */
     static void keep(RoutingContext context, String statement) {
         set(context, statement, ConfirmationTokens.TYPING.toSeconds());
     }
 
-    /** Adds the statement to a request that has only a password. */
+    /** Adds the cookie's confirmation token to a sign-in request that contains only a password. */
     static Message completed(RoutingContext context, Message request) {
         Cookie kept = context.request().getCookie(NAME);
         return kept != null
@@ -32,7 +32,7 @@ final class LinkCookie {
                 : request;
     }
 
-    /** Deletes the statement once somebody is signed in. */
+    /** Deletes the cookie after a successful sign-in. */
     static void end(RoutingContext context) {
         if (context.request().getCookie(NAME) != null) {
             set(context, "", 0);

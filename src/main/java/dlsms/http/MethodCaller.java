@@ -13,19 +13,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Calls the services' methods for HTTP requests and writes all answers in the same format. */
+/** Calls gRPC service methods on behalf of HTTP requests and encodes their responses. */
 public final class MethodCaller {
 
     static final String IDEMPOTENCY_KEY = "Idempotency-Key";
 
-    private static final int REMEMBERED = 4;
+    private static final int CACHE_SIZE = 4;
 
     private final DirectCalls calls;
     private final Function<Message, EncodedMessage> encode;
     private final IdentityCache<Message, EncodedMessage> answers;
     private final IdentityCache<Message, StreamEvent> events;
 
-    /** Uses protobuf's JSON format for answers. */
+    /** Creates a caller that encodes responses in protobuf's JSON format. */
     MethodCaller(DirectCalls calls) {
         this(calls, EncodedMessage::of, StreamEvent::of);
     }
@@ -34,14 +34,14 @@ public final class MethodCaller {
             DirectCalls calls, Function<Message, EncodedMessage> encode, Function<Message, StreamEvent> event) {
         this.calls = calls;
         this.encode = encode;
-        this.answers = new IdentityCache<>(REMEMBERED, encode);
-        this.events = new IdentityCache<>(REMEMBERED, event);
+        this.answers = new IdentityCache<>(CACHE_SIZE, encode);
+        this.events = new IdentityCache<>(CACHE_SIZE, event);
     }
 
     /**
-     * Uses another format for answers.
+     * Creates a caller with a custom response format.
      *
-     * @param json encodes an answer
+     * @param json encodes a response
      * @param event encodes one event of a stream
      */
     public static MethodCaller of(DirectCalls calls, Function<Message, String> json, Function<Message, String> event) {
@@ -57,10 +57,11 @@ public final class MethodCaller {
     }
 
     /**
-     * Calls a method and sends its answer or the reason of its failure. Only for the event loop.
+     * Calls a method and sends its response or error. Must be called on the event loop.
      *
-     * @param status status code of a successful answer that is not a stream
-     * @param request called after the caller was authorized; a {@link BadInputException} is reported to the caller
+     * @param status the HTTP status of a successful unary response
+     * @param request builds the request once the caller is authorized; a {@link BadInputException} from it is sent to
+     *     the caller
      */
     public void call(HttpBinding binding, int status, RoutingContext context, Supplier<Message> request) {
         Context thread = context.vertx().getOrCreateContext();
@@ -88,7 +89,7 @@ public final class MethodCaller {
                 task -> thread.runOnContext(nothing -> task.run()));
     }
 
-    /** Finds the HTTP header for a key of gRPC's metadata. */
+    /** Returns the value of the HTTP header that corresponds to a gRPC metadata key. */
     private static Optional<String> metadata(RoutingContext context, String key) {
         HttpServerRequest request = context.request();
         return switch (key) {

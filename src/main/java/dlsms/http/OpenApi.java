@@ -13,9 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * Creates the OpenAPI 3.1 document of the API from proto/, the only place where paths, fields and comments are defined.
- */
+/** Generates the API's OpenAPI 3.1 document from proto/, the single source of all paths, fields and comments. */
 final class OpenApi {
 
     private static final String JSON = "application/json";
@@ -147,10 +145,10 @@ final class OpenApi {
     }
 
     private JsonObject responses(HttpBinding binding) {
-        JsonObject fine = object("description", "Done");
-        fine.add("content", content(binding));
+        JsonObject success = object("description", "Done");
+        success.add("content", content(binding));
         var responses = new JsonObject();
-        responses.add("200", fine);
+        responses.add("200", success);
         OpenApiProblems.addTo(responses);
         return responses;
     }
@@ -191,9 +189,9 @@ final class OpenApi {
     }
 
     /**
-     * Creates an object of texts.
+     * Creates a JSON object with string values.
      *
-     * @param namesAndValues names and values alternately
+     * @param namesAndValues alternating names and values
      */
     static JsonObject object(String... namesAndValues) {
         var object = new JsonObject();

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Serves the OpenAPI document. It is created at the first request, because few clients need it. Only for the event
- * loop.
+ * Serves the OpenAPI document. The document is generated on the first request, because few clients need it. Must be
+ * called on the event loop.
  */
 final class OpenApiPage {
 
@@ -25,7 +25,7 @@ final class OpenApiPage {
                 }));
     }
 
-    /** Creates the document at the first call. */
+    /** Returns the document, generating it on the first call. */
     private synchronized CompletableFuture<EncodedMessage> document() {
         CompletableFuture<EncodedMessage> made = document.orElseGet(() ->
                 CompletableFuture.supplyAsync(() -> EncodedMessage.of(OpenApi.text()), Thread::startVirtualThread));

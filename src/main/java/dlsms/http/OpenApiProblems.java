@@ -3,7 +3,7 @@ package dlsms.http;
 import com.google.gson.JsonObject;
 import java.util.Arrays;
 
-/** The answers to failed calls in the OpenAPI document. Any method can return any of them. */
+/** The error responses in the OpenAPI document. Every method can return any of them. */
 enum OpenApiProblems {
     BAD_REQUEST("400", "The request can't be read, or the rules forbid it."),
     UNAUTHENTICATED("401", "There is no token, it is no longer good, or the password is wrong: sign in."),

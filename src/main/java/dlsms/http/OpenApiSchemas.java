@@ -16,27 +16,27 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Creates the schemas of messages for the OpenAPI document. A message that is used in answers and in requests gets a
- * schema for each, because answers always have more fields than requests require.
+ * Generates the message schemas of the OpenAPI document. A message used in both responses and requests gets a schema
+ * for each use, because a response always contains fields that are optional in a request.
  */
 final class OpenApiSchemas {
 
-    private static final String PLACE = "#/components/schemas/";
+    private static final String REF_PREFIX = "#/components/schemas/";
 
-    /** The schema for all failed calls. */
-    static final String PROBLEM = PLACE + "Problem";
+    /** The reference to the schema of all error responses. */
+    static final String PROBLEM = REF_PREFIX + "Problem";
 
-    /** How a message is used, with the suffix for the name of its schema. */
+    /** The ways in which a message can be used, each with the suffix for its schema name. */
     enum Use {
         ANSWER(""),
         REQUEST("Input"),
-        /** A partial update, so no field is required. */
+        /** A partial update, in which no field is required. */
         CHANGE("Change");
 
-        private final String ending;
+        private final String suffix;
 
-        Use(String ending) {
-            this.ending = ending;
+        Use(String suffix) {
+            this.suffix = suffix;
         }
     }
 
@@ -46,9 +46,9 @@ final class OpenApiSchemas {
     private final JsonObject done = new JsonObject();
     private final Set<Descriptor> answers = new HashSet<>();
     private final Set<String> known = new TreeSet<>();
-    private final Queue<Schema> left = new ArrayDeque<>();
+    private final Queue<Schema> pending = new ArrayDeque<>();
 
-    /** @param methods messages in their answers keep their own names */
+    /** @param methods the API methods; the schemas of their response messages get no suffix */
     OpenApiSchemas(ApiComments comments, List<HttpBinding> methods) {
         this.comments = comments;
         methods.forEach(binding -> addAnswer(binding.method().getOutputType()));
@@ -62,10 +62,10 @@ final class OpenApiSchemas {
         }
     }
 
-    /** Returns all schemas that are referred to, directly or by other schemas. */
+    /** Returns all schemas that have been referenced, directly or through other schemas. */
     JsonObject all() {
-        while (!left.isEmpty()) {
-            Schema next = left.remove();
+        while (!pending.isEmpty()) {
+            Schema next = pending.remove();
             done.add(name(next.message(), next.use()), inline(next.message(), next.use(), List.of()));
         }
         done.add("Problem", problem());
@@ -75,20 +75,20 @@ final class OpenApiSchemas {
     JsonObject reference(Descriptor message, Use use) {
         String name = name(message, use);
         if (known.add(name)) {
-            left.add(new Schema(message, use));
+            pending.add(new Schema(message, use));
         }
-        return OpenApi.object("$ref", PLACE + name);
+        return OpenApi.object("$ref", REF_PREFIX + name);
     }
 
-    // The name of a nested message includes that of the outer one.
+    // Returns the schema name of a message. The name of a nested message includes the name of the enclosing message.
     private String name(Descriptor message, Use use) {
         String name = message.getFullName()
                 .substring(message.getFile().getPackage().length() + 1)
                 .replace('.', '_');
-        return answers.contains(message) ? name + use.ending : name;
+        return answers.contains(message) ? name + use.suffix : name;
     }
 
-    /** @param without fields that are given elsewhere */
+    /** @param without the fields to omit, because they are passed in the path */
     JsonObject inline(Descriptor message, Use use, List<String> without) {
         JsonObject schema = OpenApi.object("type", "object");
         String comment = comments.of(message.getFullName());
@@ -114,7 +114,7 @@ final class OpenApiSchemas {
         return schema;
     }
 
-    /** Whether a request must have the field, or an answer always has it. */
+    /** Returns whether the field is mandatory in a request, or always present in a response. */
     static boolean isRequired(FieldDescriptor field, Use use) {
         boolean isMarked = field.getOptions()
                 .getExtension(FieldBehaviorProto.fieldBehavior)
@@ -143,7 +143,7 @@ final class OpenApiSchemas {
     private JsonObject single(FieldDescriptor field, Use use) {
         return switch (field.getJavaType()) {
             case INT -> OpenApi.object("type", "integer", "format", "int32");
-            // JavaScript's numbers are not precise enough
+            // A string, because JavaScript numbers can't represent all 64-bit integers.
             case LONG -> OpenApi.object("type", "string", "format", "int64");
             case FLOAT, DOUBLE -> OpenApi.object("type", "number");
             case BOOLEAN -> OpenApi.object("type", "boolean");

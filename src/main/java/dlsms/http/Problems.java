@@ -30,7 +30,7 @@ final class Problems {
         return new Problem(Problem.Kind.INVALID, bad.reason(), bad.getMessage(), details, 0);
     }
 
-    /** Describes a failure that happened before a method was found. */
+    /** Returns the JSON for an error that occurred before the request was routed to a method. */
     static String json(int status, String reason, String text) {
         return object(status, reason, text).toString();
     }

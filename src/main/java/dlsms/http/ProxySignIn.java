@@ -8,7 +8,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** Signs in people whom a web server in front of the nodes has confirmed. */
+/** Signs in users who have been authenticated by a reverse proxy in front of the nodes. */
 final class ProxySignIn {
 
     private final SignInProxy proxy;

@@ -4,7 +4,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
-/** Converts the remote address of a connection. */
+/** Converts a connection's remote address from Vert.x's type to the JDK's. */
 final class RemoteAddress {
 
     private RemoteAddress() {}

@@ -22,12 +22,12 @@ import java.util.Set;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Reads the whole body of a request of any type and decompresses gzip. The caller is not identified yet, so the bytes
- * count for the caller's address until the request is answered.
+ * Reads a request body of any content type and decompresses gzip. The caller is not authenticated yet, so the bytes
+ * count against the limit of the caller's IP address until the response is sent.
  */
 final class RequestBodies {
 
-    private static final String READ = "body";
+    private static final String BODY_KEY = "body";
     private static final Set<String> PLAIN = Set.of("", "identity");
     private static final Set<String> GZIP = Set.of("gzip", "x-gzip");
 
@@ -37,7 +37,7 @@ final class RequestBodies {
         this.gate = gate;
     }
 
-    /** @throws BadInputException if it is not text */
+    /** @throws BadInputException if the body is not valid UTF-8 */
     static String text(RoutingContext context) {
         try {
             ByteBuffer bytes = ByteBuffer.wrap(bytes(context).getBytes());
@@ -52,18 +52,18 @@ final class RequestBodies {
     }
 
     private static Buffer bytes(RoutingContext context) {
-        return Optional.<Buffer>ofNullable(context.get(READ)).orElseGet(Buffer::buffer);
+        return Optional.<Buffer>ofNullable(context.get(BODY_KEY)).orElseGet(Buffer::buffer);
     }
 
     /**
-     * Continues with the next handler when the body is complete. The body of a GET or HEAD request isn't read.
+     * Reads the whole body and then calls the next handler. Ignores the body of a GET or HEAD request.
      *
-     * @param max the largest accepted size
+     * @param max the maximum body size in bytes
      */
     void read(RoutingContext context, int max) {
         HttpServerRequest request = context.request();
         boolean reads = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
-        if (reads || context.get(READ) != null) {
+        if (reads || context.get(BODY_KEY) != null) {
             context.next();
             return;
         }
@@ -74,7 +74,7 @@ final class RequestBodies {
             Responses.problem(context, 415, "UNSUPPORTED_MEDIA_TYPE", text);
             return;
         }
-        if (announced(request) > max) {
+        if (contentLength(request) > max) {
             context.fail(413);
             return;
         }
@@ -84,7 +84,7 @@ final class RequestBodies {
         new Reading(context, permit, max).begin();
     }
 
-    private static long announced(HttpServerRequest request) {
+    private static long contentLength(HttpServerRequest request) {
         String length = request.getHeader(HttpHeaderNames.CONTENT_LENGTH);
         return length == null ? 0 : Long.parseLong(length); // Netty has already rejected anything but a number
     }
@@ -114,17 +114,17 @@ final class RequestBodies {
             context.request()
                     .handler(this::take)
                     .endHandler(all -> end())
-                    .exceptionHandler(gone -> refused = true); // the caller has disconnected, so no answer is needed
+                    .exceptionHandler(gone -> refused = true); // the caller has disconnected; send no response
         }
 
         private void take(Buffer more) {
-            if (!refused && holds(body.length(), more.length())) {
+            if (!refused && hasRoomFor(body.length(), more.length())) {
                 body.appendBuffer(more);
             }
         }
 
-        /** Returns whether there is room for more. If not, the request has been answered. */
-        private boolean holds(int before, int more) {
+        /** Returns whether {@code more} additional bytes are within the limits. If not, sends an error response. */
+        private boolean hasRoomFor(int before, int more) {
             permit.hold(more);
             Optional<Limit> full = permit.tooLargeFor();
             if (before + more > max) {
@@ -143,13 +143,13 @@ final class RequestBodies {
                 return;
             }
             if (!GZIP.contains(encoding(context.request()))) {
-                goOn(body);
+                proceed(body);
                 return;
             }
             try {
                 Buffer plain = unpacked();
-                if (holds(0, plain.length())) {
-                    goOn(plain);
+                if (hasRoomFor(0, plain.length())) {
+                    proceed(plain);
                 }
             } catch (IOException e) {
                 String text = "The body has Content-Encoding: gzip, but it is not, or not all of it is there";
@@ -157,8 +157,8 @@ final class RequestBodies {
             }
         }
 
-        private void goOn(Buffer whole) {
-            context.put(READ, whole);
+        private void proceed(Buffer whole) {
+            context.put(BODY_KEY, whole);
             context.next();
         }
 

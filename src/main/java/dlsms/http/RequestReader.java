@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Fills in a message from path, query and JSON body. Unknown fields are rejected by name, because a misspelt filter
- * would otherwise be ignored.
+ * Builds a request message from the path, the query and the JSON body. Refuses unknown fields and names them in the
+ * error, because a misspelled filter would otherwise be silently ignored.
  */
 public final class RequestReader {
 
@@ -32,14 +32,14 @@ public final class RequestReader {
     private final boolean skipsUnknown;
     private final Function<LocalDateTime, Instant> local;
 
-    /** @param local converts a time without a zone */
+    /** @param local converts a time that has no zone */
     RequestReader(Message.Builder message, Function<LocalDateTime, Instant> local) {
         this(message, false, local);
     }
 
     /**
-     * Creates a reader for clients of the original system: unknown fields in a body are ignored, and a time without a
-     * zone is in UTC.
+     * Creates a reader for the original system's clients. It ignores unknown fields in the body and takes a time
+     * without a zone as UTC.
      */
     public static RequestReader lenient(Message.Builder message) {
         return new RequestReader(message, true, Times.IN_UTC);
@@ -52,9 +52,9 @@ public final class RequestReader {
     }
 
     /**
-     * Reads a parameter of the path or the query.
+     * Reads a path or query parameter.
      *
-     * @throws BadInputException if it is invalid
+     * @throws BadInputException if the parameter is invalid
      */
     void parameter(String name, List<String> texts) {
         FieldDescriptor field = field(message.getDescriptorForType(), name).orElseThrow(() -> unknown(name));
@@ -68,9 +68,9 @@ public final class RequestReader {
     }
 
     /**
-     * Reads the request's JSON body, if the method has one.
+     * Reads the request's JSON body, if the method takes one.
      *
-     * @throws BadInputException if it is invalid
+     * @throws BadInputException if the body is invalid
      */
     public void body(RoutingContext context, HttpBinding binding) {
         if (!binding.body().isEmpty() && !RequestBodies.isEmpty(context)) {
@@ -78,7 +78,7 @@ public final class RequestReader {
         }
     }
 
-    /** @param into the field for the JSON; {@code *} for the whole message */
+    /** @param into the field that receives the JSON body, or {@code *} for the whole message */
     private void body(String json, String into) {
         var reader = new JsonReader(new StringReader(json));
         reader.setStrictness(Strictness.STRICT);
@@ -98,13 +98,13 @@ public final class RequestReader {
         } catch (EOFException e) {
             throw new BadInputException("", "the JSON ends too early");
         } catch (MalformedJsonException | IllegalStateException e) {
-            throw new BadInputException("", "the body is not valid JSON " + place(reader, e));
+            throw new BadInputException("", "the body is not valid JSON " + errorPosition(reader, e));
         } catch (IOException e) {
             throw new IllegalStateException("a text can always be read", e);
         }
     }
 
-    // The fields in the body are those to change, unless the caller specifies them.
+    // Sets the default update mask to the fields in the body. The caller can override the mask with a query parameter.
     private void mask(Set<FieldDescriptor> given) {
         FieldDescriptor mask = message.getDescriptorForType().findFieldByName("update_mask");
         if (mask != null) {
@@ -117,15 +117,15 @@ public final class RequestReader {
         }
     }
 
-    // Gson's message contains the position, "… at line 1 column 5 path $.a", between other text and a link.
-    private static String place(JsonReader reader, Exception failure) {
+    // Extracts the position, such as "at line 1 column 5 path $.a", from Gson's error message.
+    private static String errorPosition(JsonReader reader, Exception failure) {
         String text = String.valueOf(failure.getMessage());
         int from = text.indexOf("at line");
         int to = text.indexOf('\n', Math.max(from, 0));
         return from < 0 ? "at " + reader.getPath() : text.substring(from, to < 0 ? text.length() : to);
     }
 
-    /** @return the fields that have a value */
+    /** @return the fields that were given a non-null value */
     private Set<FieldDescriptor> object(JsonReader json, Message.Builder into, String path) throws IOException {
         if (json.peek() != JsonToken.BEGIN_OBJECT) {
             throw new BadInputException(path, (path.isEmpty() ? "the body" : path) + " must be a JSON object");

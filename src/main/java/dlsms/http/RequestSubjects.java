@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out which seat, reservation or branch a request is about, because these fields have the same names in all
+ * Finds the seat, reservation or branch that a request refers to. Relies on these fields having the same names in all
  * requests.
  */
 final class RequestSubjects {
@@ -24,7 +24,10 @@ final class RequestSubjects {
                 find(request, "branch", String.class));
     }
 
-    /** Searches the message itself, then its nested messages. In a list only the first element counts. */
+    /**
+     * Finds a field by name, first in the message itself and then in its nested messages. Searches only the first
+     * element of a repeated field.
+     */
     private static <T> Optional<T> find(Message message, String name, Class<T> type) {
         Map<FieldDescriptor, Object> set = message.getAllFields();
         return set.entrySet().stream()

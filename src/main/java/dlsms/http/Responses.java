@@ -15,7 +15,7 @@ import java.util.Date;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Writes complete answers. Only for the event loop. */
+/** Writes complete HTTP responses. Must be called on the event loop. */
 final class Responses {
 
     static final String JSON = "application/json";
@@ -24,7 +24,7 @@ final class Responses {
 
     private Responses() {}
 
-    /** Sets the date according to this machine's clock. */
+    /** Sets the Date header from this machine's clock. */
     static void date(HttpServerResponse response) {
         response.putHeader(HttpHeaders.DATE, DateFormatter.format(new Date()));
     }
@@ -40,7 +40,7 @@ final class Responses {
         error(context, Problems.status(problem), Problems.json(problem), problem.text());
     }
 
-    /** Reports a failure that happened before a method was found. */
+    /** Sends an error that occurred before the request was routed to a method. */
     static void problem(RoutingContext context, int status, String reason, String text) {
         error(context, status, Problems.json(status, reason, text), text);
     }
@@ -51,7 +51,7 @@ final class Responses {
 
     private static void error(RoutingContext context, int status, String problem, String text) {
         if (status == 503 && !context.response().headers().contains(HttpHeaders.RETRY_AFTER)) {
-            retryAfter(context, 1); // by then there may be a leader, or the next node answers
+            retryAfter(context, 1); // a leader may be elected by then, or another node may answer
         }
         if (isV1(context.request())) {
             json(context, status, Problems.CONTENT_TYPE, problem);
@@ -60,17 +60,20 @@ final class Responses {
         }
     }
 
-    /** On all other paths, clients expect the form of {@link #originalError}. */
+    /**
+     * Returns whether the request is for the current API. On all other paths, clients expect errors in the format of
+     * {@link #originalError}.
+     */
     static boolean isV1(HttpServerRequest request) {
         return request.path().startsWith("/v1/");
     }
 
-    /** Whether the browser uses TLS, either with this node or with a proxy in front of it. */
+    /** Returns whether the browser uses TLS, either to this node or to a proxy in front of it. */
     static boolean isSecure(HttpServerRequest request) {
         return request.isSSL() || "https".equalsIgnoreCase(request.getHeader("X-Forwarded-Proto"));
     }
 
-    /** Creates a cookie that scripts can't read. Browsers send it only with requests from pages of this site. */
+    /** Creates an HttpOnly, SameSite=Strict cookie. */
     static Cookie cookie(RoutingContext context, String name, String text) {
         return Cookie.cookie(name, text)
                 .setHttpOnly(true)
@@ -90,7 +93,7 @@ final class Responses {
         send(context, status, type, EncodedMessage.of(text));
     }
 
-    /** Sends an answer that the client may cache. If the client already has it, only that is confirmed. */
+    /** Sends a cacheable response, or 304 Not Modified if the client already has the current version. */
     static void cacheable(RoutingContext context, String type, EncodedMessage content, String cacheControl) {
         HttpServerResponse response = context.response()
                 .putHeader(HttpHeaders.CACHE_CONTROL, cacheControl)
@@ -118,7 +121,7 @@ final class Responses {
         response.end(body);
     }
 
-    /** Begins an answer that is sent in pieces, which proxies must not buffer. */
+    /** Starts a chunked response and tells proxies not to buffer it. */
     static void begin(HttpServerResponse response, String type) {
         response.setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, type)
@@ -126,7 +129,7 @@ final class Responses {
                 .putHeader("X-Accel-Buffering", "no");
     }
 
-    /** Sends a file that the browser saves instead of showing it. */
+    /** Sends a file as a download. */
     static void file(RoutingContext context, HttpBody file) {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {

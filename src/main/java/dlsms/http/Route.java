@@ -7,7 +7,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A path of the HTTP port with the method that it calls. */
+/** An HTTP route: the mapping of an API method and the handler that calls the method. */
 public record Route(HttpBinding binding, Handler<RoutingContext> handler) {
 
     void addTo(Router router) {

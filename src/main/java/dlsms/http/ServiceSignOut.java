@@ -5,15 +5,15 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.function.UnaryOperator;
 
-/** Sends browsers to the sign-out of a service of the university, after the session here has ended. */
+/** Redirects browsers to the sign-out page of a university sign-in service after their DL-SMS session has ended. */
 final class ServiceSignOut {
 
     private final String cookie;
     private final UnaryOperator<String> address;
 
     /**
-     * @param cookie its name; it says that somebody came from the service
-     * @param address returns the address at the service that leads back to a page of this site
+     * @param cookie the name of the cookie that marks a user as signed in through the service
+     * @param address returns the service's sign-out URL that redirects back to a given page of this site
      */
     ServiceSignOut(String cookie, UnaryOperator<String> address) {
         this.cookie = cookie;
@@ -24,7 +24,7 @@ final class ServiceSignOut {
         router.get(UniversitySignOut.PAGE).handler(this::leave);
     }
 
-    /** Remembers that somebody is signed in at the service. */
+    /** Sets the cookie that marks the user as signed in through the service. */
     void remember(RoutingContext context) {
         set(context, "yes", Tokens.LIFETIME.toSeconds());
     }
@@ -39,7 +39,7 @@ final class ServiceSignOut {
                 context, address.apply(VisitCookies.page(context.request().getParam("to"))));
     }
 
-    /** Links on other sites must sign nobody out. */
+    /** Sets the cookie as SameSite=Strict, so that a link on another site can't sign a user out. */
     private void set(RoutingContext context, String text, long seconds) {
         context.response()
                 .addCookie(Responses.cookie(context, cookie, text)

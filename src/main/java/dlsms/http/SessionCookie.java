@@ -17,15 +17,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A browser's session. Its token is in a cookie that scripts can't read and that isn't sent with requests from other
- * sites' pages. A request that changes something must also come from a page of this site, which the browser states in a
- * header.
+ * The cookie that holds a browser's session token. It is HttpOnly and SameSite=Strict. As a further defence against
+ * CSRF, a request that changes data must have a header that shows it comes from a page of this site.
  */
 final class SessionCookie {
 
     static final String NAME = "dlsms_session";
 
-    /** Marks a request whose answer must put the token into the cookie. */
+    /** The context key that marks a request whose response must move the token into the cookie. */
     private static final String WANTED = "dlsms.cookie";
 
     private static final List<String> OWN_SITE = List.of("same-origin", "none");
@@ -36,7 +35,7 @@ final class SessionCookie {
         return Optional.ofNullable(request.getCookie(NAME)).map(Cookie::getValue);
     }
 
-    /** Whether a request with a cookie comes from a page of another site and would change something. */
+    /** Returns whether this is a cross-site request that uses the session cookie and would change data. */
     static boolean isForged(HttpServerRequest request) {
         boolean reads = request.method() == HttpMethod.GET || request.method() == HttpMethod.HEAD;
         if (reads || token(request).isEmpty() || request.getHeader("Authorization") != null) {
@@ -46,12 +45,12 @@ final class SessionCookie {
         if (site != null) {
             return !OWN_SITE.contains(site);
         }
-        // Browsers from before 2023 send only the origin of the page.
+        // Browsers released before 2023 send only the Origin header.
         String origin = request.getHeader("Origin");
         return origin == null || !isOwn(origin, request.authority());
     }
 
-    /** @param site what the browser called: {@code Host}, or {@code :authority} with HTTP/2 */
+    /** @param site the request's {@code Host} header, or {@code :authority} in HTTP/2 */
     private static boolean isOwn(String origin, HostAndPort site) {
         try {
             return site != null
@@ -71,14 +70,17 @@ final class SessionCookie {
         return session.toBuilder().clearToken().build();
     }
 
-    /** Handles requests that concern the cookie: remembers that it must be set, or deletes it. */
+    /**
+     * Prepares the cookie for a sign-in or sign-out request. For a sign-in, records whether the caller wants a cookie.
+     * For a sign-out, deletes the cookie.
+     */
     static void prepare(RoutingContext context, Message request) {
         switch (request) {
             case CreateSessionRequest signIn -> context.put(WANTED, signIn.getCookie());
             case RedeemCodeRequest redeem -> context.put(WANTED, redeem.getCookie());
             case RegisterRequest register -> context.put(WANTED, register.getCookie());
             case DeleteSessionRequest signOut -> context.response().addCookie(cookie(context, "", 0));
-            default -> {} // the request doesn't concern the cookie
+            default -> {} // other requests don't affect the cookie
         }
     }
 

@@ -8,7 +8,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** The addresses at which browsers sign in with services of the university, and out again. */
+/** The routes through which browsers sign in and out with the university's sign-in services. */
 final class SignInPages {
 
     private SignInPages() {}
@@ -19,12 +19,12 @@ final class SignInPages {
         ways.university().ifPresent(accounts -> new UniversitySignIn(accounts, signIn).addTo(router));
         ways.cas().ifPresent(server -> new CasSignIn(server, signIn, access).addTo(router));
         ways.proxy().ifPresent(proxy -> new ProxySignIn(proxy, signIn).addTo(router));
-        // Apps and older pages know only this address.
+        // Apps and older pages know only this URL, so redirect it to the first sign-in service.
         ways.universityPages().stream()
                 .findFirst()
                 .ifPresent(first -> router.get(UniversityAccounts.PAGE)
                         .handler(context -> BrowserSignIn.go(context, first + "?to=" + encoded(page(context)))));
-        // Reached by people whom no service above knows: nothing is left to sign out of.
+        // Fallback for users who didn't sign in through any of the services above: just redirect to the page.
         router.get(UniversitySignOut.PAGE).handler(context -> BrowserSignIn.go(context, page(context)));
     }
 

@@ -8,9 +8,9 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * Answers with one message that may take up to an hour. Proxies, phones and this port close a connection that seems
- * dead, so blanks are sent before the message. The first blank already implies success; if the call then fails, the
- * answer is aborted.
+ * A unary response that may take up to an hour. Proxies, phones and this server close idle connections, so spaces are
+ * sent until the message is ready. Sending the first space commits to a success status; if the call fails after that,
+ * the response is aborted.
  */
 final class SlowAnswer implements DirectCalls.Answers {
 
@@ -21,18 +21,18 @@ final class SlowAnswer implements DirectCalls.Answers {
     private volatile Optional<Message> message = Optional.empty();
 
     /**
-     * Only for the event loop.
+     * Must be called on the event loop.
      *
-     * @param usual answers if no blank was sent
+     * @param usual sends the response if the call ends before the first space is sent
      */
     SlowAnswer(RoutingContext context, Context thread, DirectCalls.Answers usual, long aliveMillis) {
         this.context = context;
         this.thread = thread;
         this.usual = usual;
-        this.timer = context.vertx().setPeriodic(aliveMillis, now -> blank());
+        this.timer = context.vertx().setPeriodic(aliveMillis, now -> sendSpace());
     }
 
-    private void blank() {
+    private void sendSpace() {
         HttpServerResponse response = context.response();
         if (response.ended() || response.closed()) {
             context.vertx().cancelTimer(timer);

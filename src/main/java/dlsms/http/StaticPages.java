@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Serves the pages for browsers from the jar. They load nothing from other sites. Only for the event loop. */
+/** Serves the web pages from the jar. The pages load nothing from other sites. Must be called on the event loop. */
 final class StaticPages {
 
     private static final String FOLDER = "/dlsms/pages/";
@@ -33,21 +33,21 @@ final class StaticPages {
     private static final String POLICY =
             "default-src 'self'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'self'";
 
-    /** The page that shows the API uses inline styles. */
+    /** The content security policy of the API reference page, which needs inline styles. */
     private static final String POLICY_OF_API = POLICY + "; style-src 'self' 'unsafe-inline'";
 
-    private static final Map<String, String> PLACES =
+    private static final Map<String, String> PAGES =
             Map.of("/", "/index.html", "/staff", "/staff.html", "/hall", "/hall.html", "/api", "/api.html");
 
-    /** These paths name something: the seat of a desk's code, the link in a mail, or an allocation. */
-    private static final Map<Pattern, String> NAMING = Map.of(
+    /** The pages for paths that contain an id: a seat's QR code, a link in an email, or an allocation. */
+    private static final Map<Pattern, String> PAGES_WITH_ID = Map.of(
             Pattern.compile("/s/[0-9]{1,10}"), "/index.html",
             Pattern.compile(ActionLinks.PAGE + "[0-9a-z-]{1,100}"), "/link.html",
             Pattern.compile("/draw(?:/[0-9]{1,10})?"), "/draw.html");
 
     /**
-     * Before all other routes, because the last one that matches a path determines whether another HTTP method is
-     * allowed.
+     * The order of this route. It must precede all other routes, because the last route that matches a path determines
+     * whether the response is "method not allowed".
      */
     static final int ORDER = -1;
 
@@ -56,15 +56,14 @@ final class StaticPages {
     private final Map<String, EncodedMessage> read = new ConcurrentHashMap<>();
 
     void addTo(Router router) {
-        // Registered for all HTTP methods. Otherwise any method except GET and HEAD would be "not allowed" at every
-        // path.
+        // Match all HTTP methods. If only GET and HEAD matched, other methods would get 405 on every path.
         router.route().order(ORDER).handler(context -> {
             String path = context.request().path();
             String shorter = path.endsWith("/") ? path.substring(0, path.length() - 1) : "";
             if (find(path).isPresent()) {
                 answer(context, find(path).get());
             } else if (find(shorter).isPresent()) {
-                // Relative addresses in a page would be wrong if its own path ended with a slash.
+                // Redirect to remove the trailing slash, which would break the page's relative URLs.
                 String query = context.request().query();
                 context.redirect(query == null ? shorter : shorter + "?" + query);
             } else {
@@ -82,13 +81,13 @@ final class StaticPages {
     }
 
     private static Optional<String> find(String path) {
-        String file = NAMING.keySet().stream()
+        String file = PAGES_WITH_ID.keySet().stream()
                 .filter(pattern -> pattern.matcher(path).matches())
                 .findAny()
-                .map(NAMING::get)
-                .orElse(PLACES.getOrDefault(path, path));
+                .map(PAGES_WITH_ID::get)
+                .orElse(PAGES.getOrDefault(path, path));
         return Optional.of(file)
-                .filter(name -> PATH.matcher(name).matches() && TYPES.containsKey(ending(name)))
+                .filter(name -> PATH.matcher(name).matches() && TYPES.containsKey(extension(name)))
                 .filter(name -> StaticPages.class.getResource(FOLDER + name.substring(1)) != null);
     }
 
@@ -97,10 +96,10 @@ final class StaticPages {
                 .putHeader("Content-Security-Policy", file.equals("/api.html") ? POLICY_OF_API : POLICY)
                 .putHeader("Referrer-Policy", "same-origin");
         Responses.cacheable(
-                context, TYPES.get(ending(file)), read.computeIfAbsent(file, StaticPages::read), "no-cache");
+                context, TYPES.get(extension(file)), read.computeIfAbsent(file, StaticPages::read), "no-cache");
     }
 
-    private static String ending(String file) {
+    private static String extension(String file) {
         return file.substring(file.lastIndexOf('.') + 1);
     }
 
@@ -114,7 +113,7 @@ final class StaticPages {
         }
     }
 
-    /** Types and their comments would be a fifth of what a slow phone loads. Each line keeps its number. */
+    /** Removes JSDoc comments, which would make up a fifth of the download. Preserves line numbers. */
     private static String withoutDocComments(String script) {
         return DOC_COMMENT.matcher(script).replaceAll(found -> found.group().replaceAll("[^\n]", ""));
     }

@@ -12,10 +12,10 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Answers with a stream of events or with the bytes of a file. */
+/** A streamed response: either server-sent events or the bytes of a file. */
 final class StreamAnswer implements DirectCalls.Answers {
 
-    /** Proxies and phones close a connection that is silent for half a minute or more. */
+    /** The keepalive interval. Proxies and phones close connections that are idle for 30 seconds or more. */
     static final long ALIVE_MILLIS = 15_000;
 
     private final RoutingContext context;
@@ -25,7 +25,7 @@ final class StreamAnswer implements DirectCalls.Answers {
     private final boolean zip;
     private final AtomicInteger waiting = new AtomicInteger();
 
-    /** Whether the sender was told to wait and must be told when it may continue. */
+    /** True if {@link #isReady} returned false, so the sender must be notified when it can continue. */
     private volatile boolean isWaitedFor;
 
     private Optional<DirectCalls.Call> call = Optional.empty();
@@ -39,7 +39,7 @@ final class StreamAnswer implements DirectCalls.Answers {
         this.zip = Responses.takesGzip(context);
     }
 
-    /** Only for the event loop. */
+    /** Attaches the call that produces this response. Must be called on the event loop. */
     void isOf(DirectCalls.Call begun) {
         call = Optional.of(begun);
         response.drainHandler(nothing -> begun.ready());
@@ -55,11 +55,11 @@ final class StreamAnswer implements DirectCalls.Answers {
             return true;
         }
         isWaitedFor = true;
-        return takesMore(); // everything may have been written just before the flag was set
+        return takesMore(); // the queue may have drained just before the flag was set
     }
 
-    // Also counts messages that were handed over but not written, because the response only knows those that it has
-    // received.
+    // Returns whether another message can be sent. Also counts the messages that are still queued for the event loop,
+    // which the response's write queue doesn't include yet.
     private boolean takesMore() {
         return waiting.get() == 0 && !response.writeQueueFull();
     }
@@ -125,7 +125,8 @@ final class StreamAnswer implements DirectCalls.Answers {
         });
     }
 
-    // An incomplete file must not look complete. Clients of events reconnect by themselves.
+    // Ends the stream. Aborts a failed file download, so that the file doesn't look complete. An event stream ends
+    // normally, because its clients reconnect automatically.
     private void finish(DirectCalls.End end) {
         boolean isFile = !"text/event-stream".equals(response.headers().get(HttpHeaders.CONTENT_TYPE));
         if (isFile && end.problem().isPresent()) {

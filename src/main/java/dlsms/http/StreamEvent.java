@@ -8,19 +8,19 @@ import java.util.Arrays;
 import java.util.zip.Deflater;
 
 /**
- * A piece of an event stream, plain and compressed. A compressed piece doesn't depend on earlier ones, so all readers
- * of the stream can get the same piece, whenever they started.
+ * A chunk of an event stream, in plain and compressed form. A compressed chunk doesn't depend on earlier chunks, so all
+ * readers can share it, no matter when they connected.
  */
 record StreamEvent(Buffer plain, Buffer gzip) {
 
-    /** The beginning of a compressed stream: the header of gzip without name and time. */
+    /** The gzip header that starts a compressed stream, without a file name or time. */
     private static final Buffer GZIP_HEADER =
             Buffer.buffer(new byte[] {0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, 0});
 
-    /** Tells browsers to reconnect a second after they lost the stream. */
+    /** The first chunk of a stream. Tells browsers to reconnect one second after losing the connection. */
     static final StreamEvent BEGIN = begin();
 
-    /** A comment without content, which shows that the connection is alive. */
+    /** A keepalive comment, which clients ignore. */
     static final StreamEvent ALIVE = of(": keepalive\n\n");
 
     private static StreamEvent begin() {
@@ -28,7 +28,7 @@ record StreamEvent(Buffer plain, Buffer gzip) {
         return new StreamEvent(retry.plain(), GZIP_HEADER.copy().appendBuffer(retry.gzip()));
     }
 
-    /** Uses the message's field {@code index}, if it has one, as the event's id. */
+    /** Encodes a message as an event. Uses the message's {@code index} field, if there is one, as the event id. */
     static StreamEvent of(Message message) {
         FieldDescriptor index = message.getDescriptorForType().findFieldByName("index");
         String id = index == null ? "" : "id: " + message.getField(index) + "\n";
@@ -46,7 +46,7 @@ record StreamEvent(Buffer plain, Buffer gzip) {
             deflater.setInput(plain);
             byte[] bytes = new byte[plain.length / 2 + 64];
             int size = deflater.deflate(bytes, 0, bytes.length, Deflater.SYNC_FLUSH);
-            while (size == bytes.length) { // there may be more
+            while (size == bytes.length) { // a full buffer means that more output may follow
                 bytes = Arrays.copyOf(bytes, 2 * bytes.length);
                 size += deflater.deflate(bytes, size, bytes.length - size, Deflater.SYNC_FLUSH);
             }

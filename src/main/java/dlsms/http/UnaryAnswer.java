@@ -12,12 +12,12 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Answers with one message. */
+/** A response that consists of a single message. */
 final class UnaryAnswer implements DirectCalls.Answers {
 
     /**
-     * A larger message is encoded on a separate thread, because the event loop serves others too, and only once for all
-     * callers.
+     * The maximum size of a message that is encoded on the event loop. A larger message is encoded on another thread,
+     * so that it doesn't block the loop, and only once for all callers.
      */
     private static final int ON_LOOP_BYTES_MAX = 16 << 10;
 
@@ -31,9 +31,9 @@ final class UnaryAnswer implements DirectCalls.Answers {
     private Optional<Message> message = Optional.empty();
 
     /**
-     * @param latest encodes large messages
+     * @param latest encodes and caches large messages
      * @param encode encodes small messages
-     * @param status status code of a successful answer
+     * @param status the HTTP status of a successful response
      */
     UnaryAnswer(
             RoutingContext context,

@@ -11,8 +11,8 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Sends browsers to the university's account service and receives them when they return. The data of a visit is in a
- * cookie, so a browser may return to another node.
+ * Redirects browsers to the university's account service and handles their return. The state of the sign-in is kept in
+ * a cookie, so the browser may return to a different node.
  */
 final class UniversitySignIn {
 
@@ -81,8 +81,8 @@ final class UniversitySignIn {
     }
 
     /**
-     * The address of this site as the browser sees it. The account service only sends people back to registered
-     * addresses.
+     * Returns the redirect URI, built from this site's address as the browser sees it. The account service redirects
+     * only to registered URIs.
      */
     static URI backTo(RoutingContext context) {
         String scheme = Responses.isSecure(context.request()) ? "https" : "http";

@@ -10,26 +10,29 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 
 /**
- * Signs browsers out at the university's account service too, after the library's session has ended. Else the next
- * person at a shared computer would be signed in as the last one.
+ * Signs browsers out of the university's account service after their DL-SMS session has ended. Otherwise the next
+ * person at a shared computer would be signed in as the previous user.
  */
 final class UniversitySignOut {
 
     static final String PAGE = "/sign-out";
 
-    /** Begins the state with which the service sends browsers back, before the page. */
+    /** The prefix of the {@code state} parameter in a sign-out. The path of the page follows it. */
     private static final String STATE = "signed-out";
 
-    /** The ID token, by which the service knows whose session ends. */
+    /** The cookie that holds the ID token, which tells the account service whose session to end. */
     private static final String TOKEN = "dlsms_id_token";
 
-    /** Browsers drop longer cookies. The service then asks people whether they want to sign out. */
+    /**
+     * The maximum length of an ID token to store; browsers drop longer cookies. Without the token, the account service
+     * asks the user to confirm the sign-out.
+     */
     private static final int TOKEN_CHARS_MAX = 3_800;
 
     private static final String TOO_LONG = "-";
 
-    /** Says that somebody has signed out in this browser since the last sign-in. */
-    private static final String LEFT = "dlsms_left";
+    /** The cookie that records a sign-out in this browser since the last sign-in. */
+    private static final String SIGNED_OUT = "dlsms_left";
 
     private final UniversityAccounts accounts;
 
@@ -41,17 +44,17 @@ final class UniversitySignOut {
         router.get(PAGE).handler(this::leave);
     }
 
-    /** Whether the service must ask for the password at the next sign-in. */
+    /** Returns whether the account service must ask for the password at the next sign-in. */
     static PasswordAgain next(RoutingContext context, String page) {
         return VisitCookies.isPublic(page)
                 ? PasswordAgain.ALWAYS
-                : context.request().getCookie(LEFT) == null ? PasswordAgain.NO : PasswordAgain.IF_POSSIBLE;
+                : context.request().getCookie(SIGNED_OUT) == null ? PasswordAgain.NO : PasswordAgain.IF_POSSIBLE;
     }
 
-    /** Remembers who is signed in at the service. */
+    /** Stores the ID token in a cookie for the later sign-out. */
     static void remember(RoutingContext context, String idToken) {
         set(context, TOKEN, idToken.length() > TOKEN_CHARS_MAX ? TOO_LONG : idToken);
-        set(context, LEFT, "");
+        set(context, SIGNED_OUT, "");
     }
 
     private void leave(RoutingContext context) {
@@ -62,30 +65,32 @@ final class UniversitySignOut {
             return;
         }
         set(context, TOKEN, "");
-        // People may refuse to sign out there, and some services have no page for it.
-        set(context, LEFT, "yes");
+        // Record the sign-out, because the user may decline it at the account service, or the service may not support
+        // it.
+        set(context, SIGNED_OUT, "yes");
         var address = accounts.endOfSession(
                 Optional.of(token.getValue()).filter(text -> !text.equals(TOO_LONG)),
                 UniversitySignIn.backTo(context),
                 STATE + page);
         var thread = context.vertx().getOrCreateContext();
-        address.whenComplete((there, silent) -> thread.runOnContext(nothing -> BrowserSignIn.go(
-                context, silent == null ? there.map(Object::toString).orElse(page) : page)));
+        address.whenComplete((there, failure) -> thread.runOnContext(nothing -> BrowserSignIn.go(
+                context, failure == null ? there.map(Object::toString).orElse(page) : page)));
     }
 
-    /** Whether the service sends the browser back after a sign-out. Some services drop the state. */
+    /** Returns whether a request is the redirect back from a sign-out. Some account services omit the state. */
     static boolean isBack(String state, String code, String error) {
         return code == null && error == null && (state == null || state.startsWith(STATE + "/"));
     }
 
-    /** @param text empty: deletes the cookie */
+    /** @param text the cookie's value, or empty to delete the cookie */
     private static void set(RoutingContext context, String name, String text) {
         boolean isToken = name.equals(TOKEN);
         context.response()
                 .addCookie(Responses.cookie(context, name, text)
                         .setPath(isToken ? PAGE : UniversitySignIn.BEGIN)
                         .setMaxAge(text.isEmpty() ? 0 : Tokens.LIFETIME.toSeconds())
-                        // Links on other sites must sign nobody out, but the service sends people back with one.
+                        // Strict stops other sites from signing a user out.
+                        // Lax is needed on the redirect back from the account service.
                         .setSameSite(isToken ? CookieSameSite.STRICT : CookieSameSite.LAX));
     }
 }

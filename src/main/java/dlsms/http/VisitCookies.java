@@ -11,73 +11,77 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Cookies for visits to the university's account service. Each visit has its own, because people open several tabs. The
- * visit's state ends with the page where it began, so the page is known even without the cookie.
+ * The cookies that track sign-in attempts ("visits") at the university's account service. Each visit has its own
+ * cookie, because users open several tabs. A visit's {@code state} ends with the page on which it began, so the page is
+ * known even without the cookie.
  */
 final class VisitCookies {
 
-    /** Accepts only pages of this site, so that nobody is sent to another site. */
+    /** The allowed redirect targets. Only pages of this site match, to prevent open redirects. */
     private static final Pattern PAGE = Pattern.compile("/(staff|hall\\?kiosk|s/[0-9]{1,10})?");
 
-    /** The cookie of the newest visit, the only one that nodes of earlier releases know. */
+    /** The cookie of the latest sign-in attempt. Nodes of earlier releases read only this cookie. */
     private static final String NEWEST = "dlsms_visit";
 
-    private static final String ONE = NEWEST + "_";
+    private static final String PREFIX = NEWEST + "_";
     private static final Pattern STATE = Pattern.compile("[A-Za-z0-9_-]{1,64}");
 
-    /** People may need a while to find their second factor. */
+    /** The cookie lifetime. Users may need a while to find their second factor. */
     private static final long SECONDS_MAX = 3_600;
 
-    /** The number is limited because browsers send all cookies with each request. */
+    /** The maximum number of sign-in cookies. Browsers send all of them with each request. */
     private static final int VISITS_MAX = 10;
 
     private VisitCookies() {}
 
-    /** Returns the page if it belongs to this site, otherwise the start page. */
+    /** Returns the requested page if it is an allowed redirect target, otherwise the start page. */
     static String page(String wanted) {
         return Optional.ofNullable(wanted)
                 .filter(page -> PAGE.matcher(page).matches())
                 .orElse("/");
     }
 
-    /** Whether different people use the browser that shows this page. */
+    /** Returns whether the page runs in a shared browser, such as the kiosk in the hall. */
     static boolean isPublic(String page) {
         return page.startsWith("/hall");
     }
 
-    /** Returns the page where the visit with this state began. */
+    /** Returns the page on which the sign-in with this {@code state} began. */
     static String pageOf(String state) {
         return state == null || state.indexOf('/') < 0 ? "/" : page(state.substring(state.indexOf('/')));
     }
 
-    /** Begins a visit and stores it in the browser. */
+    /** Starts a sign-in attempt and stores it in the browser's cookies. */
     static Visit begin(RoutingContext context, String page) {
         var fresh = Visit.begin();
         var visit = new Visit(fresh.state() + page, fresh.nonce(), fresh.verifier());
         List<String> others = context.request().cookies().stream()
                 .map(Cookie::getName)
-                .filter(name -> name.startsWith(ONE))
+                .filter(name -> name.startsWith(PREFIX))
                 .toList();
         others.stream().limit(Math.max(0, others.size() - VISITS_MAX + 1)).forEach(name -> set(context, name, "", 0));
         String kept = String.join("~", visit.state(), visit.nonce(), visit.verifier(), page);
         set(context, NEWEST, kept, SECONDS_MAX);
-        set(context, ONE + fresh.state(), kept, SECONDS_MAX);
+        set(context, PREFIX + fresh.state(), kept, SECONDS_MAX);
         return visit;
     }
 
-    /** Ends the visit with this state. Empty if this browser doesn't have it. */
+    /**
+     * Returns the sign-in attempt with this {@code state} and deletes its cookies. Returns empty if this browser has no
+     * such cookie.
+     */
     static Optional<Visit> end(RoutingContext context, String state) {
         if (state == null) {
             return Optional.empty();
         }
-        String own = ONE + state.split("/", 2)[0];
+        String own = PREFIX + state.split("/", 2)[0];
         List<String> names = STATE.matcher(state.split("/", 2)[0]).matches() ? List.of(NEWEST, own) : List.of(NEWEST);
         Optional<Visit> visit = Optional.empty();
         for (String name : names) {
             String[] kept = value(context.request(), name).split("~");
             if (kept.length == 4 && kept[0].equals(state)) {
                 visit = Optional.of(new Visit(kept[0], kept[1], kept[2]));
-                set(context, name, "", 0); // a code can be used only once
+                set(context, name, "", 0); // an authorization code can be used only once
             }
         }
         return visit;
@@ -89,7 +93,7 @@ final class VisitCookies {
                 .orElse("");
     }
 
-    /** Uses SameSite=Lax, because the browser returns from another site and must send the cookie. */
+    /** Sets a cookie with SameSite=Lax, because the browser must send it when it returns from another site. */
     private static void set(RoutingContext context, String name, String text, long seconds) {
         context.response()
                 .addCookie(Responses.cookie(context, name, text)

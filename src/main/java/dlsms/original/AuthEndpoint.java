@@ -14,7 +14,7 @@ import dlsms.wire.library.VerifyResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/** library.AuthService. */
+/** Implements the original system's {@code library.AuthService}. */
 final class AuthEndpoint extends AuthServiceGrpc.AuthServiceImplBase {
 
     private final LogIns logIns;

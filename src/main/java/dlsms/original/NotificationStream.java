@@ -10,7 +10,7 @@ import dlsms.wire.library.Notification;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Optional;
 
-/** Sends notifications about free seats to a caller. Create it in the call's handler. */
+/** Streams notifications about free seats to a gRPC caller. Must be created in the call's handler. */
 final class NotificationStream implements NoticeFeed.Listener {
 
     private final ServerCallStreamObserver<Notification> to;
@@ -24,13 +24,13 @@ final class NotificationStream implements NoticeFeed.Listener {
         to.setOnCloseHandler(this::end);
     }
 
-    /** Sets the source of the notifications. */
+    /** Attaches the subscription that supplies the notifications. */
     synchronized NotificationStream by(NoticeFeed.Listening begun) {
         listening = Optional.of(begun);
         if (isOver) {
             begun.close();
         } else {
-            begun.ready(); // the caller may have been ready before there was a source
+            begun.ready(); // the caller may have become ready before the subscription was attached
         }
         return this;
     }
@@ -58,11 +58,11 @@ final class NotificationStream implements NoticeFeed.Listener {
     @Override
     public void tell(PersonalNotice notice) {
         if (notice.kind() == PersonalNotice.Kind.SEAT_FREE) {
-            var told = Notification.SeatAvailable.newBuilder()
+            var available = Notification.SeatAvailable.newBuilder()
                     .setSeatId(notice.seat().map(SeatId::value).orElseThrow())
                     .setMessage(notice.reason())
                     .setTimestamp(Times.format(notice.time()));
-            send(Notification.newBuilder().setId(notice.id().toString()).setSeatAvailable(told));
+            send(Notification.newBuilder().setId(notice.id().toString()).setSeatAvailable(available));
         }
     }
 

@@ -20,7 +20,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 
-/** library.NotifyService. */
+/** Implements the original system's {@code library.NotifyService}. */
 final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
 
     private final Waitlist waitlist;
@@ -33,7 +33,7 @@ final class NotifyEndpoint extends NotifyServiceGrpc.NotifyServiceImplBase {
 
     @Override
     public void addToWaitlist(AddToWaitlistRequest request, StreamObserver<AddToWaitlistResponse> to) {
-        // There is no seat 0. Clients in languages without absent numbers send it for "no seat".
+        // Seat ids start at 1. Clients whose language has no optional numbers send 0 for "no seat".
         Optional<SeatId> seat =
                 Optional.of(request.getSeatId()).filter(id -> id != 0).map(SeatId::new);
         Replies.send(

@@ -7,7 +7,7 @@ import dlsms.wire.library.OperationResponse;
 import dlsms.wire.library.OperationServiceGrpc;
 import io.grpc.stub.StreamObserver;
 
-/** library.OperationService. */
+/** Implements the original system's {@code library.OperationService}. */
 final class OperationEndpoint extends OperationServiceGrpc.OperationServiceImplBase {
 
     private final Operations operations;

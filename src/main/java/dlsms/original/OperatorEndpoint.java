@@ -47,7 +47,10 @@ import dlsms.wire.library.VerifyProjectionResponse;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 
-/** library.OperatorService. New clients use dlsms.v1.OperatorService, which calls the same use cases. */
+/**
+ * Implements {@code library.OperatorService}. New clients use {@code dlsms.v1.OperatorService}, which calls the same
+ * use cases.
+ */
 final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase {
 
     private final ClusterView cluster;
@@ -169,7 +172,7 @@ final class OperatorEndpoint extends OperatorServiceGrpc.OperatorServiceImplBase
                 members.add(call, request.getAdd().getId(), request.getAdd().getAddress());
             case PROMOTE -> members.promote(call, request.getPromote());
             case REMOVE -> members.remove(call, request.getRemove());
-            // Answers that there is no member with an empty name.
+            // If no change is set, let the use case refuse the empty name as an unknown member.
             case CHANGE_NOT_SET -> members.remove(call, "");
         };
     }

@@ -12,7 +12,10 @@ import dlsms.feature.seats.Seats;
 import io.grpc.BindableService;
 import java.util.List;
 
-/** The original system's API: the services of package {@code library} in proto/, and one method of raft.RaftService. */
+/**
+ * The original system's API: the services of the protobuf package {@code library}, and one method of {@code
+ * raft.RaftService}.
+ */
 public final class OriginalApi {
 
     private OriginalApi() {}
@@ -35,7 +38,10 @@ public final class OriginalApi {
                 new OperatorEndpoint(seats, upkeep, backups, access));
     }
 
-    /** raft.RaftService with nothing but SubmitOperation, which clients of the original call on either port. */
+    /**
+     * Returns a {@code raft.RaftService} that offers only SubmitOperation, which the original system's clients call on
+     * either port.
+     */
     public static BindableService probe(Operations operations) {
         return new RaftEndpoint(operations);
     }

@@ -14,15 +14,15 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Writes answers of package {@code library} in the original system's JSON: the fields of a nested message stand in the
- * answer itself, absent values are null, and times are RFC 3339.
+ * Writes responses of the protobuf package {@code library} in the original system's JSON format: nested messages are
+ * flattened, missing values are null, and times follow RFC 3339.
  */
 final class OriginalJson {
 
-    /** Fields that the original system didn't have. They are left out while they are absent. */
+    /** Fields that the original system didn't have. They are omitted when unset. */
     private static final Set<String> NEW = Set.of("notified_at");
 
-    /** Names in the JSON that differ from the field's name. */
+    /** JSON names that differ from the protobuf field names. */
     private static final Map<String, String> NAMES = Map.of("entries", "waitlist");
 
     private static final FormattingStyle SPACED = FormattingStyle.COMPACT.withSpaceAfterSeparators(true);
@@ -35,7 +35,7 @@ final class OriginalJson {
         return text.toString();
     }
 
-    /** One event of a stream. Its type is the name of the one field that is set beside its id. */
+    /** Formats one server-sent event. The event's type is the name of the oneof field that is set. */
     static String event(Message event) {
         OneofDescriptor what = event.getDescriptorForType().getOneofs().getFirst();
         FieldDescriptor type = event.getOneofFieldDescriptor(what);

@@ -24,14 +24,14 @@ import dlsms.wire.library.VotersAnswering;
 import dlsms.wire.library.WaitlistEntry;
 import java.util.HexFormat;
 
-/** Converts results of use cases to messages of package {@code library}. */
+/** Converts use case results to messages of the protobuf package {@code library}. */
 final class OriginalMessages {
 
     private OriginalMessages() {}
 
     static Seat seat(Seats.SeatView view) {
         dlsms.core.seat.Seat seat = view.seat();
-        // The original knows no loans. Somebody has a lent seat, and it is not broken.
+        // The original API has no loans, so report a lent seat as occupied rather than out of order.
         Seats.Status status = view.status() == Seats.Status.LENT ? Seats.Status.OCCUPIED : view.status();
         return Seat.newBuilder()
                 .setId(seat.id().value())

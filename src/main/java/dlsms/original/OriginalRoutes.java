@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The original system's REST routes: each calls a method of package {@code library} in proto/. */
+/** The original system's REST routes. Each route calls a method of the protobuf package {@code library}. */
 public final class OriginalRoutes {
 
-    /** A request takes the first route whose path fits. */
+    /** The routes in order of precedence: the first one whose path matches handles the request. */
     private static final List<OriginalRoute> ALL = List.of(
             route("POST /auth/login", "AuthService/Login", 200)
                     .needs("student_id and password are required", "student_id", "password"),
@@ -61,11 +61,11 @@ public final class OriginalRoutes {
     }
 
     /**
-     * One of the routes.
+     * A REST route of the original system.
      *
-     * @param status of the answer if the call succeeds
-     * @param needed fields without which a request is refused with the text {@code refusal}
-     * @param defaults values of fields that the request leaves out
+     * @param status the HTTP status of a successful response
+     * @param needed the required fields; if one is missing, the request is refused with the text {@code refusal}
+     * @param defaults the default values of fields that the request omits
      */
     private record OriginalRoute(
             HttpBinding binding, int status, List<String> needed, String refusal, Map<String, String> defaults) {
@@ -121,7 +121,7 @@ public final class OriginalRoutes {
                 "after_id",
                 Optional.ofNullable(context.request().getHeader("Last-Event-ID"))
                         .orElse(""));
-        // The user is always the caller, whatever the request says.
+        // Ignore any user_id in the request: the user is always the caller.
         field(request, "user_id").ifPresent(request::clearField);
         if (route.lacksAny(request)) {
             throw new BadInputException("", route.refusal());

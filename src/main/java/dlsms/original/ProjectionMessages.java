@@ -5,7 +5,7 @@ import dlsms.wire.library.ProjectionStatus;
 import dlsms.wire.library.VerifyProjectionResponse;
 import java.util.Locale;
 
-/** Converts the status of PostgreSQL to messages of package {@code library}. */
+/** Converts the status of the PostgreSQL projection to messages of the protobuf package {@code library}. */
 final class ProjectionMessages {
 
     private ProjectionMessages() {}

@@ -11,7 +11,10 @@ import io.grpc.ServiceDescriptor;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 
-/** The only method of raft.RaftService for clients. The others are open on the peer port only. */
+/**
+ * Implements SubmitOperation, the only method of {@code raft.RaftService} that clients may call. The other methods are
+ * available only on the peer port.
+ */
 final class RaftEndpoint implements BindableService {
 
     private final Operations operations;

@@ -22,15 +22,15 @@ import dlsms.wire.library.ListReservationsResponse;
 import dlsms.wire.library.ReservationServiceGrpc;
 import io.grpc.stub.StreamObserver;
 
-/** library.ReservationService. */
+/** Implements the original system's {@code library.ReservationService}. */
 final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServiceImplBase {
 
     private final Reservations reservations;
-    private final ReservationList everybodys;
+    private final ReservationList reservationList;
 
-    ReservationEndpoint(Reservations reservations, ReservationList everybodys) {
+    ReservationEndpoint(Reservations reservations, ReservationList reservationList) {
         this.reservations = reservations;
-        this.everybodys = everybodys;
+        this.reservationList = reservationList;
     }
 
     @Override
@@ -115,7 +115,7 @@ final class ReservationEndpoint extends ReservationServiceGrpc.ReservationServic
         int limit = request.getLimit() == 0 ? ReservationList.LIMIT_USUAL : request.getLimit();
         Replies.sendList(
                 to,
-                incoming -> everybodys.newest(incoming.read(), request.getStatus(), limit, request.getOffset()),
+                incoming -> reservationList.newest(incoming.read(), request.getStatus(), limit, request.getOffset()),
                 found -> ListReservationsResponse.newBuilder()
                         .addAllReservations(
                                 found.stream().map(OriginalMessages::detail).toList())

@@ -22,17 +22,17 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/** library.SeatService. */
+/** Implements the original system's {@code library.SeatService}. */
 final class SeatEndpoint extends SeatServiceGrpc.SeatServiceImplBase {
 
     private static final int UPCOMING_MAX = 5;
 
-    /** The number of different lists that are cached. */
-    private static final int REMEMBERED = 16;
+    /** The number of seat lists to cache. */
+    private static final int CACHE_SIZE = 16;
 
     private final Seats seats;
     private final IdentityCache<List<Seats.SeatView>, GetSeatsResponse> lists =
-            new IdentityCache<>(REMEMBERED, SeatEndpoint::list);
+            new IdentityCache<>(CACHE_SIZE, SeatEndpoint::list);
 
     SeatEndpoint(Seats seats) {
         this.seats = seats;

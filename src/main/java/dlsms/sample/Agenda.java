@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.PriorityQueue;
 
-/** The things that the sample's people will do, in the order of time. One thread. */
+/** The scheduled actions of the simulated users, ordered by time. Not thread-safe. */
 final class Agenda {
 
     private record Item(Instant time, long number, Runnable action) {}
@@ -19,7 +19,7 @@ final class Agenda {
         items.add(new Item(time, added, action));
     }
 
-    /** Runs what is due, also what these actions add for a time up to {@code now}. */
+    /** Runs all actions that are due by {@code now}, including any due actions that they schedule. */
     void runUntil(Instant now) {
         while (!items.isEmpty() && !items.peek().time().isAfter(now)) {
             items.remove().action().run();

@@ -11,12 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The reservations that the sample's branches have in a period. They tell what an earlier run has done already. */
+/** The existing reservations of the sample branches in a period. They show what an earlier run has already done. */
 final class Booked {
 
     private final Map<Integer, List<One>> bySeat = new HashMap<>();
 
-    /** The part of a reservation that is needed here. Four weeks of whole ones would take much memory. */
+    /**
+     * The fields of a reservation that this class needs. Four weeks of complete reservations would use too much memory.
+     */
     record One(int id, String studentId, Instant start, Instant end, Reservation.Status status) {}
 
     Booked(Calls calls, Instant from, Instant until) {
@@ -44,7 +46,10 @@ final class Booked {
                         found.getStatus()));
     }
 
-    /** Finds the visit's reservation. One that was released only because the sample didn't run doesn't count. */
+    /**
+     * Finds the reservation for a planned visit. Ignores a no-show that occurred only because the simulation wasn't
+     * running.
+     */
     Optional<One> of(Visit visit) {
         return during(visit)
                 .filter(one -> one.studentId().equals(visit.studentId()))
@@ -52,7 +57,7 @@ final class Booked {
                 .findFirst();
     }
 
-    /** Finds the one of the sample's people who has checked in for the rest of the visit's time. */
+    /** Finds the reservation of a simulated user who has checked in at the visit's seat for the rest of its time. */
     Optional<One> successor(Visit visit) {
         return during(visit)
                 .filter(one -> one.status() == Reservation.Status.CHECKED_IN && People.isOne(one.studentId()))

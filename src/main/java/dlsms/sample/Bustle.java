@@ -14,21 +14,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the first room moving. In a real one a seat changes every few minutes, which nobody would wait for. So here
- * people leave early, and others take the rest of their time. The room stays as full as it was planned. One thread.
+ * Creates visible activity in the first sample room. In a real room a seat changes only every few minutes, which is too
+ * slow for a demo. So simulated users leave early, and others take over the rest of their time, which keeps the planned
+ * occupancy. Not thread-safe.
  */
 final class Bustle {
 
-    /** Somebody who has just started the library is probably looking. */
+    /** How long the fast pace lasts after the start, when somebody is most likely watching. */
     private static final Duration BRISK_FOR = Duration.ofMinutes(20);
 
     private static final int BRISK_SECONDS = 8;
 
-    /** A quicker pace for days would fill the reports with short stays. */
+    /**
+     * The interval between seat changes after the initial fast phase. A faster pace would fill the reports with short
+     * stays.
+     */
     private static final int CALM_SECONDS = 50;
 
-    /** Nobody takes a seat for less than this. */
-    private static final Duration WORTH_IT = Duration.ofMinutes(25);
+    /** The minimum remaining time for which a simulated user takes over a seat. */
+    private static final Duration STAY_MIN = Duration.ofMinutes(25);
 
     private final Steps steps;
     private final Agenda agenda;
@@ -51,7 +55,7 @@ final class Bustle {
         seated.add(held);
     }
 
-    /** Returns one of the people without a plan who has no seat here now. */
+    /** Returns a simulated user who has no planned visits and currently no seat in this room. */
     String nextPerson() {
         return Stream.generate(() -> People.studentId(People.REGULARS + turn++ % (People.ALL - People.REGULARS)))
                 .filter(studentId ->
@@ -76,7 +80,10 @@ final class Bustle {
         agenda.at(now.plusSeconds(now.isBefore(briskUntil) ? BRISK_SECONDS : CALM_SECONDS), () -> beat(briskUntil));
     }
 
-    /** If a real person waits for a seat, its holder goes first, so that the person sees an offer. */
+    /**
+     * Picks the next simulated user to leave. Prefers a seat that a real user is waiting for, so that the real user
+     * gets an offer.
+     */
     private Optional<Held> leaver(Instant now) {
         Set<Integer> wanted = steps.waiting().stream()
                 .filter(entry -> !People.isOne(entry.getStudentId()) && !entry.hasNotifyTime())
@@ -87,11 +94,14 @@ final class Bustle {
                 .filter(held -> wanted.contains(held.seat()))
                 .findFirst()
                 .or(() -> seated.stream()
-                        .filter(held -> held.end().isAfter(now.plus(WORTH_IT)))
+                        .filter(held -> held.end().isAfter(now.plus(STAY_MIN)))
                         .findFirst());
     }
 
-    /** Somebody waits for the seat, gets an offer when its holder leaves, and takes it a little later. */
+    /**
+     * Simulates a waitlist handover: a user waits for the seat, gets an offer when its holder leaves, and takes the
+     * seat shortly afterwards.
+     */
     private void handOver(Held held, Instant now) {
         String waiter = nextPerson();
         Optional<WaitlistEntry> entry = steps.waitFor(waiter, held.seat(), now.plusSeconds(5), held.end());

@@ -24,14 +24,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Calls the public API for the sample's people. A password costs a node a quarter of a second, so they sign in one by
- * one. Until then the university's app, a program with a key, acts for them. One thread.
+ * Calls the public API for the simulated users. Hashing a password takes a node a quarter of a second, so the users
+ * sign in gradually. Until a user has signed in, a simulated campus app acts for them with an API key. Not thread-safe.
  */
 final class Calls implements AutoCloseable {
 
     private static final Duration BETWEEN_SIGN_INS = Duration.ofSeconds(20);
 
-    /** With these codes the library says no, for example because a real person was quicker. */
+    /** The status codes of refusals, which occur for example when a real user took the seat first. */
     private static final Set<String> REFUSALS =
             Set.of("FAILED_PRECONDITION", "ALREADY_EXISTS", "NOT_FOUND", "PERMISSION_DENIED", "INVALID_ARGUMENT");
 
@@ -39,10 +39,10 @@ final class Calls implements AutoCloseable {
     private final Supplier<Instant> clock;
     private final Map<String, String> sessions = new HashMap<>(); // tokens by student ID
     private Optional<String> appKey = Optional.empty();
-    private Optional<String> session = Optional.empty(); // of the call that is under way
+    private Optional<String> session = Optional.empty(); // the token of the current call
     private Instant nextSignIn;
 
-    /** @param operator its token counts until the app has a key */
+    /** @param operator the operator's client settings, whose token is used until the campus app has an API key */
     Calls(ClientSettings operator, Supplier<Instant> clock) {
         this.client = new LibraryClient(
                 operator.withToken(() -> session.or(() -> appKey).or(operator.token())));
@@ -54,7 +54,7 @@ final class Calls implements AutoCloseable {
         return clock.get();
     }
 
-    /** Asks for a new key, because staff may have withdrawn the old one. */
+    /** Creates a new API key for the campus app, because staff may have revoked the old key. */
     void becomeApp() {
         appKey = Optional.empty();
         var request = CreateApiKeyRequest.newBuilder().setName("campus-app").setRole(User.Role.STAFF);
@@ -62,7 +62,7 @@ final class Calls implements AutoCloseable {
                 .getToken());
     }
 
-    /** @throws ClusterError also if it is refused */
+    /** @throws ClusterError if the call fails or is refused */
     <Q, A> A call(MethodDescriptor<Q, A> method, Q request) {
         return client.callLong(method, request);
     }
@@ -76,7 +76,7 @@ final class Calls implements AutoCloseable {
                         .build());
     }
 
-    /** Empty if it is refused. */
+    /** Calls a method. Returns empty if the call is refused. */
     <Q, A> Optional<A> attempt(MethodDescriptor<Q, A> method, Q request) {
         try {
             return Optional.of(client.call(method, request));
@@ -88,7 +88,11 @@ final class Calls implements AutoCloseable {
         }
     }
 
-    /** Calls as that person. Empty if it is refused. @param request makes it of the text that names the user */
+    /**
+     * Calls a method as the given student. Returns empty if the call is refused.
+     *
+     * @param request builds the request from the value for its user field
+     */
     <Q, A> Optional<A> as(String studentId, MethodDescriptor<Q, A> method, Function<String, Q> request) {
         signInIfDue(studentId);
         session = Optional.ofNullable(sessions.get(studentId));

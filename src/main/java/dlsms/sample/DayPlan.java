@@ -18,26 +18,26 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Invents the visits of one day. The same day always has the same ones, so the history and the living visitors fit
- * together, also after a restart.
+ * Generates the visits of one day. The result depends only on the date, so the imported history and the live simulation
+ * agree, even after a restart.
  */
 final class DayPlan {
 
-    /** The nodes' sample data has this zone. */
+    /** The time zone of the nodes' built-in sample data. */
     static final ZoneId ZONE = ZoneId.of("Europe/Berlin");
 
-    /** Nobody books earlier than this. */
+    /** The maximum time by which a simulated user reserves in advance. */
     static final Duration AHEAD_MAX = Duration.ofHours(30);
 
     private static final Duration STEP = Duration.ofMinutes(15);
     private static final int STEPS_MIN = 3;
 
-    /** The demand in percent of the peak, for each hour of the day. */
+    /** The demand for each hour of the day, in percent of the peak. */
     private static final int[] BY_HOUR = {
         10, 7, 5, 4, 4, 4, 6, 14, 34, 58, 78, 92, 100, 100, 93, 84, 74, 62, 50, 42, 34, 27, 20, 14
     };
 
-    /** The same for each weekday, from Monday. */
+    /** The relative demand for each weekday in percent, starting with Monday. */
     private static final int[] BY_WEEKDAY = {97, 104, 100, 95, 80, 52, 58};
 
     private final LocalDate day;
@@ -46,14 +46,14 @@ final class DayPlan {
     private final List<Integer> people;
     private final List<Visit> visits = new ArrayList<>();
 
-    /** The use of one seat. Each seat's day begins at another time of the night, so that a room is never empty. */
+    /** The schedule of one seat. Each seat's day starts at a different time of night, so that a room is never empty. */
     private final class Use {
 
         private final Place place;
         private final Instant until;
         private final Instant from;
         private Instant takenUntil;
-        private Instant bookableFrom = Instant.MIN; // an unused reservation is in the way before that
+        private Instant bookableFrom = Instant.MIN; // until then, a no-show or cancellation blocks the seat
 
         Use(Place place) {
             int minutes = 15 * Math.floorMod(place.desk().label().hashCode() * 7, 24);
@@ -72,7 +72,7 @@ final class DayPlan {
         Collections.shuffle(people, random);
     }
 
-    /** Returns the visits of the days from {@code first} to {@code last}. Some end in the next morning. */
+    /** Returns the visits of the days from {@code first} to {@code last}. Some visits end the next morning. */
     static Stream<Visit> visits(List<Place> places, LocalDate first, LocalDate last) {
         return first.datesUntil(last.plusDays(1)).flatMap(day -> {
             var plan = new DayPlan(day);
@@ -85,7 +85,7 @@ final class DayPlan {
         return LocalDate.ofInstant(moment, ZONE);
     }
 
-    /** Every quarter of an hour as many people come as the demand asks for. */
+    /** Plans the visits of one room, adding enough visitors every 15 minutes to meet the demand. */
     private void fill(Room room, List<Place> places) {
         List<Use> uses = places.stream()
                 .filter(place -> place.room() == room && !place.desk().isClosed())
@@ -101,7 +101,7 @@ final class DayPlan {
             List<Use> free =
                     today.stream().filter(use -> !use.takenUntil.isAfter(now)).collect(Collectors.toList());
             Collections.shuffle(free, random);
-            if (random.nextInt(3) == 0) { // seats at windows are liked best
+            if (random.nextInt(3) == 0) { // prefer window seats
                 free.sort(Comparator.comparing(use -> !use.place.desk().isAtWindow()));
             }
             long wanted = Math.round(demand(room, now) * today.size() + (random.nextDouble() - .5) * .9);
@@ -112,7 +112,10 @@ final class DayPlan {
         }
     }
 
-    /** Each day some other seats of the first room get no visitors, so that a newcomer finds one even at noon. */
+    /**
+     * Returns whether a seat gets no visitors today. A different set of seats in the first room stays free each day, so
+     * that a real user finds a seat even at noon.
+     */
     private boolean isLeftFree(Place place) {
         int number = Integer.parseInt(place.desk().label().substring(1));
         return place.room() == Rooms.FIRST && (number + day.toEpochDay()) % 7 == 0;
@@ -127,7 +130,7 @@ final class DayPlan {
         return use.least() + (use.peak() - use.least()) * ofPeak;
     }
 
-    /** Counts the quarters of an hour for which somebody can stay, up to {@code max}. */
+    /** Returns the number of 15-minute steps for which a visitor can stay, up to {@code max}. */
     private int stepsLeft(Use use, Instant start, int max) {
         return (int) Stream.iterate(start, time -> time.plus(STEP))
                 .limit(max)
@@ -140,7 +143,7 @@ final class DayPlan {
         Instant end = start.plus(STEP.multipliedBy(stepsLeft(use, start, 6 + 2 * random.nextInt(8))));
         String studentId = People.studentId(people.get(visits.size() % people.size()));
         Instant booked = booked(use, start);
-        // People who reserve long before, or a room for a group, stay away more often.
+        // No-shows and cancellations are more likely for reservations made well in advance and for group rooms.
         int dice = Duration.between(booked, start).toHours() < 1
                 ? 100
                 : random.nextInt(use.place.desk().people() > 1 ? 60 : 100);
@@ -165,7 +168,10 @@ final class DayPlan {
         }
     }
 
-    /** Some people just sit down, some reserve on their way, and most reserve hours before. */
+    /**
+     * Picks the time at which a reservation is made. Some users just sit down, some reserve on their way, and most
+     * reserve hours in advance.
+     */
     private Instant booked(Use use, Instant start) {
         int dice = random.nextInt(100);
         if (dice < 15 && use.place.desk().people() == 1) {

@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Reads the drawing of a room. {@code [} and {@code ]} are opposite corners of walls, {@code ~} and {@code !} are
- * windows, {@code =} is a table, and words in capitals are labels. Seats are {@code o} (plain), {@code p} (power),
- * {@code m} (monitor), {@code a} (accessible) and {@code s} (standing). A digit is a room for that many people, and
- * {@code x} is a closed one.
+ * Parses the ASCII drawing of a room. {@code [} and {@code ]} are opposite corners of walls, {@code ~} and {@code !}
+ * are windows, {@code =} is a table, and words in capitals are labels. Seats are {@code o} (plain), {@code p} (power),
+ * {@code m} (monitor), {@code a} (accessible) and {@code s} (standing). A digit is a group room for that many people,
+ * and {@code x} is a closed group room.
  */
 final class FloorPlan {
 
-    // These are in ten-thousandths of a plan.
+    // The width of one character. All sizes here are in ten-thousandths of the plan.
     private static final int COLUMN = 200;
     private static final int LINE = 320;
     private static final int TABLE_DEPTH = 220;
@@ -34,7 +34,11 @@ final class FloorPlan {
         this.lines = room.plan().lines().toList();
     }
 
-    /** A seat on the plan. @param kind its character in the drawing */
+    /**
+     * A seat on the plan.
+     *
+     * @param kind the seat's character in the drawing
+     */
     record Desk(String label, char kind, int x, int y, boolean isAtWindow) {
 
         boolean isClosed() {
@@ -70,8 +74,8 @@ final class FloorPlan {
         List<PlanShape> shapes = new ArrayList<>();
         for (int line = 0; line < lines.size(); line++) {
             for (MatchResult found : SHAPE.matcher(lines.get(line)).results().toList()) {
-                boolean goesOn = found.group().equals("!") && at(found.start(), line - 1) == '!';
-                if (!goesOn) {
+                boolean isContinuation = found.group().equals("!") && at(found.start(), line - 1) == '!';
+                if (!isContinuation) {
                     shapes.add(shape(found.group(), found.start(), line).build());
                 }
             }
@@ -102,7 +106,10 @@ final class FloorPlan {
         };
     }
 
-    /** If the first line has one corner, it belongs to the drawing's last one. Others belong to the nearest one. */
+    /**
+     * Returns the walls that start at an opening corner. A single corner in the first line is paired with the drawing's
+     * last closing corner; any other is paired with the nearest closing corner.
+     */
     private PlanShape.Builder walls(int column, int line) {
         boolean isOutline = line == 0 && lines.getFirst().lastIndexOf('[') == 0;
         int bottom = isOutline ? lines.size() - 1 : line + 1;

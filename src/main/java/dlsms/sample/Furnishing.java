@@ -17,7 +17,10 @@ import dlsms.wire.v1.UpdateLibraryRequest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Sets the sample library up as its staff would: seats, plans, hours, rules and people. Each step can be repeated. */
+/**
+ * Sets up the sample library as staff would: seats, floor plans, opening hours, booking rules and users. Each step is
+ * idempotent.
+ */
 final class Furnishing {
 
     private static final String LIBRARIAN = "librarian";
@@ -28,7 +31,10 @@ final class Furnishing {
         this.calls = calls;
     }
 
-    /** The last of the people come last, so what staff have changed since then stays. */
+    /**
+     * Returns whether the setup is complete, by checking for the account that it creates last. A complete setup is not
+     * repeated, so later changes by staff are kept.
+     */
     boolean isDone() {
         return hasAccount(People.studentId(People.ALL - 1));
     }

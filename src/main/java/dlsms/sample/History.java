@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Imports the visits of the past weeks that the library doesn't have, also those of a time in which it was down. */
+/** Imports the missing visits of the past weeks, including visits from periods when the cluster was down. */
 final class History {
 
-    private static final String TITLES = "student_id,number,start,end,status,created,checked_in\n";
+    private static final String HEADER = "student_id,number,start,end,status,created,checked_in\n";
 
-    /** The first row of a table has the titles. */
+    /** The number of the first data row. Row 1 is the header. */
     private static final int FIRST_ROW = 2;
 
     private History() {}
@@ -34,7 +34,7 @@ final class History {
         if (report.getDone()) {
             return report.getAdded();
         }
-        // Staff may have erased some of the people.
+        // Retry without the refused rows: staff may have erased some of the users.
         Set<Integer> wrong =
                 report.getProblemsList().stream().map(ImportProblem::getRow).collect(Collectors.toSet());
         report = upload(
@@ -47,7 +47,7 @@ final class History {
     }
 
     private static ImportReport upload(Calls calls, List<String> rows) {
-        return calls.upload(ImportServiceGrpc.getImportReservationsMethod(), TITLES + String.join("\n", rows));
+        return calls.upload(ImportServiceGrpc.getImportReservationsMethod(), HEADER + String.join("\n", rows));
     }
 
     private static String row(Visit visit) {

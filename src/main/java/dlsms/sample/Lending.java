@@ -18,26 +18,29 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** Gives the sample library lockers and carrels, some loans and an open allocation. Each step can be repeated. */
+/** Adds lockers, carrels, some loans and an open allocation to the sample library. Each step is idempotent. */
 record Lending(Calls calls) {
 
     private static final String BRANCH = Rooms.FIRST.branch();
     private static final String LOCKERS = "Entrance Hall";
     private static final String CARRELS = "Gallery";
 
-    /** The first chain of drand has published a number every 30 seconds since this moment. */
+    /** The genesis time of the first drand chain, which has published a random number every 30 seconds since then. */
     private static final Instant DRAND_BEGAN = Instant.ofEpochSecond(1_595_431_050);
 
     private static final String DRAND_ROUNDS =
             "https://api.drand.sh/8990e7a9aaed2ffed73dbd7092123d6f289930540d7651336225dc172e51b2ce/public/";
     private static final Duration DRAND_ROUND = Duration.ofSeconds(30);
 
-    /** The first lockers and carrels are lent. The other lockers are given by lot. */
+    /** The number of lockers that are lent from the start. The remaining lockers are allocated by a draw. */
     private static final int LOCKERS_LENT = 8;
 
     private static final int CARRELS_LENT = 3;
 
-    /** The allocation comes last, so what staff have changed since then stays. */
+    /**
+     * Returns whether the setup is complete, by checking for the allocation that it creates last. A complete setup is
+     * not repeated, so later changes by staff are kept.
+     */
     boolean isDone() {
         return calls.attempt(
                         AllocationServiceGrpc.getListAllocationsMethod(), ListAllocationsRequest.getDefaultInstance())
@@ -45,7 +48,10 @@ record Lending(Calls calls) {
                 .isPresent();
     }
 
-    /** A cluster whose level is held refuses loans, and then the sample does without them. */
+    /**
+     * Creates the lockers, carrels, loans and allocation. Ignores refusals, because a cluster that is held at an older
+     * level doesn't support loans.
+     */
     void run() {
         List<LoanPlace> lockers = add(LoanPlace.Kind.LOCKER, LOCKERS, "L01-L32");
         List<LoanPlace> carrels = add(LoanPlace.Kind.CARREL, CARRELS, "C1-C4");
@@ -70,7 +76,10 @@ record Lending(Calls calls) {
                 .toList();
     }
 
-    /** The loans end on different days, and every fourth holder has not come for the key yet. */
+    /**
+     * Lends a locker or carrel. The loans end on different days, and every fourth borrower has not collected the key
+     * yet.
+     */
     private void lend(LoanPlace place) {
         var request = CreateLoanRequest.newBuilder()
                 .setPlaceId(place.getId())
@@ -105,7 +114,7 @@ record Lending(Calls calls) {
         calls.attempt(AllocationServiceGrpc.getCreateAllocationMethod(), request.build());
     }
 
-    /** @param time is a full hour, at which a round always comes */
+    /** @param time a full hour, which always coincides with a drand round */
     private static NumberSource drand(Instant time) {
         long round = Duration.between(DRAND_BEGAN, time).dividedBy(DRAND_ROUND) + 1;
         return NumberSource.newBuilder()

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The invented students of the sample library. Each is known by a number from 0. */
+/** The fictional students of the sample library, numbered from 0. */
 final class People {
 
-    /** The first ones come by a plan, at most once a day. */
+    /** The number of students who have planned visits, at most one per day. */
     static final int REGULARS = 1_400;
 
-    /** The others take seats that have just become free. */
+    /** The total number of students. Those who are not regulars take seats that have just become free. */
     static final int ALL = REGULARS + 150;
 
     private static final int FIRST_ID = 2_400_001;
@@ -38,12 +38,14 @@ final class People {
                 && studentId.compareTo(studentId(ALL)) < 0;
     }
 
-    /** The lengths of both lists are prime numbers, so no name comes twice. */
+    /**
+     * Returns a student's name. The names are unique, because the lengths of the two name lists are different primes.
+     */
     private static String name(int person) {
         return GIVEN.get(person * 11 % GIVEN.size()) + " " + FAMILY.get(person * 17 % FAMILY.size());
     }
 
-    /** Returns all of them as a table to import. */
+    /** Returns all students as a CSV table to import. */
     static String table() {
         return IntStream.range(0, ALL)
                 .mapToObj(person -> String.join(

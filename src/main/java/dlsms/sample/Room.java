@@ -7,15 +7,15 @@ import java.util.List;
 /**
  * An area of the sample library.
  *
- * @param prefix the letter before the numbers of its seats
- * @param plan a drawing, as {@link FloorPlan} reads it
+ * @param prefix the letter that starts its seat labels
+ * @param plan an ASCII drawing in the format of {@link FloorPlan}
  */
 record Room(Building building, Name name, String floor, String prefix, Use use, String plan) {
 
-    /** A name in the languages of the pages. The English one is also the id. */
+    /** A name in each supported language. The English name is also the id. */
     record Name(String english, String german, String chinese) {}
 
-    /** A branch. Its hours are those of weekdays; at weekends it opens two hours later and closes two hours earlier. */
+    /** A branch with its weekday opening hours. At weekends it opens two hours later and closes two hours earlier. */
     record Building(Name name, int opens, int closes) {
 
         boolean isAlwaysOpen() {
@@ -37,10 +37,10 @@ record Room(Building building, Name name, String floor, String prefix, Use use, 
     }
 
     /**
-     * How much a room is used.
+     * The occupancy of a room.
      *
-     * @param peak the share of the seats that are taken at noon of a usual weekday
-     * @param least the share that is taken even at night
+     * @param peak the share of seats taken at noon on a typical weekday
+     * @param least the share of seats taken even at night
      */
     record Use(double peak, double least, boolean isQuiet) {}
 

@@ -8,14 +8,20 @@ import java.util.List;
 /** The buildings and rooms of the sample library. {@link FloorPlan} explains the drawings. */
 final class Rooms {
 
-    /** Pages begin with the branch that comes first in the alphabet. It never closes, so it is alive at any hour. */
+    /**
+     * The branch that the pages show first, because it is first in alphabetical order. It never closes, so it shows
+     * activity at any hour.
+     */
     static final Building CITY = new Building(new Name("City Campus", "Campus Innenstadt", "市中心校区"), 0, 24);
 
     static final Building LAW = new Building(new Name("Law Library", "Rechtsbibliothek", "法学图书馆"), 8, 22);
 
     static final List<Building> BUILDINGS = List.of(CITY, LAW);
 
-    /** Students begin with the area of the branch's first seat, and staff with the first in the alphabet. */
+    /**
+     * The area that the pages show first. The student page starts with the area of the branch's first seat, and the
+     * staff page with the first area in alphabetical order.
+     */
     static final Room FIRST = new Room(
             CITY, new Name("Great Reading Room", "Großer Lesesaal", "大阅览室"), "1", "R", new Use(.92, .47, false), """
             [ ~~~~~~~   ~~~~~~~
@@ -54,7 +60,7 @@ final class Rooms {
                                       ]
             """);
 
-    /** Here one person can reserve several seats for a group. */
+    /** An area in which one user can reserve several seats for a group. */
     static final Room COMMONS = new Room(
             CITY, new Name("Learning Commons", "Lernlandschaft", "学习共享空间"), "0", "L", new Use(.8, .08, false), """
             [ ~~~~~~~~~~~~~~~~~~~~~~~~~

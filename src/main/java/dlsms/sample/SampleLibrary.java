@@ -17,15 +17,15 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * A library that lives, beside the nodes' own sample data. It is a client like any other. Methods throw {@link
- * ClusterError} if the cluster doesn't answer, and can be called again then. One thread.
+ * Simulates a busy library on top of the nodes' built-in sample data, using only the public API. Methods throw {@link
+ * ClusterError} if the cluster doesn't respond, and can then be retried. Not thread-safe.
  */
 public final class SampleLibrary implements AutoCloseable {
 
-    /** The reports show four weeks unless somebody asks for more. */
+    /** The days of history to import. Reports cover four weeks by default. */
     public static final int HISTORY_DAYS = 28;
 
-    /** After a longer pause, such as the sleep of a laptop, the visitors start anew instead of catching up. */
+    /** The longest gap that the simulation catches up on. After a longer gap, such as a laptop's sleep, it restarts. */
     private static final Duration PAUSE_MAX = Duration.ofMinutes(10);
 
     private final Calls calls;
@@ -34,7 +34,7 @@ public final class SampleLibrary implements AutoCloseable {
     private Optional<Visitors> visitors = Optional.empty();
     private Instant acted = Instant.EPOCH;
 
-    /** @param operator has a token with the rights of staff */
+    /** @param operator client settings with a token that has staff rights */
     public SampleLibrary(ClientSettings operator, Supplier<Instant> clock, int historyDays) {
         this.calls = new Calls(operator, clock);
         this.furnishing = new Furnishing(calls);
@@ -42,8 +42,8 @@ public final class SampleLibrary implements AutoCloseable {
     }
 
     /**
-     * Whether the nodes have finished their own sample data, which ends with the time zone and the tenth user. A real
-     * library must never get the sample's seats and people.
+     * Returns whether the nodes have finished loading their built-in sample data, which ends with the time zone and the
+     * tenth user. This check also keeps the simulation out of a real library.
      */
     public boolean canBegin() {
         var hours = calls.call(
@@ -53,7 +53,7 @@ public final class SampleLibrary implements AutoCloseable {
                 && (furnishing.hasAccount("S2021010") || furnishing.isDone());
     }
 
-    /** Adds the seats, plans, rules, people and loans, unless they are there. */
+    /** Adds the seats, floor plans, booking rules, users and loans, unless they already exist. */
     public void furnish(String staffPassword) {
         if (!furnishing.isDone()) {
             furnishing.run(staffPassword);
@@ -65,11 +65,11 @@ public final class SampleLibrary implements AutoCloseable {
     }
 
     /**
-     * Does what the visitors have to do by now. Call it about once a second. The first call seats the people who are
-     * there, imports the history and makes the reservations for later.
+     * Performs the visitors' actions that are due. Call this about once a second. The first call seats the visitors who
+     * should be present now, imports the history and makes the future reservations.
      *
-     * @param areSeated is run as soon as the people who are there have their seats
-     * @return a line for the log, if there is anything to say
+     * @param areSeated called as soon as the current visitors have their seats
+     * @return a log message, if there is anything to report
      */
     public Optional<String> live(Runnable areSeated) {
         Optional<String> said = Optional.empty();
@@ -77,7 +77,7 @@ public final class SampleLibrary implements AutoCloseable {
             said = Optional.of("imported " + begin(areSeated) + " past reservations");
         }
         Visitors present = visitors.orElseThrow();
-        visitors = Optional.empty(); // after a failure their agenda lacks a step, so they begin anew
+        visitors = Optional.empty(); // if act() fails, an action is lost, so the next call restarts
         acted = calls.now();
         present.act(acted);
         visitors = Optional.of(present);
@@ -97,7 +97,7 @@ public final class SampleLibrary implements AutoCloseable {
         return imported;
     }
 
-    /** Finds the seats by their labels. Those that staff have renamed or removed get no visitors. */
+    /** Finds the sample seats by their labels. Seats that staff have renamed or removed get no visitors. */
     private List<Place> places() {
         var all = calls.call(
                 SeatServiceGrpc.getListSeatsMethod(),
