@@ -17,10 +17,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The things that a student does on the pages, as calls of the API. A refusal gives an empty result. */
+/** The actions of a student on the web pages, performed as API calls. A refused action returns an empty result. */
 record Steps(Calls calls) {
 
-    /** A reservation of one of the sample's people. */
+    /** A reservation held by a simulated user. */
     record Held(int id, String studentId, int seat, Instant end) {
 
         static Held of(Reservation made) {
@@ -50,7 +50,7 @@ record Steps(Calls calls) {
                 .map(Held::of);
     }
 
-    /** Also comes back from a break. */
+    /** Checks in, or returns from a break. */
     boolean checkIn(Held held) {
         var request = CheckInRequest.newBuilder().setReservationId(held.id());
         return calls.as(held.studentId(), ReservationServiceGrpc.getCheckInMethod(), user -> request.build())
@@ -88,7 +88,7 @@ record Steps(Calls calls) {
         calls.as(entry.getStudentId(), WaitlistServiceGrpc.getDeleteWaitlistEntryMethod(), user -> request.build());
     }
 
-    /** Lists everybody who waits in the first branch, where all of the sample's waiters are. */
+    /** Returns the waitlist of the first branch, the only branch in which simulated users wait. */
     List<WaitlistEntry> waiting() {
         var request = ListBranchWaitlistRequest.newBuilder().setBranch(Rooms.FIRST.branch());
         return calls.call(WaitlistServiceGrpc.getListBranchWaitlistMethod(), request.build())

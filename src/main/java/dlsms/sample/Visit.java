@@ -3,17 +3,21 @@ package dlsms.sample;
 import java.time.Instant;
 
 /**
- * One person's plan to use one seat.
+ * A simulated user's plan to use one seat.
  *
- * @param booked when they reserve it; the start if they just sit down
- * @param decided when they check in or cancel, or when the seat is released because they don't come
+ * @param booked when the user reserves the seat; equal to {@code start} for a walk-in
+ * @param decided when the user checks in or cancels, or when the seat is released after a no-show
  */
 record Visit(String studentId, Place place, Instant start, Instant end, Fate fate, Instant booked, Instant decided) {
 
-    /** A seat of the sample library. @param seat its number in this cluster, or 0 if it is gone */
+    /**
+     * A seat of the sample library.
+     *
+     * @param seat the seat's id in this cluster, or 0 if the seat no longer exists
+     */
     record Place(Room room, FloorPlan.Desk desk, int seat) {}
 
-    /** What becomes of a visit. The names are those of the statuses in a table of past reservations. */
+    /** The outcome of a visit. The names match the statuses in a spreadsheet of past reservations. */
     enum Fate {
         COMPLETED,
         NO_SHOW,
@@ -28,7 +32,7 @@ record Visit(String studentId, Place place, Instant start, Instant end, Fate fat
         return comes() && booked.equals(start);
     }
 
-    /** Most groups don't fill their room. */
+    /** Returns the group size, which is often below the room's capacity, or 0 for a single seat. */
     int people() {
         int room = place.desk().people();
         return room == 1 ? 0 : Math.max(2, room - Math.floorMod(studentId.hashCode(), 3));

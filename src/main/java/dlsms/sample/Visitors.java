@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 
-/** Lets the people of the {@link DayPlan} reserve, come, take breaks, cancel and stay away. One thread. */
+/**
+ * Carries out the {@link DayPlan}: simulated users reserve, check in, take breaks, cancel or fail to show up. Not
+ * thread-safe.
+ */
 final class Visitors {
 
     private static final Duration BREAK = Duration.ofMinutes(18);
@@ -22,7 +25,7 @@ final class Visitors {
     private final Bustle bustle;
     private final Instant began;
 
-    /** Takes over what an earlier run has left. */
+    /** Creates a simulation that continues from the reservations of an earlier run, if any. */
     Visitors(Calls calls, List<Place> places) {
         this.steps = new Steps(calls);
         this.places = places;
@@ -30,7 +33,9 @@ final class Visitors {
         this.bustle = new Bustle(steps, agenda);
     }
 
-    /** Seats the people who are there now, those of the first room first. The rest follows in {@link #act}. */
+    /**
+     * Seats the users who should be present now, starting with the first room. {@link #act} performs all later actions.
+     */
     void begin() {
         steps.waiting().stream()
                 .filter(entry -> People.isOne(entry.getStudentId()))
@@ -47,7 +52,7 @@ final class Visitors {
         bustle.begin();
     }
 
-    /** Does what is due by that moment. */
+    /** Performs the actions that are due by {@code until}. */
     void act(Instant until) {
         agenda.runUntil(until);
     }
@@ -109,7 +114,7 @@ final class Visitors {
         }
     }
 
-    /** Every other person who stays for two hours or more takes a break. */
+    /** Simulates a user's stay. Half of the users who stay for two hours or more take a break. */
     private void stay(Visit visit, Held held) {
         if (visit.place().room() == Rooms.FIRST) {
             bustle.seated(held);

@@ -11,12 +11,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What would become of a command now. @param refused absent: it would be accepted */
+/**
+ * The result of a dry run of a command against the current state.
+ *
+ * @param refused the reason for refusing the command, or empty if it would be accepted
+ */
 public record Attempt(SeatCommand command, Optional<Failure> refused) {
 
     /**
-     * Returns the first of these commands that lacks at most a proof of presence, or else the first one with its
-     * refusal. Changes nothing.
+     * Returns the first command that would be accepted, assuming a proof of presence is given. If there is none,
+     * returns the first command with its refusal. Doesn't change the state.
      */
     public static Attempt firstPossible(
             Gateway gateway, SeatState state, Actor actor, Instant now, List<? extends SeatCommand> commands) {
@@ -36,7 +40,10 @@ public record Attempt(SeatCommand command, Optional<Failure> refused) {
         return first.orElseThrow();
     }
 
-    /** Whether it would be accepted, at least with a proof of presence. The rules check that last. */
+    /**
+     * Returns whether the command would be accepted, assuming a proof of presence is given. The rules check presence
+     * last.
+     */
     public boolean lacksAtMostProof() {
         return refused.stream()
                 .allMatch(failure -> failure instanceof Failure.Rejected(Outcome.Rejected why)

@@ -9,12 +9,12 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * The caller and the terms of a call.
+ * The caller and the options of a call to a use case.
  *
- * @param requestId of the caller's choice, so that a repeated write is done once; empty: none
- * @param timeout from now until the caller no longer waits
- * @param freshness of reads
- * @param gone whether the caller has gone before that time; any thread
+ * @param requestId an id chosen by the caller to deduplicate retries of a write, or empty
+ * @param timeout how much longer the caller will wait
+ * @param freshness the consistency that reads require
+ * @param gone returns whether the caller has stopped waiting before the timeout; must be thread-safe
  * @param from the caller's address
  */
 public record Call(
@@ -25,16 +25,16 @@ public record Call(
         BooleanSupplier gone,
         CallerAddress from) {
 
-    /** By a caller that stays. */
+    /** Creates a call that is never cancelled and whose address is unknown. */
     public Call(Actor actor, String requestId, Duration timeout, Freshness freshness) {
         this(actor, requestId, timeout, freshness, () -> false, CallerAddress.UNKNOWN);
     }
 
     /**
-     * How fresh a read must be.
+     * The consistency that a read requires.
      *
-     * @param stale true: from this node's state as it is, without asking the leader
-     * @param minIndex an index that the caller has seen: the state that answers has applied it; 0: none
+     * @param stale true to read this node's current state without contacting the leader
+     * @param minIndex a log index that the node must have applied before it answers, or 0
      */
     public record Freshness(boolean stale, long minIndex) {
 
@@ -42,42 +42,42 @@ public record Call(
         public static final Freshness LINEARIZABLE = new Freshness(false, 0);
     }
 
-    /** By the cluster itself, for its own needs. */
+    /** Creates a call that the cluster makes on its own behalf. */
     public static Call bySystem(String requestId, Duration timeout) {
         return new Call(Actor.SYSTEM, requestId, timeout, Freshness.LINEARIZABLE);
     }
 
-    /** The same, by somebody who has shown who they are. */
+    /** Returns a copy of this call with an authenticated user as the actor. */
     public Call by(User user) {
         return by(Actor.of(user));
     }
 
-    /** The same, by somebody else. */
+    /** Returns a copy of this call with a different actor. */
     public Call by(Actor other) {
         return new Call(other, requestId, timeout, freshness, gone, from);
     }
 
-    /** The same, with a reason for those whom it concerns. */
+    /** Returns a copy of this call with a reason to show to the affected users. */
     public Call because(String reason) {
         return new Call(actor.because(reason), requestId, timeout, freshness, gone, from);
     }
 
-    /** A part of it, with a request id of its own. */
+    /** Returns a copy of this call with a different request id, for one step of a larger operation. */
     public Call as(String part) {
         return new Call(actor, part, timeout, freshness, gone, from);
     }
 
-    /** The same, with less time left. */
+    /** Returns a copy of this call with the given remaining time as its timeout. */
     public Call within(Duration left) {
         return new Call(actor, requestId, left, freshness, gone, from);
     }
 
-    /** The same, from this node's state, which may be behind. */
+    /** Returns a copy of this call that reads this node's possibly stale state, once {@code minIndex} is applied. */
     public Call here(long minIndex) {
         return new Call(actor, requestId, timeout, new Freshness(true, minIndex), gone, from);
     }
 
-    /** If it begins now. */
+    /** Returns the deadline of this call, counting the timeout from now. */
     public Deadline deadline(Clock clock) {
         return Deadline.in(timeout, clock, gone);
     }

@@ -16,10 +16,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** What every call passes before its method begins, whichever way it comes. Any thread. */
+/** Admits, authenticates and authorizes every gRPC and HTTP call before its method runs. Thread-safe. */
 public final class CallGuard {
 
-    /** Its text is {@code Bearer TOKEN}. */
+    /** The metadata key for credentials. Its value is {@code Bearer TOKEN}. */
     public static final String AUTHORIZATION = "authorization";
 
     private static final String BEARER = "bearer ";
@@ -38,14 +38,14 @@ public final class CallGuard {
         this.allowUnauthenticated = allowUnauthenticated;
     }
 
-    /** The caller and the terms of the call. */
+    /** The authenticated caller and the options of an admitted call. */
     public record Admitted(Actor actor, CallTerms terms) {}
 
     /**
-     * Whether there is too much to do for one more call. To be asked first of all: who is refused then must cost as
-     * little as possible.
+     * Returns a failure if the node is too busy for another call. Call this before any other check, so that refusing a
+     * call stays cheap.
      *
-     * @param reached the limit of the port that it was refused for already
+     * @param reached the port limit that the call has already exceeded, if any
      */
     public Optional<Failure.Busy> busy(MethodRule method, Optional<Limit> reached) {
         if (reached.isPresent()) {
@@ -59,10 +59,10 @@ public final class CallGuard {
     }
 
     /**
-     * Whether the caller may call the method at all.
+     * Authenticates the caller and checks that the caller may use the method.
      *
-     * @param metadata gives a key's text; absent where the caller doesn't say it
-     * @param flaw what the edge itself found wrong with the call: for callers that are known
+     * @param metadata returns the value of a metadata key, or empty if the caller didn't send the key
+     * @param flaw an error that the protocol layer found in the call; reported only after successful authentication
      */
     public Result<Admitted> admit(
             MethodRule method,
@@ -109,7 +109,7 @@ public final class CallGuard {
             case TokenStatus.Valid valid -> {
                 attempts.uses(valid.studentId(), from);
                 gateway.machine().accounts().use(valid.actor().user());
-                Actor actor = asOfNow(valid.actor());
+                Actor actor = withCurrentRole(valid.actor());
                 yield isScreen(valid, actor) && method.effect() == MethodRule.Effect.WRITES
                         ? Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()))
                         : Result.ok(actor);
@@ -120,7 +120,10 @@ public final class CallGuard {
         };
     }
 
-    /** Tokens tell their time in full seconds: one of the same second may be newer. */
+    /**
+     * Returns whether the token was revoked by a sign-out or by the removal of the account. Token times have a
+     * precision of one second, so a token from the same second as the sign-out stays valid.
+     */
     private boolean isSignedOut(TokenStatus.Valid valid) {
         return gateway.machine()
                         .roles()
@@ -130,20 +133,26 @@ public final class CallGuard {
                 || gateway.machine().accounts().isRemoved(valid.actor().user());
     }
 
-    /** Anybody may set one up, also where others can't make accounts: so it only reads. */
+    /**
+     * Returns whether the token belongs to a screen. Screens are read-only, because anybody may set one up, even if
+     * registration is disabled.
+     */
     private static boolean isScreen(TokenStatus.Valid valid, Actor actor) {
         return actor.role() == Role.STUDENT && OwnIds.isScreen(valid.studentId());
     }
 
-    /** The account has got rights of staff, or a password, since the university's word opened it. */
+    /**
+     * Returns whether the token came from a university sign-in and the account has since been given staff rights or a
+     * password, which invalidates the token.
+     */
     private boolean isClosedToUniversity(TokenStatus.Valid valid) {
         return valid.byUniversity()
                 && gateway.machine().roles().hasPassword(valid.actor().user());
     }
 
-    // A token says what its user was when it was made. Who has number 0 is no user: there the token's word counts, and
-    // so it does where this node is behind and doesn't know the user yet.
-    private Actor asOfNow(Actor actor) {
+    // Replaces the role in the token, which may be outdated, with the user's current role. Keeps the token's role for
+    // user id 0, which has no account, and for a user whom this node doesn't know yet.
+    private Actor withCurrentRole(Actor actor) {
         return Optional.of(actor.user())
                 .filter(user -> user.value() != 0)
                 .flatMap(gateway.machine()::roleOf)

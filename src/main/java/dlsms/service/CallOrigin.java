@@ -6,12 +6,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a call comes from. Few calls are logged, so the words for the log are made where they are wanted: whom a proxy
- * has in front of it is the proxy's word there, and who calls without one may say anything.
+ * The network origin of a call. The log text is built on demand, because few calls are logged.
  *
- * @param address whom the limits per address count
- * @param connection the other end of the connection
- * @param forwardedFor for whom it says to call; anything may stand there
+ * @param address the address to which per-address limits apply
+ * @param connection the remote address of the connection
+ * @param forwardedFor the unverified X-Forwarded-For header; a caller that is not behind a proxy can send any value
  */
 public record CallOrigin(CallerAddress address, Optional<SocketAddress> connection, Optional<String> forwardedFor) {
 
@@ -20,7 +19,7 @@ public record CallOrigin(CallerAddress address, Optional<SocketAddress> connecti
 
     private static final Pattern ADDRESSES = Pattern.compile("[0-9A-Za-z.:,%\\[\\] -]{1,100}");
 
-    /** As it stands in a line of the log. */
+    /** Formats the origin for a log line. */
     @Override
     public String toString() {
         String end = connection.map(SocketAddress::toString).orElse("unknown");
@@ -31,7 +30,7 @@ public record CallOrigin(CallerAddress address, Optional<SocketAddress> connecti
                 .orElse("from=\"" + caller + "\"");
     }
 
-    /** The caller's address as the nodes see it. */
+    /** Returns the caller's IP address as the nodes see it. */
     public String addressText() {
         return address.address().getHostAddress();
     }

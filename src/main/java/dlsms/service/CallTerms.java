@@ -6,9 +6,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Terms that a caller may add to any call. The keys are the same in the metadata of all interfaces.
+ * The options that a caller may add to any call. gRPC and HTTP use the same metadata keys.
  *
- * @param requestId empty: none
+ * @param requestId the caller's request id, or empty
  */
 public record CallTerms(String requestId, Call.Freshness freshness) {
 
@@ -18,7 +18,7 @@ public record CallTerms(String requestId, Call.Freshness freshness) {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
 
-    /** @param metadata gives a key's text; absent where the caller doesn't say it */
+    /** @param metadata returns the value of a metadata key, or empty if the caller didn't send the key */
     static Result<CallTerms> read(Function<String, Optional<String>> metadata) {
         String minIndex = metadata.apply(MIN_INDEX).orElse("");
         if (!minIndex.isEmpty() && !NUMBER.matcher(minIndex).matches()) {
@@ -33,7 +33,7 @@ public record CallTerms(String requestId, Call.Freshness freshness) {
         };
     }
 
-    /** The problem with a key's text. */
+    /** Returns the failure for an invalid value of a metadata key. */
     public static Failure bad(String key, String expected) {
         return new Failure.Invalid(Failure.Flaw.BAD_VALUE, key, key + " must be " + expected, OptionalLong.empty());
     }

@@ -2,33 +2,34 @@ package dlsms.service;
 
 import java.time.Duration;
 
-/** How long calls may take, whichever way they come. */
+/** The time limits of gRPC and HTTP calls. */
 public final class CallTimes {
 
-    /** Where a caller says nothing about how long it waits. */
+    /** The timeout of a call whose caller doesn't specify one. */
     public static final Duration USUAL = Duration.ofSeconds(10);
 
-    /** However long a caller would wait. */
+    /** The maximum timeout, which applies even if the caller specifies a longer one. */
     public static final Duration MAX = Duration.ofSeconds(60);
 
-    /** The same of a method that reads everything, such as a backup. */
+    /** The timeout of methods that read all data, such as a backup. */
     public static final Duration HOUR = Duration.ofHours(1);
 
-    /** Streams that would last as long as the caller likes are ended after this, or up to a tenth later. */
+    /** The maximum age of an open-ended stream. A stream is closed at this age or up to 10% later. */
     public static final Duration STREAM_AGE_MAX = Duration.ofMinutes(30);
 
     private static final Duration MARGIN_MIN = Duration.ofMillis(100);
     private static final Duration MARGIN_MAX = Duration.ofMillis(500);
 
-    /** The margin, as a part of the time that is left; but at most half of it. */
+    /** The safety margin is the remaining time divided by this number, but never more than half of that time. */
     private static final int MARGIN_DIVISOR = 10;
 
     private CallTimes() {}
 
     /**
-     * How long a use case may take, so that its caller hears what is wrong before it stops waiting.
+     * Returns the timeout for a use case. It is slightly shorter than the caller's, so that the caller receives the
+     * error before giving up.
      *
-     * @param left until it stops
+     * @param left the time until the caller's deadline
      */
     public static Duration beforeEnd(Duration left) {
         long nanos = Math.max(0, left.toNanos());

@@ -4,13 +4,17 @@ import dlsms.core.seat.Outcome;
 import dlsms.integration.auth.AccountFault;
 import java.util.OptionalLong;
 
-/** Why a use case did not do what was asked. {@link Problem} says what callers are told of it. */
+/** The reason why a use case failed. {@link Problem} converts it to the error that callers see. */
 public sealed interface Failure {
 
-    /** The rules say no; nothing has changed. */
+    /** The rules refused the command, and nothing was changed. */
     record Rejected(Outcome.Rejected why) implements Failure {}
 
-    /** The request is invalid in any state. @param limit of the field's length, if it is a text */
+    /**
+     * The request is invalid regardless of the state.
+     *
+     * @param limit the maximum length, if the field is a text
+     */
     record Invalid(Flaw flaw, String field, String text, OptionalLong limit) implements Failure {
 
         public static Invalid of(Flaw flaw, String field, String text) {
@@ -18,15 +22,15 @@ public sealed interface Failure {
         }
     }
 
-    /** The kind of a field's flaw. */
+    /** The kind of error in an invalid field. */
     enum Flaw {
-        /** Empty where it may not be, too long, too short, or with control characters. */
+        /** A text that is missing, too long or too short, or that contains control characters. */
         BAD_TEXT,
         BAD_TIME,
         BAD_VALUE
     }
 
-    /** Nobody knows who asks. */
+    /** The caller could not be authenticated. */
     record Unauthenticated(Credentials why) implements Failure {}
 
     /** The reason why the caller's credentials aren't accepted. */
@@ -35,37 +39,37 @@ public sealed interface Failure {
         TOKEN_REQUIRED,
         TOKEN_EXPIRED,
         TOKEN_INVALID,
-        /** An ID token that doesn't come from the university's account service. */
+        /** An ID token that was not issued by the university's account service. */
         ID_TOKEN_INVALID
     }
 
-    /** The university knows the person, but doesn't let them sign in. */
+    /** The university knows the person but doesn't allow them to sign in. */
     record UniversityAccount(AccountFault fault) implements Failure {}
 
-    /** The university's word doesn't open this account: it has a password of its own, or belongs to nobody. */
+    /** The account can't be used with a university sign-in, because it has its own password or belongs to no person. */
     record LibraryAccount() implements Failure {}
 
-    /** This library has it switched off. */
+    /** The library has disabled the requested feature. */
     record SwitchedOff(Way way) implements Failure {}
 
-    /** A function that a library can leave switched off. */
+    /** A feature that a library can disable. */
     enum Way {
         PASSWORDS,
         REGISTRATION,
-        /** Mails from the library. */
+        /** Emails from the library. */
         MAIL,
-        /** Notifications in browsers. */
+        /** Push notifications in browsers. */
         NOTIFICATIONS
     }
 
     /**
-     * A limit is reached for now; trying again later may help.
+     * A limit has been reached; a later retry may succeed.
      *
-     * @param retryMillis after which the caller may come again; 0: that would not help
+     * @param retryMillis the delay before a retry, or 0 if retrying would not help
      */
     record Busy(String limit, long retryMillis) implements Failure {
 
-        /** Where nothing says how long it lasts. */
+        /** The default retry delay, used when the duration of the overload is unknown. */
         private static final long RETRY_MILLIS_USUAL = 200;
 
         public Busy(String limit) {
@@ -73,10 +77,10 @@ public sealed interface Failure {
         }
     }
 
-    /** Too many passwords wait to be looked at. */
+    /** Too many passwords are waiting to be checked. */
     Failure PASSWORDS_WAIT = new Busy("passwordsWaitingMax");
 
-    /** Nobody can make or check a token yet. */
+    /** This node has no token secret yet, so it can't issue or verify tokens. */
     Failure NO_TOKEN_SECRET = new Unavailable(
             Reason.NOT_READY,
             "this node has no library yet, so it knows nobody's token: ask a node that is a member of the cluster");
@@ -85,30 +89,38 @@ public sealed interface Failure {
     record Unavailable(Reason reason, String why) implements Failure {}
 
     /**
-     * Too few nodes answer, so nothing can be decided, and it was not waited for until the deadline.
+     * The cluster has no majority, so the call failed without waiting for its deadline.
      *
-     * @param maybeDone it may have been done, or may be done later; else it surely was not
+     * @param maybeDone true if the request may have taken effect or may still do so; false if it definitely did not
      */
     record NoMajority(Voters voters, boolean maybeDone) implements Failure {}
 
-    /** How much is known about a request that got no answer. */
+    /** The reason why a request got no answer, which determines whether it may have taken effect. */
     enum Reason {
-        /** It surely was not done. */
+        /** No leader accepted the request, so it definitely did not take effect. */
         NO_LEADER,
-        /** It may have been done, or may be done later: ask again with the same request id. */
+        /** The request may have taken effect or may still do so. Retry with the same request id. */
         OUTCOME_UNKNOWN,
-        /** A read that no leader confirmed. */
+        /** No leader confirmed the read. */
         NOT_CONFIRMED,
-        /** The cluster has not founded itself yet. */
+        /** The cluster has not been founded yet. */
         NOT_READY
     }
 
-    /** It can't be done as things stand, and nothing has changed. @param why for the operator who asked */
+    /**
+     * The operation is not possible in the cluster's current state, and nothing was changed.
+     *
+     * @param why the explanation for the operator
+     */
     record NotNow(String why) implements Failure {}
 
-    /** It needs a higher level than the cluster has yet; nothing has changed. */
+    /** The request needs a higher level than the cluster has reached, and nothing was changed. */
     record UpgradeUnderWay(int level, int needed) implements Failure {}
 
-    /** Only the leader can do it. @param leader empty: none is known */
+    /**
+     * The operation must run on the leader, and this node is not the leader.
+     *
+     * @param leader the leader's id, or empty if it is unknown
+     */
     record NotLeader(String leader) implements Failure {}
 }

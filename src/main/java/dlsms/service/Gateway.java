@@ -31,13 +31,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The way of all use cases to the node: commands and reads go in, results come out on the I/O thread, never on the
- * loop's; what reads the disk goes on aside. Nothing here waits; any thread.
+ * The interface through which all use cases send commands and reads to the node. Results complete on the I/O thread,
+ * never on the main loop's thread, and disk reads run on separate threads. Non-blocking and thread-safe.
  */
 public final class Gateway implements AutoCloseable {
 
-    /** Between two attempts at a command whose first attempt came to nothing. */
-    private static final long AGAIN_MILLIS = 20;
+    /** The delay before a failed proposal is retried. */
+    private static final long RETRY_MILLIS = 20;
 
     private final Node node;
     private final SeatMachine machine;
@@ -52,13 +52,22 @@ public final class Gateway implements AutoCloseable {
         this.readiness = new Readiness(node::health);
     }
 
-    /** Proposes a command. @param expected outcome if accepted @param wanted maps it to the result */
+    /**
+     * Proposes a command.
+     *
+     * @param expected the type of the outcome if the command is accepted
+     * @param wanted maps the outcome to the result
+     */
     public <O extends Outcome, R> CompletableFuture<Result<R>> propose(
             Call call, SeatCommand command, Class<O> expected, Function<O, R> wanted) {
         return propose(call, command, answer -> wanted.apply(expected.cast(answer.outcome())));
     }
 
-    /** Proposes a command. @param wanted maps the answer to the result, unless the command is rejected */
+    /**
+     * Proposes a command.
+     *
+     * @param wanted maps the answer to the result; not called if the command is refused
+     */
     public <R> CompletableFuture<Result<R>> propose(Call call, SeatCommand command, Function<SeatAnswer, R> wanted) {
         String reason = call.actor().reason();
         return Inputs.check(
@@ -74,7 +83,7 @@ public final class Gateway implements AutoCloseable {
                 });
     }
 
-    /** Whether the cluster must be upgraded first. */
+    /** Returns a failure if the cluster has not been upgraded to the needed level yet. */
     public Optional<Failure> tooNew(Level needed) {
         Level now = machine.level();
         return now.compareTo(needed) >= 0
@@ -87,22 +96,22 @@ public final class Gateway implements AutoCloseable {
         return propose(call, command, Outcome.Changed.class, changed -> type.cast(changed.record()));
     }
 
-    /** Runs a query on the loop's thread: it must be quick, and give away nothing that changes later. */
+    /** Runs a query on the main loop's thread. The query must be fast and must not return mutable state. */
     public <R> CompletableFuture<Result<R>> read(Call call, Function<SeatState, R> query) {
         Deadline deadline = call.deadline(node.clock());
         Call.Freshness freshness = call.freshness();
         if (freshness.stale()) {
             return read(new ReadLevel.AtLeast(freshness.minIndex()), query, deadline);
         }
-        // An index that the caller has seen is committed, so a linearizable read reflects it; a made-up one has to
-        // wait.
+        // A linearizable read includes every index that the caller has really seen.
+        // Only an index that is not committed yet needs the second read, which waits for it.
         return read(new ReadLevel.Linearizable(), query, deadline)
                 .thenCompose(result -> result.index() >= freshness.minIndex()
                         ? CompletableFuture.completedFuture(result)
                         : read(new ReadLevel.AtLeast(freshness.minIndex()), query, deadline));
     }
 
-    /** Reads what belongs to what was written; the answer is still that of the write. */
+    /** Reads the data needed for the response to a write. The result keeps the write's log index and replay flag. */
     public <T, R> CompletableFuture<Result<R>> readAfter(
             Call call, Result<T> written, BiFunction<SeatState, T, R> query) {
         return written.thenShow(value -> read(call.here(written.index()), state -> query.apply(state, value))
@@ -111,60 +120,68 @@ public final class Gateway implements AutoCloseable {
                         : result));
     }
 
-    /** The same answer, to go on with on the I/O thread: one that was given up may come on the loop's. */
+    /**
+     * Returns a future that completes with the same value on the I/O thread. An abandoned request may otherwise
+     * complete on the main loop's thread.
+     */
     public <A> CompletableFuture<A> onIo(CompletableFuture<A> answer) {
         return answer.thenCompose(value -> io.isCurrent() ? answer : answer.thenApplyAsync(Function.identity(), io));
     }
 
-    /** What takes long or reads the disk, on a thread of its own, which goes on with what came of it. */
+    /** Runs slow work, such as a disk read, on its own virtual thread. Dependent stages continue on that thread. */
     public <R> CompletableFuture<R> aside(Supplier<R> work) {
         return CompletableFuture.supplyAsync(work, aside);
     }
 
-    /** After a while, on the I/O thread. */
+    /** Returns an executor that runs tasks on the I/O thread after a delay. */
     public Executor later(long millis) {
         return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, io);
     }
 
-    /** Now, as far as this node can tell: as the clocks of a majority say, but never before what the state has seen. */
+    /**
+     * Returns the current time on which a majority of the clocks agree, but never a time before the state's latest time
+     * stamp.
+     */
     public Instant now() {
         Instant wall = node.clock().instant();
         Instant seen = machine.now();
         return wall.isBefore(seen) ? seen : wall;
     }
 
-    /** How far the state's time lies in the future: a clock that was wrong has moved it there. 0: it does not. */
+    /**
+     * Returns how far a wrong clock has moved the state's time into the future, or 0 if the state's time is not ahead.
+     */
     public long aheadMillis() {
         return Math.max(
                 0, Duration.between(node.clock().instant(), machine.now()).toMillis());
     }
 
-    /** The last entry that this node has applied. */
+    /** Returns the index of the last log entry that this node has applied. */
     public long appliedIndex() {
         return machine.appliedIndex();
     }
 
-    /** Whether this node can be counted on. */
+    /** Returns the object that tracks whether this node is ready to serve. */
     public Readiness readiness() {
         return readiness;
     }
 
-    /** Whether one more write would be refused as things are: asked before anything is done for it. */
+    /** Returns a failure if the node is too busy for another write. Call this before doing any work for the write. */
     public Optional<Failure.Busy> refusesWrite() {
         return node.refusesProposal().map(busy -> new Failure.Busy(busy.limit(), busy.retryMillis()));
     }
 
-    /** The same of a read. */
+    /** Returns a failure if the node is too busy for another read. */
     public Optional<Failure.Busy> refusesRead() {
         return node.refusesRead().map(busy -> new Failure.Busy(busy.limit(), busy.retryMillis()));
     }
 
-    /** How many of the nodes that vote answer this one. */
+    /** Returns how many voters this node can reach. */
     public Voters voters() {
         return Voters.of(node.majority());
     }
 
-    /** Why something got no answer: where too few nodes answer, that is why, whatever else is known. */
+    /** Returns the failure for a request that got no answer. A lost majority takes precedence over the given reason. */
     public Failure unavailable(Failure.Reason reason, String why) {
         Voters voters = voters();
         return voters.majorityLost()
@@ -172,7 +189,7 @@ public final class Gateway implements AutoCloseable {
                 : new Failure.Unavailable(reason, why);
     }
 
-    /** Only a leader can do it, and this node is none. */
+    /** Returns the failure for a leader-only operation on a node that is not the leader. */
     public Failure notLeader() {
         Voters voters = voters();
         return voters.majorityLost()
@@ -180,7 +197,7 @@ public final class Gateway implements AutoCloseable {
                 : new Failure.NotLeader(node.leader().orElse(""));
     }
 
-    /** The secret that all nodes of a cluster know. There is one as soon as somebody has an account. */
+    /** Returns the secret shared by all nodes of the cluster. The secret exists whenever any account does. */
     public byte[] clusterSecret() {
         return machine.cluster().map(Cluster::tokenSecret).orElseThrow();
     }
@@ -193,16 +210,18 @@ public final class Gateway implements AutoCloseable {
         return machine;
     }
 
-    /** Lets go of its threads; what still waits is not answered. */
+    /** Stops the background threads. Pending requests get no answer. */
     @Override
     public void close() {
         aside.shutdownNow();
     }
 
     /**
-     * @param wanted of its answer
-     * @param repeatable it carries a request id: applied once, however often it is proposed
-     * @param maybeDone nobody knows what became of an earlier attempt
+     * One attempt to propose a command.
+     *
+     * @param wanted maps the answer to the result
+     * @param repeatable true if the command has a request id, so that it is applied only once even if proposed again
+     * @param maybeDone true if the outcome of an earlier attempt is unknown
      */
     private record Attempt<R>(
             byte[] command, Function<SeatAnswer, R> wanted, boolean repeatable, boolean maybeDone, Deadline deadline) {
@@ -222,21 +241,22 @@ public final class Gateway implements AutoCloseable {
             case AppliedProposal applied -> CompletableFuture.completedFuture(result(applied, attempt.wanted()));
             case ProposalOutcome.Busy(String limit, long retryMillis) ->
                 CompletableFuture.completedFuture(Result.failed(busy(attempt, limit, retryMillis)));
-            case ProposalOutcome.Refused(String why) -> again(attempt.next(false), true, why);
-            case ProposalOutcome.Unknown(String why) -> again(attempt.next(true), attempt.repeatable(), why);
+            case ProposalOutcome.Refused(String why) -> retry(attempt.next(false), true, why);
+            case ProposalOutcome.Unknown(String why) -> retry(attempt.next(true), attempt.repeatable(), why);
         };
     }
 
     private static <R> Result<R> result(AppliedProposal applied, Function<SeatAnswer, R> wanted) {
         SeatAnswer answer = SeatAnswer.of(applied.answer());
-        // A repeated request has an entry of its own, and the answer of the first one.
+        // A repeated request gets a new log entry but the answer of the original one, so the indexes differ.
         var basis = new Result.Basis(applied.index(), answer.index() != applied.index());
         return answer.outcome() instanceof Outcome.Rejected why
                 ? new Result.Failed<>(new Failure.Rejected(why), basis)
                 : new Result.Ok<>(wanted.apply(answer), basis);
     }
 
-    // Busy means that it surely was not done: so it must not be said where an earlier attempt may have been.
+    // Returns the failure for a proposal refused because of overload. Busy promises that the command was not applied,
+    // so it can't be used if an earlier attempt may have succeeded.
     private static Failure busy(Attempt<?> attempt, String limit, long retryMillis) {
         return attempt.maybeDone()
                 ? new Failure.Unavailable(
@@ -244,13 +264,13 @@ public final class Gateway implements AutoCloseable {
                 : new Failure.Busy(limit, retryMillis);
     }
 
-    private <R> CompletableFuture<Result<R>> again(Attempt<R> attempt, boolean safe, String why) {
-        boolean late = attempt.deadline().left(node.clock()).toMillis() <= AGAIN_MILLIS;
+    private <R> CompletableFuture<Result<R>> retry(Attempt<R> attempt, boolean safe, String why) {
+        boolean late = attempt.deadline().left(node.clock()).toMillis() <= RETRY_MILLIS;
         if (!safe || late || node.majority().lost()) {
             var reason = attempt.maybeDone() ? Failure.Reason.OUTCOME_UNKNOWN : Failure.Reason.NO_LEADER;
             return CompletableFuture.completedFuture(Result.failed(unavailable(reason, why)));
         }
-        return CompletableFuture.supplyAsync(() -> attempt(attempt), later(AGAIN_MILLIS))
+        return CompletableFuture.supplyAsync(() -> attempt(attempt), later(RETRY_MILLIS))
                 .thenCompose(Function.identity());
     }
 

@@ -12,15 +12,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** What comes from outside is looked at here, before anything is made of it. Each check names the field. */
+/** Validates input from callers before it is used. Each failure names the invalid field. */
 public final class Inputs {
 
     private Inputs() {}
 
-    /** Nothing was wrong. */
+    /** The result of a successful validation. */
     public record Fine() {}
 
-    /** The first thing that is wrong, if any is. */
+    /** Returns the first failure, or success if there is none. */
     @SafeVarargs
     public static Result<Fine> check(Optional<Failure>... problems) {
         for (Optional<Failure> problem : problems) {
@@ -31,17 +31,17 @@ public final class Inputs {
         return Result.ok(new Fine());
     }
 
-    /** A text that may be empty. */
+    /** Validates an optional text. */
     public static Optional<Failure> text(TextRule rule, String value) {
         return rule.problem(value).map(problem -> bad(rule, problem));
     }
 
-    /** A text that may not. */
+    /** Validates a text that must not be empty. */
     public static Optional<Failure> required(TextRule rule, String value) {
         return rule.problemIfRequired(value).map(problem -> bad(rule, problem));
     }
 
-    /** The texts that somebody wants a record to keep. */
+    /** Validates the text fields that a caller wants to store in a record. */
     public static Optional<Failure> texts(Map<? extends TextField, String> texts) {
         return texts.entrySet().stream()
                 .flatMap(each ->
@@ -53,7 +53,7 @@ public final class Inputs {
                 .findFirst();
     }
 
-    /** A place for which staff set something. */
+    /** Validates the branch, area and group to which a setting applies. */
     public static Optional<Failure> place(Scope scope) {
         return text(TextRule.BRANCH, scope.branch())
                 .or(() -> text(TextRule.AREA, scope.area()))
@@ -70,19 +70,21 @@ public final class Inputs {
                 : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
     }
 
-    /** A time that must be there. */
+    /** Parses a required time. */
     public static Result<Instant> time(String field, String text) {
         return Times.parse(text)
                 .map(Result::ok)
                 .orElseGet(() -> Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_TIME, field, Times.problem(field))));
     }
 
-    /** A slot that must be there; whether it makes sense is for the rules to say. */
+    /** Parses a required time slot. Only checks the syntax; the rules decide whether the slot is acceptable. */
     public static Result<Slot> slot(String start, String end) {
         return time("start_time", start).flatMap(from -> time("end_time", end).map(to -> new Slot(from, to)));
     }
 
-    /** A window that may be left out, but not by half, and that is not empty. */
+    /**
+     * Parses an optional time window. Either both ends or neither must be given, and the start must precede the end.
+     */
     public static Result<Optional<Slot>> window(String start, String end) {
         if (start.isEmpty() && end.isEmpty()) {
             return Result.ok(Optional.empty());
@@ -93,12 +95,12 @@ public final class Inputs {
                         : Result.failed(new Failure.Rejected(Refusal.END_NOT_AFTER_START.rejected())));
     }
 
-    /** A whole number that must lie within bounds. */
+    /** Checks that an integer is between {@code min} and {@code max}, inclusive. */
     public static Optional<Failure> between(String field, long value, long min, long max) {
         return unless(value >= min && value <= max, field, field + " is " + min + " to " + max);
     }
 
-    /** A condition that the field must meet. */
+    /** Returns a failure for the field unless the condition holds. */
     public static Optional<Failure> unless(boolean holds, String field, String problem) {
         return holds ? Optional.empty() : Optional.of(bad(field, problem));
     }

@@ -9,20 +9,23 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Reservations that are over, from the disk, the newest number first. Not for the loop's thread. */
+/** Reads past reservations from the disk, in descending order of id. Must not be called on the main loop's thread. */
 public final class PastReservations {
 
-    /** The disk is read in pieces, for whoever opens the database anew waits for each one. */
-    private static final int PIECE = 1_000;
+    /**
+     * The number of reservations per disk read. Reads are kept short, because reopening the database waits for any
+     * running read.
+     */
+    private static final int BATCH_SIZE = 1_000;
 
     private PastReservations() {}
 
     /**
-     * Shows those that may reach into a time, and others. Numbers are in the order in which reservations were made:
-     * none that is old enough can.
+     * Passes to {@code seen} the reservations that may end after {@code start}, and possibly some earlier ones. Ids
+     * follow the order of creation, so the scan stops at reservations that were made too long before {@code start}.
      *
-     * @param newest the number of the first one
-     * @param max so many are looked at
+     * @param newest the id at which the scan starts
+     * @param max the maximum number of reservations to scan
      */
     public static void since(SeatMachine machine, Instant start, int newest, int max, Consumer<Reservation> seen) {
         Duration ahead = machine.policy().aheadMax().plusDays(1);
@@ -33,17 +36,17 @@ public final class PastReservations {
     }
 
     /**
-     * Shows them, piece by piece.
+     * Scans past reservations in batches.
      *
-     * @param newest the number of the first one
-     * @param max so many are looked at
-     * @param isEnough takes the next piece, and says whether that was the last one that is needed
+     * @param newest the id at which the scan starts
+     * @param max the maximum number of reservations to scan
+     * @param isEnough receives each batch and returns true to stop the scan
      */
     public static void show(SeatMachine machine, int newest, int max, Predicate<List<Reservation>> isEnough) {
         int last = newest;
-        for (int searched = 0; last > 0 && searched < max; searched += PIECE) {
-            List<Reservation> past = machine.pastUpTo(new ReservationId(last), PIECE);
-            last = isEnough.test(past) || past.size() < PIECE
+        for (int searched = 0; last > 0 && searched < max; searched += BATCH_SIZE) {
+            List<Reservation> past = machine.pastUpTo(new ReservationId(last), BATCH_SIZE);
+            last = isEnough.test(past) || past.size() < BATCH_SIZE
                     ? 0
                     : past.getLast().number() - 1;
         }

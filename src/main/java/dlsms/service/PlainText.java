@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Texts as people look for them, and in the order in which they expect them. The pages do the same in {@code words.js}.
- * Never use it to decide whether two names are the same: {@link TypedText} does that.
+ * Normalizes text for searching and sorting, as {@code words.js} does in the pages. Don't use this class to decide
+ * whether two names are equal; use {@link TypedText} for that.
  */
 public final class PlainText {
 
-    /** Floor 2 comes before floor 10, whatever the case of letters and their accents. */
+    /** Natural sort order: "Floor 2" comes before "Floor 10", and case and accents are ignored. */
     public static final Comparator<String> ORDER =
             Comparator.comparing(PlainText::sortKey).thenComparing(Comparator.naturalOrder());
 
     private static final Pattern MARKS = Pattern.compile("[\\x{300}-\\x{36f}]+");
     private static final Pattern DIGITS = Pattern.compile("0*(\\d+)");
 
-    /** Letters that Unicode does not take apart. */
+    /** Replacements for letters that have no Unicode decomposition. */
     private static final Map<Integer, String> LETTERS = Map.ofEntries(
             Map.entry((int) 'ß', "ss"),
             Map.entry((int) 'ı', "i"),
@@ -36,9 +36,9 @@ public final class PlainText {
 
     private PlainText() {}
 
-    /** In small letters without accents, as on a keyboard that lacks them. */
+    /** Returns the text in lower case and without accents. */
     public static String of(String text) {
-        // First the usual form: it knows full-width letters and invisible characters.
+        // Clean the text first, to handle full-width letters and invisible characters.
         String small = TypedText.clean(text).toLowerCase(Locale.ROOT);
         String bare =
                 MARKS.matcher(Normalizer.normalize(small, Normalizer.Form.NFKD)).replaceAll("");
@@ -47,7 +47,7 @@ public final class PlainText {
                 .collect(Collectors.joining());
     }
 
-    /** The same as Germans write it without umlauts: Müller is Mueller. */
+    /** Normalizes the text like {@link #of}, but transliterates German umlauts, so that Müller matches Mueller. */
     public static String withoutUmlauts(String text) {
         return of(TypedText.clean(text)
                 .toLowerCase(Locale.ROOT)
@@ -56,7 +56,7 @@ public final class PlainText {
                 .replace("ü", "ue"));
     }
 
-    /** Each number has its length before it, so that texts are in the order of their numbers. */
+    /** Returns a sort key in which each number is prefixed with its length, so that numbers sort by value. */
     private static String sortKey(String text) {
         return DIGITS.matcher(of(text))
                 .replaceAll(found ->

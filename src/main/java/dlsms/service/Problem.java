@@ -10,27 +10,27 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Why a call fails, as its caller is told, whichever way the call came: an edge adds only its own code for the kind.
- * Each reason has its row in docs/api/api.md.
+ * An error as callers see it, independent of the protocol. gRPC and HTTP only map its kind to their own status codes.
+ * Every reason is listed in docs/api/api.md.
  *
- * @param reason for programs
- * @param text one line for people
- * @param details for programs, by name
- * @param retryMillis after which the caller may come again; 0: nothing is said of that
+ * @param reason the machine-readable error code
+ * @param text a one-line message for people
+ * @param details machine-readable details, by name
+ * @param retryMillis the delay before a retry, or 0 if unspecified
  */
 public record Problem(Kind kind, String reason, String text, Map<String, String> details, long retryMillis) {
 
-    /** Nobody expected it. */
+    /** An unexpected internal error. */
     public static final Problem INTERNAL = of(Kind.INTERNAL, "INTERNAL", "Internal error, see the node's log");
 
-    /** A stream has lasted as long as one may. */
+    /** A stream has reached its maximum age. */
     public static final Problem STREAM_TOO_OLD =
             of(Kind.UNAVAILABLE, "STREAM_TOO_OLD", "The stream has lasted long enough: begin another");
 
-    /** It took longer than a call may. */
+    /** A call has exceeded its time limit. */
     public static final Problem TOO_LATE = of(Kind.UNAVAILABLE, "OUTCOME_UNKNOWN", "It took too long");
 
-    /** What sort of error it is: gives the codes of gRPC and HTTP. */
+    /** The category of an error, which determines its gRPC and HTTP status codes. */
     public enum Kind {
         UNAUTHENTICATED,
         PERMISSION,
@@ -38,14 +38,17 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         NOT_FOUND,
         EXISTS,
         PRECONDITION,
-        /** A precondition that has nothing to do with the request: the same one may be right later, or elsewhere. */
+        /**
+         * A failed precondition that doesn't depend on the request. The same request may succeed later or on another
+         * node.
+         */
         NOT_NOW,
         EXHAUSTED,
         UNAVAILABLE,
         INTERNAL
     }
 
-    /** What callers are told of the failure. */
+    /** Converts a failure to the error that callers see. */
     public static Problem of(Failure failure) {
         return switch (failure) {
             case Failure.Rejected(Outcome.Rejected why) ->
@@ -75,7 +78,10 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         };
     }
 
-    /** The details with times as today's API writes them; the first release has a form of its own. */
+    /**
+     * Returns the details with times in ISO 8601, as the current API uses them. The first release's API has its own
+     * time format.
+     */
     public Map<String, String> isoDetails() {
         SortedMap<String, String> iso = new TreeMap<>(details);
         iso.replaceAll((name, value) -> name.endsWith("_time")
@@ -84,7 +90,11 @@ public record Problem(Kind kind, String reason, String text, Map<String, String>
         return iso;
     }
 
-    /** The request is no message of the method. @param why in protobuf's words, which have nothing of the request */
+    /**
+     * Returns the error for a request that can't be parsed as the method's message.
+     *
+     * @param why protobuf's error message, which contains no data from the request
+     */
     public static Problem unreadable(String method, String why) {
         return of(Kind.INVALID, "BAD_MESSAGE", "The request of " + method + " can't be read: " + why)
                 .with(Map.of("method", method));

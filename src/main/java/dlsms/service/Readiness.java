@@ -10,12 +10,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Whether this node can be counted on: it serves callers, and the next node may be stopped. The READY line, the health
- * service and {@code /readyz} all ask here. Any thread.
+ * Tracks whether this node is ready: it can serve callers, and a rolling restart may proceed to the next node. The
+ * READY line, the health service and {@code /readyz} all use this class. Thread-safe.
  */
 public final class Readiness {
 
-    /** A follower with no more than these to apply is there with the next Append or two. */
+    /** The maximum lag of a ready follower. One or two more Append messages close a gap of this size. */
     static final long BEHIND_ENTRIES_MAX = 1_000;
 
     /** The reasons why a node isn't ready. If several apply, the first one is reported. */
@@ -37,67 +37,71 @@ public final class Readiness {
             this.why = why;
         }
 
-        /** One word, for programs. */
+        /** Returns the reason as a machine-readable word. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
 
-        /** For people. */
+        /** Returns the reason as a human-readable text. */
         public String why() {
             return why;
         }
     }
 
-    private final Supplier<NodeHealth> standing;
+    private final Supplier<NodeHealth> health;
     private volatile boolean stopping;
     private final Map<Lack, BooleanSupplier> others = new ConcurrentSkipListMap<>();
 
-    Readiness(Supplier<NodeHealth> standing) {
-        this.standing = standing;
+    Readiness(Supplier<NodeHealth> health) {
+        this.health = health;
     }
 
-    /** From now on {@code lack} is what this node lacks whenever {@code lacks} says so: quick, and from any thread. */
+    /** Registers a condition under which this node is not ready. The supplier must be fast and thread-safe. */
     public void watch(Lack lack, BooleanSupplier lacks) {
         others.put(lack, lacks);
     }
 
-    /** From now on nobody may count on this node. */
+    /** Marks this node as permanently not ready, because it is shutting down. */
     public void stopping() {
         stopping = true;
     }
 
-    /** Whether somebody's account may be missing only because it is still being made. */
+    /**
+     * Returns whether the initial accounts are still being created, in which case an account may be missing only
+     * temporarily.
+     */
     public boolean makesAccounts() {
         return Optional.ofNullable(others.get(Lack.ACCOUNTS))
                 .filter(BooleanSupplier::getAsBoolean)
                 .isPresent();
     }
 
-    /** Nothing: this node can be counted on. */
+    /** Returns the reason why this node is not ready, or empty if it is ready. */
     public Optional<Lack> lacks() {
         if (stopping) {
             return Optional.of(Lack.STOPPING);
         }
-        return ofNode(standing.get())
+        return ofNode(health.get())
                 .or(() -> others.entrySet().stream()
                         .filter(each -> each.getValue().getAsBoolean())
                         .map(Map.Entry::getKey)
                         .findFirst());
     }
 
-    // A full disk is no reason: reads go on, and where all disks are full no node would be left to answer them.
-    private static Optional<Lack> ofNode(NodeHealth standing) {
-        if (standing.hangs()) {
+    // Checks the node's own health. A full disk doesn't make a node unready, because reads still work, and if all disks
+    // were full no node would be left to serve them.
+    private static Optional<Lack> ofNode(NodeHealth health) {
+        if (health.hangs()) {
             return Optional.of(Lack.LOOP);
-        } else if (standing.sick()) {
+        } else if (health.sick()) {
             return Optional.of(Lack.DISK);
-        } else if (standing.part() == Part.OUTSIDE) {
+        } else if (health.part() == Part.OUTSIDE) {
             return Optional.of(Lack.MEMBERSHIP);
-        } else if (!standing.hearsLeader()) {
+        } else if (!health.hearsLeader()) {
             return Optional.of(Lack.LEADER);
-        } else if (standing.behind() > BEHIND_ENTRIES_MAX) {
+        } else if (health.behind() > BEHIND_ENTRIES_MAX) {
             return Optional.of(Lack.LOG);
         }
-        return standing.part() == Part.RETURNS ? Optional.of(Lack.VOTE) : Optional.empty();
+        return health.part() == Part.RETURNS ? Optional.of(Lack.VOTE) : Optional.empty();
     }
 }

@@ -2,10 +2,10 @@ package dlsms.service;
 
 import java.util.Optional;
 
-/** Which package runs here. */
+/** The name of the installed release package. */
 public final class ReleaseName {
 
-    /** As bin/package has named it, with its commit. Absent: it was built from a checkout. */
+    /** The release name assigned by bin/package, including the commit. Empty for a build from a checkout. */
     public static final Optional<String> NAME = Optional.ofNullable(System.getProperty("dlsms.release"));
 
     private ReleaseName() {}

@@ -27,10 +27,11 @@ public sealed interface Result<T> {
     }
 
     /**
-     * Which state a result speaks of.
+     * Identifies the state on which a result is based.
      *
-     * @param index of the entry that did it, or that the read was served at; 0: none
-     * @param replayed the request was done before, and this is what it came to then: the state may be another one now
+     * @param index the log index of the write, or the index at which the read was served; 0 if there is none
+     * @param replayed true if this is the stored result of an earlier identical request; the state may have changed
+     *     since
      */
     record Basis(long index, boolean replayed) {
 
@@ -49,7 +50,7 @@ public sealed interface Result<T> {
         return new Failed<>(failure, Basis.NONE);
     }
 
-    /** The value, or the failure. */
+    /** Returns the value if it is present, otherwise the given refusal. */
     static <T> Result<T> of(Optional<T> found, Refusal otherwise) {
         return found.map(Result::ok).orElseGet(() -> failed(new Failure.Rejected(otherwise.rejected())));
     }
@@ -61,7 +62,7 @@ public sealed interface Result<T> {
         };
     }
 
-    /** What {@code change} makes of the value; the basis stays. */
+    /** Applies {@code change} to a successful value, keeping this result's basis. */
     default <U> Result<U> flatMap(Function<? super T, Result<U>> change) {
         return switch (this) {
             case Ok<T>(T value, Basis basis) ->
@@ -73,7 +74,7 @@ public sealed interface Result<T> {
         };
     }
 
-    /** What {@code change} makes of each; the first failure, if there is any. */
+    /** Applies {@code change} to each value. Returns all results, or the first failure. */
     static <T, U> Result<List<U>> each(List<T> values, Function<? super T, Result<U>> change) {
         var changed = new ArrayList<U>(values.size());
         for (T value : values) {
@@ -87,7 +88,7 @@ public sealed interface Result<T> {
         return ok(changed);
     }
 
-    /** Goes on with {@code next} if all is well so far. */
+    /** Continues with {@code next} if this result is a success. */
     default <U> CompletableFuture<Result<U>> then(Function<? super T, CompletableFuture<Result<U>>> next) {
         return switch (this) {
             case Ok<T>(T value, Basis ignored) -> next.apply(value);
@@ -97,8 +98,8 @@ public sealed interface Result<T> {
     }
 
     /**
-     * The same where this is what a write came to, and {@code next} reads what belongs to its answer. If that can't be
-     * read now, the write was done all the same: so nobody is told that it wasn't.
+     * Like {@link #then}, for the result of a write when {@code next} reads the data for the response. If that read is
+     * unavailable, the failure is OUTCOME_UNKNOWN, so that the caller doesn't conclude that the write failed.
      */
     default <U> CompletableFuture<Result<U>> thenShow(Function<? super T, CompletableFuture<Result<U>>> next) {
         return this instanceof Ok<T>(T value, Basis ignored)

@@ -4,13 +4,14 @@ import dlsms.engine.node.Majority;
 import java.util.List;
 
 /**
- * How many of the nodes that vote answer one of them.
+ * The number of voters that a node can reach.
  *
- * @param answering itself too, where it votes
- * @param needed a majority of them
- * @param away the names of those that don't answer
- * @param majorityLost so few answer, and no leader is known, for so long that nothing can be written
- * @param sentence the first three in words: the same wherever it is said
+ * @param answering the number of responding voters, including this node if it is a voter
+ * @param needed the size of a majority
+ * @param away the ids of the voters that don't respond
+ * @param majorityLost true if too few voters have responded, with no known leader, for so long that writes are
+ *     impossible
+ * @param sentence the three counts as a sentence, so that all messages use the same wording
  */
 public record Voters(int answering, int needed, int all, List<String> away, boolean majorityLost, String sentence) {
 

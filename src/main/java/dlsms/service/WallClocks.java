@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** The clock on the wall of the place that a caller speaks of: who names no zone means that one. Any thread. */
+/**
+ * Finds the time zone of the seat or branch that a request refers to. Times without a zone are interpreted in that
+ * zone. Thread-safe.
+ */
 public final class WallClocks {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -23,10 +26,10 @@ public final class WallClocks {
         this.gateway = gateway;
     }
 
-    /** The places that a request names. The first one that exists counts. */
+    /** The seat, reservation and branch that a request names. The first one that exists determines the time zone. */
     public record Subject(Optional<SeatId> seat, Optional<ReservationId> reservation, Optional<String> branch) {}
 
-    /** Turns what that clock shows into a moment. Where nobody has set a zone, it is UTC. */
+    /** Returns a function that converts the subject's local time to an instant. Uses UTC if no time zone is set. */
     public CompletableFuture<Result<Function<LocalDateTime, Instant>>> at(Subject subject) {
         return gateway.read(Call.bySystem("", TIMEOUT), state -> {
             Scope place = place(state, subject);

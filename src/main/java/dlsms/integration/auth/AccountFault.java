@@ -1,10 +1,13 @@
 package dlsms.integration.auth;
 
-/** Why somebody can't sign in with their university account, although the university knows it. */
+/** The reason why a person can't sign in with an existing university account. */
 public enum AccountFault {
-    /** For a while, or until the university unlocks it, usually after too many wrong passwords. */
+    /**
+     * The account is locked, temporarily or until the university unlocks it. The usual cause is too many wrong
+     * passwords.
+     */
     LOCKED,
-    /** Switched off, expired, or not allowed at this time or place. */
+    /** The account is disabled, has expired, or may not be used at this time or place. */
     CLOSED,
     /** The person must choose a new password at the university first. */
     PASSWORD_EXPIRED

@@ -4,21 +4,21 @@ import dlsms.core.seat.value.UserId;
 import java.time.Instant;
 
 /**
- * The action that one user can take with a link in a message.
+ * An action that one user can perform through a link in a message.
  *
- * @param target number of the reservation, or of the seat that was offered
- * @param moment end of the reservation when the message was written, or when the user began to wait for a seat
- * @param until after that the link is not valid
+ * @param target the id of the reservation, or of the offered seat
+ * @param moment the end of the reservation when the message was written, or the time when the user joined the waitlist
+ * @param until the time at which the link expires
  */
 public record ActionLink(Action action, UserId user, int target, Instant moment, Instant until) {
 
-    /** The names stand in the API. */
+    /** The kinds of action. The constants' names are part of the API. */
     public enum Action {
         /** Reserves the offered seat. */
         TAKE_SEAT('t'),
         CHECK_IN('c'),
         GIVE_BACK('g'),
-        /** Prolongs the reservation by half an hour, or by a quarter. */
+        /** Extends the reservation by 30 minutes, or else by 15. */
         STAY_LONGER('s'),
         LEAVE_WAITLIST('l'),
         ACCEPT_INVITATION('y'),
@@ -30,7 +30,7 @@ public record ActionLink(Action action, UserId user, int target, Instant moment,
             this.letter = letter;
         }
 
-        /** Stands for the action in links. */
+        /** Returns the letter that encodes this action in a link. */
         char letter() {
             return letter;
         }

@@ -18,17 +18,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Writes and reads links that do one thing for one user, without signing in. They are no session: their text names the
- * account, the action, its target and the end of its validity, and is signed with the cluster's secret. All links of a
- * user end when they sign out everywhere or set a new password. Thread-safe.
+ * Creates and verifies links that perform one action for one user without a sign-in. A link doesn't create a session.
+ * It contains the account, the action, its target and an expiry time, and is signed with the cluster's secret. Signing
+ * out everywhere or setting a new password invalidates all of a user's links. Thread-safe.
  */
 public final class ActionLinks {
 
-    /** The page that shows what a link does and has the button for it. The link follows. */
+    /** The path prefix of the page that describes a link's action and has the button to perform it. */
     public static final String PAGE = "/do/";
 
-    /** For this long a link whose action is over can still say why. */
-    private static final Duration VALID_AFTERWARDS = Duration.ofDays(1);
+    /** How long a link stays valid after its action is no longer possible, so that the page can explain why. */
+    private static final Duration GRACE_PERIOD = Duration.ofDays(1);
 
     private static final int KEY_BYTES = 16;
     private static final int RADIX = 36;
@@ -42,7 +42,7 @@ public final class ActionLinks {
         this.secret = secret;
     }
 
-    /** The links for a message about this notice. The first one is for what most people want. */
+    /** Returns the links for a message about this notice, starting with the action that most users want. */
     public static List<ActionLink> of(PersonalNotice notice) {
         return switch (notice.kind()) {
             case SEAT_FREE -> ofOffer(notice);
@@ -54,7 +54,7 @@ public final class ActionLinks {
     }
 
     private static List<ActionLink> ofOffer(PersonalNotice notice) {
-        Instant until = notice.until().orElse(notice.time()).plus(VALID_AFTERWARDS);
+        Instant until = notice.until().orElse(notice.time()).plus(GRACE_PERIOD);
         return notice.since().stream()
                 .flatMap(since -> Stream.of(Action.TAKE_SEAT, Action.LEAVE_WAITLIST)
                         .map(action -> new ActionLink(
@@ -74,17 +74,17 @@ public final class ActionLinks {
                                 notice.user(),
                                 reservation.number(),
                                 reservation.slot().end(),
-                                reservation.slot().end().plus(VALID_AFTERWARDS))))
+                                reservation.slot().end().plus(GRACE_PERIOD))))
                 .toList();
     }
 
-    /** The path on the library's pages. */
+    /** Returns the URL path of the link. */
     public String path(ActionLink link, User user) {
         return PAGE + text(link, user);
     }
 
     private String text(ActionLink link, User user) {
-        String said = link.action().letter()
+        String payload = link.action().letter()
                 + String.join(
                         "-",
                         link.user().toString(),
@@ -92,11 +92,11 @@ public final class ActionLinks {
                         Long.toString(Micros.of(link.moment()), RADIX),
                         Long.toString(Micros.of(link.until()), RADIX));
         long since = user.standing().signedOut().map(Micros::of).orElse(0L);
-        byte[] key = Hmac.of(secret.get(), "action link\n" + said + "\n" + since);
-        return said + "-" + HexFormat.of().formatHex(key, 0, KEY_BYTES);
+        byte[] key = Hmac.of(secret.get(), "action link\n" + payload + "\n" + since);
+        return payload + "-" + HexFormat.of().formatHex(key, 0, KEY_BYTES);
     }
 
-    /** Reads what a link says. Its user must still be compared by {@link #isValid}. */
+    /** Parses a link without verifying it. The caller must then check it with {@link #isValid}. */
     public static Optional<ActionLink> read(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches()) {
@@ -116,7 +116,7 @@ public final class ActionLinks {
         return Micros.toInstant(Long.parseLong(micros, RADIX));
     }
 
-    /** Whether this cluster has written the link for the user, and it is still valid. */
+    /** Returns whether this cluster signed the link for this user and the link is still valid. */
     public boolean isValid(String text, User user, Instant now) {
         return read(text)
                 .filter(link -> link.user().equals(user.id()) && now.isBefore(link.until()))

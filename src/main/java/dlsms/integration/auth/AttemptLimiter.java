@@ -10,19 +10,22 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down guessing of passwords and mass registration. Only failures count, so a whole campus may log in from one
- * address. If an account was used from an address before, attempts of others can't block its owner there: each of the
- * owner's passwords is checked, but after many wrong ones the answer is delayed. Thread-safe.
+ * Slows down password guessing and mass registration. Only failed sign-ins count, so a whole campus can sign in from
+ * one address. At an address from which an account has been used before, failures by others can't lock out its owner:
+ * every password from there is checked, but after many wrong ones the response is delayed. Thread-safe.
  */
 public final class AttemptLimiter {
 
-    /** Longer than any student id. Longer ids belong to nobody and share one key. */
+    /** A length above that of any real student ID. All longer IDs share one key. */
     private static final int STUDENT_ID_CHARS_MAX = 64;
 
-    /** The accounts and addresses remembered in each table, which take a few megabytes. */
+    /** The maximum number of accounts or addresses in each table. A full table takes a few megabytes. */
     private static final int KEYS_MAX = 50_000;
 
-    /** The delay of the answer to a wrong password that isn't refused although there were many. */
+    /**
+     * The delay of the response to a wrong password after many failures from an address that the account has used
+     * before.
+     */
     public static final Duration LATE = Duration.ofSeconds(2);
 
     private static final long BUSY_RETRY_MILLIS = 500;
@@ -35,7 +38,7 @@ public final class AttemptLimiter {
     private final Map<Object, Integer> underWay = new ConcurrentHashMap<>();
     private final Map<Limit, LongAdder> refused = new EnumMap<>(Limit.class);
 
-    /** The limits, by their names in docs/api/api.md. */
+    /** The limits on attempts, with their names in docs/api/api.md. */
     public enum Limit {
         /** Wrong passwords for one account from one address. */
         LOGIN_FAILURES("loginFailuresMax", 10, Duration.ofSeconds(30)),
@@ -46,8 +49,8 @@ public final class AttemptLimiter {
         /** New accounts from one address. */
         REGISTRATIONS_PER_ADDRESS("registrationsPerAddressMax", 200, Duration.ofSeconds(30)),
         /**
-         * Passwords from one address that are being checked at the same time. An account that was used there has a
-         * separate count.
+         * Concurrent password checks from one address. An account that has been used from that address is counted
+         * separately.
          */
         PASSWORDS_PER_ADDRESS("passwordsPerAddressMax", 12, Duration.ZERO);
 
@@ -69,7 +72,7 @@ public final class AttemptLimiter {
             return atOnce;
         }
 
-        /** The interval after which another attempt is allowed. */
+        /** Returns the interval after which one more attempt is allowed. */
         public Duration each() {
             return each;
         }
@@ -77,7 +80,7 @@ public final class AttemptLimiter {
 
     private record Pair(String studentId, CallerAddress address) {
 
-        /** Uses the same key for all ways to write an id. */
+        /** Creates a key with a normalized student ID, so that all spellings of an ID share one limit. */
         static Pair of(String studentId, CallerAddress address) {
             return new Pair(studentId.length() > STUDENT_ID_CHARS_MAX ? "" : TypedText.key(studentId), address);
         }
@@ -98,10 +101,14 @@ public final class AttemptLimiter {
         return new RateLimiter<>(nanoClock, limit.atOnce(), limit.each(), KEYS_MAX);
     }
 
-    /** The decision whether an attempt is allowed. */
+    /** The decision on an attempt: either allowed or refused. */
     public sealed interface Begun {}
 
-    /** @param retryMillis delay after which it may be tried again */
+    /**
+     * A refused attempt.
+     *
+     * @param retryMillis the delay before a retry
+     */
     public record Refused(Limit limit, long retryMillis) implements Begun {}
 
     /** An allowed attempt. Must be closed when it has ended. */
@@ -118,22 +125,25 @@ public final class AttemptLimiter {
             this.isFirst = isKnown && failuresOfPair.waitMillis(pair) == 0;
         }
 
-        /** Whether it has priority, because the account was used from there before and has few failures. */
+        /**
+         * Returns whether this attempt has priority, because the account has been used from this address before and has
+         * few failures.
+         */
         public boolean isFirst() {
             return isFirst;
         }
 
         /**
-         * Records that the expensive check begins.
+         * Records that the expensive password check has started.
          *
-         * @return true
+         * @return always true
          */
         public boolean look() {
             isLookedAt = true;
             return true;
         }
 
-        /** Whether the expensive check has begun. */
+        /** Returns whether the expensive password check has started. */
         public boolean isLookedAt() {
             return isLookedAt;
         }
@@ -169,7 +179,7 @@ public final class AttemptLimiter {
         return isKnown ? pair : pair.address();
     }
 
-    /** Decides about an attempt to log in, before the expensive check of the password. */
+    /** Decides whether to allow a sign-in attempt. Call this before the expensive password check. */
     public Begun logIn(String studentId, CallerAddress from) {
         var pair = Pair.of(studentId, from);
         boolean isKnown = isUsed(pair);
@@ -201,7 +211,7 @@ public final class AttemptLimiter {
         return begun;
     }
 
-    /** Decides about a registration, before the password is hashed, which is as expensive. */
+    /** Decides whether to allow a registration. Call this before the expensive hashing of the password. */
     public Begun register(CallerAddress from) {
         long millis = registrations.waitMillis(from);
         if (millis > 0) {
@@ -220,7 +230,8 @@ public final class AttemptLimiter {
     }
 
     /**
-     * Records that a logged-in user called from this address. The log-in may have been at another node, or a day ago.
+     * Records that a signed-in user has called from this address. The sign-in itself may have happened on another node
+     * or a day ago.
      */
     public void uses(String studentId, CallerAddress from) {
         var pair = Pair.of(studentId, from);
@@ -235,7 +246,7 @@ public final class AttemptLimiter {
         }
     }
 
-    /** The number of refusals because of this limit since the start. */
+    /** Returns the number of attempts that this limit has refused since the node started. */
     public long refused(Limit limit) {
         return refused.get(limit).sum();
     }

@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Secret names for users' calendars. A user gets a new name after signing out everywhere or setting a new password. So
- * whoever knows the old name learns nothing more.
+ * Creates the secret file names in the URLs of users' calendars. The name changes when the user signs out everywhere or
+ * sets a new password, so that a leaked URL stops working.
  */
 public final class CalendarAddresses {
 
@@ -26,14 +26,14 @@ public final class CalendarAddresses {
         this.secret = secret.clone();
     }
 
-    /** The name of the user's calendar. */
+    /** Returns the secret file name of the user's calendar. */
     public String of(User user) {
         long since = user.standing().signedOut().map(Micros::of).orElse(0L);
         byte[] key = Hmac.of(secret, "calendar\n" + user.number() + "\n" + since);
         return user.number() + "-" + HexFormat.of().formatHex(key, 0, KEY_BYTES) + ".ics";
     }
 
-    /** Returns the user whose calendar this may be; {@link #isOf} verifies it. */
+    /** Returns the user id in a calendar's file name, without verifying the name. Use {@link #isOf} to verify it. */
     public static Optional<UserId> user(String address) {
         Matcher parts = ADDRESS.matcher(address);
         return parts.matches()
@@ -43,7 +43,7 @@ public final class CalendarAddresses {
                 : Optional.empty();
     }
 
-    /** Whether this is the name of the user's calendar. Takes the same time for a wrong name. */
+    /** Returns whether this is the file name of the user's calendar. Compares in constant time. */
     public boolean isOf(User user, String address) {
         return MessageDigest.isEqual(
                 of(user).getBytes(StandardCharsets.US_ASCII), address.getBytes(StandardCharsets.US_ASCII));

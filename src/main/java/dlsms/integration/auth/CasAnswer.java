@@ -15,18 +15,18 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Reads the answer of a CAS server to a ticket (CAS protocol 3, appendix A). Attributes are elements with a name of
- * their own, or {@code attribute} elements with a name and a value, as older servers send them.
+ * Parses a CAS server's ticket validation response (CAS protocol 3, appendix A). An attribute is either an element
+ * named after the attribute or, on older servers, an {@code attribute} element with a name and a value.
  */
 final class CasAnswer {
 
-    /** The person's name at the CAS server. No attribute can replace it. */
+    /** The key of the CAS user name. An attribute with the same name can't override it. */
     static final String USER = "user";
 
     private static final String SUCCESS = "serviceResponse/authenticationSuccess";
     private static final String FAILURE = "serviceResponse/authenticationFailure";
 
-    /** Marks a name that stands in an {@code attribute} element. No element's own name begins with it. */
+    /** The prefix for names taken from an {@code attribute} element. No XML element name can start with it. */
     private static final String NAMED = "@";
 
     /** Names of the open elements, the outermost first. */
@@ -40,9 +40,9 @@ final class CasAnswer {
     private CasAnswer() {}
 
     /**
-     * Returns the values of the person's attributes, among them {@link #USER}.
+     * Returns the person's attributes, including {@link #USER}.
      *
-     * @throws Refused if the server doesn't confirm the ticket, or this is no answer of a CAS server
+     * @throws Refused if the server doesn't confirm the ticket, or if the XML is not a CAS response
      */
     static Map<String, Object> attributes(byte[] xml) throws Refused {
         XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
@@ -57,7 +57,7 @@ final class CasAnswer {
         } catch (XMLStreamException e) {
             throw new Refused("the answer of --cas is no XML: " + e.getMessage());
         }
-        return answer.told();
+        return answer.result();
     }
 
     private void take(XMLStreamReader reader, int event) throws Refused {
@@ -94,13 +94,13 @@ final class CasAnswer {
         }
     }
 
-    private Map<String, Object> told() throws Refused {
-        // Two names mean that a server copied somebody's text into its answer without escaping it.
+    private Map<String, Object> result() throws Refused {
+        // Two user names mean that the server copied user input into its response without escaping it.
         if (users.size() != 1 || users.getFirst().isEmpty()) {
             throw new Refused("the answer of --cas names " + users.size() + " people. Is it a CAS server's address?");
         }
-        Map<String, Object> told = new TreeMap<>(attributes);
-        told.put(USER, users);
-        return told;
+        Map<String, Object> result = new TreeMap<>(attributes);
+        result.put(USER, users);
+        return result;
     }
 }

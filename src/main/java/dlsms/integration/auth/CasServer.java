@@ -13,16 +13,16 @@ import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocketFactory;
 
-/** The university's CAS server (CAS protocol 3). Waits for it on separate threads. Thread-safe. */
+/** A client for the university's CAS server (CAS protocol 3). Blocking calls run on separate threads. Thread-safe. */
 public final class CasServer implements SignInCheck {
 
-    /** The page of this site that sends browsers to the server, and to which they return. */
+    /** The path on this site that redirects browsers to the CAS server, and to which they return. */
     public static final String PAGE = "/sign-in/cas";
 
-    /** Begins the addresses at which the server says that people have signed out. */
+    /** The path prefix of the URLs to which the CAS server sends sign-out requests. */
     public static final String SESSIONS = PAGE + "/";
 
-    /** The default attributes. */
+    /** The default mapping from CAS attributes to account fields. */
     public static final String USUAL_ATTRIBUTES = "student_id=" + CasAnswer.USER + ",name=displayName";
 
     private static final int ANSWER_MILLIS_MAX = 5_000;
@@ -35,10 +35,10 @@ public final class CasServer implements SignInCheck {
     private final Optional<SSLSocketFactory> connections;
 
     /**
-     * @param address address of the server, to which its paths are appended
-     * @param site address of this site. A ticket is valid for one site, and other sites know the tickets that they
-     *     receive, so the address must not come from a request
-     * @param connections trusts the server's certificate; empty: as Java does
+     * @param address the base URL of the CAS server
+     * @param site the URL of this site. It must not be taken from a request: a ticket is valid for one site, and
+     *     another site could replay the tickets that it receives
+     * @param connections a socket factory that trusts the server's certificate, or empty for Java's default trust store
      */
     public CasServer(URI address, URI site, UniversityClaims claims, Optional<SSLSocketFactory> connections) {
         this.address = address;
@@ -48,32 +48,32 @@ public final class CasServer implements SignInCheck {
     }
 
     /**
-     * Returns the page at which people sign in.
+     * Returns the URL of the CAS sign-in page.
      *
-     * @param state identifies the visit, and returns with the browser
-     * @param asksAgain whether people who are already signed in there must enter their password again
+     * @param state identifies the sign-in attempt and is passed back when the browser returns
+     * @param asksAgain whether users who already have a CAS session must enter their password again
      */
     public URI login(String state, boolean asksAgain) {
         return at("/login", state, asksAgain);
     }
 
     /**
-     * Returns the address at which the server issues a ticket for a session without a form, and sends the browser on
-     * to a page.
+     * Returns the URL at which the CAS server issues a ticket for the named session without showing a form, and then
+     * redirects the browser to the page.
      */
     public URI session(String name, String page) {
         String service = site + SESSIONS + name + "?to=" + encoded(page);
         return URI.create(address + "/login?gateway=true&service=" + encoded(service));
     }
 
-    /** Returns the address at which people sign out. The server may then send them to a page of this site. */
+    /** Returns the URL of the CAS sign-out page, which may then redirect to the given page of this site. */
     public URI logout(String page) {
         return URI.create(address + "/logout?service=" + encoded(site + page));
     }
 
     /**
-     * Exchanges a ticket for the person who got it. The server accepts a ticket once, and only for the visit for which
-     * it was issued. Fails with {@link Refused}.
+     * Validates a ticket and returns its owner. The server accepts a ticket only once, and only for the sign-in attempt
+     * for which it was issued. The future fails with {@link Refused}.
      */
     public CompletableFuture<Person> person(String state, boolean asksAgain, String ticket) {
         URI question = URI.create(at("/p3/serviceValidate", state, asksAgain) + "&ticket=" + encoded(ticket));
@@ -107,7 +107,7 @@ public final class CasServer implements SignInCheck {
         return "CAS at " + address;
     }
 
-    /** Shows a ticket that nobody has. */
+    /** Tests the server by validating a made-up ticket. */
     @Override
     public Findings run() {
         var found = new Findings();

@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Secret names for the sessions of people who came from a CAS server. With such a name the server says that somebody
- * has signed out there, so no node needs to remember tickets. Thread-safe.
+ * Creates secret, signed names for the sessions of users who signed in through CAS. The CAS server's sign-out request
+ * contains this name, so nodes don't have to store tickets. Thread-safe.
  */
 public final class CasSessions {
 
-    /** No token lives longer. */
+    /** The lifetime of a session name, which equals that of a token. */
     private static final Duration LIFETIME = Tokens.LIFETIME;
 
     private static final Pattern NAME = Pattern.compile("([0-9]{1,9})-([0-9]{1,12})-[0-9a-f]{64}");
@@ -27,13 +27,13 @@ public final class CasSessions {
     private final Supplier<List<byte[]>> secrets;
     private final InstantSource clock;
 
-    /** @param secrets the token secrets: the first one signs, all verify */
+    /** @param secrets the token secrets; the first is used for signing, and all are used for verifying */
     CasSessions(Supplier<List<byte[]>> secrets, InstantSource clock) {
         this.secrets = secrets;
         this.clock = clock;
     }
 
-    /** Empty if there is no secret yet. */
+    /** Creates a session name for the user. Returns empty if there is no secret yet. */
     public Optional<String> name(UserId user) {
         String session = user.value() + "-" + clock.instant().plus(LIFETIME).getEpochSecond();
         return secrets.get().stream().findFirst().map(secret -> signed(session, secret));
@@ -43,7 +43,7 @@ public final class CasSessions {
         return session + "-" + HexFormat.of().formatHex(Hmac.of(secret, "cas session\n" + session));
     }
 
-    /** Returns whose session it is. Empty if no node made the name, or the session is over. */
+    /** Returns the user of a session name, or empty if the name is forged or has expired. */
     public Optional<UserId> user(String name) {
         Matcher parts = NAME.matcher(name);
         if (!parts.matches() || clock.instant().isAfter(Instant.ofEpochSecond(Long.parseLong(parts.group(2))))) {

@@ -18,16 +18,19 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Statements of a node that a sign-in service of the university has confirmed a person. CreateSession accepts them
- * where it accepts an ID token, so all ways of signing in share one path to a session. They are signed with keys made
- * from the token secrets: every node can read them, and they are no tokens for calls. Thread-safe.
+ * Issues and verifies tokens which state that a university sign-in service has authenticated a person. CreateSession
+ * accepts them in place of an ID token, so all sign-in methods share one path to a session. They are signed with keys
+ * derived from the token secrets, so every node can verify them but they can't be used as API tokens. Thread-safe.
  */
 public final class ConfirmationTokens {
 
-    /** The node calls CreateSession at once, so this only covers a slow cluster. */
+    /**
+     * The default lifetime. The node calls CreateSession immediately, so the lifetime only has to allow for a slow
+     * cluster.
+     */
     static final Duration LIFETIME = Duration.ofSeconds(60);
 
-    /** For people who must type the password of an account before it is linked to them. */
+    /** The lifetime for users who must type an account's password to link the account to their identity. */
     public static final Duration TYPING = Duration.ofMinutes(10);
 
     private static final String PURPOSE = "confirmation of a person by the university";
@@ -42,18 +45,18 @@ public final class ConfirmationTokens {
     private final Supplier<List<byte[]>> secrets;
     private final InstantSource clock;
 
-    /** @param secrets the token secrets: the first one signs, all verify */
+    /** @param secrets the token secrets; the first is used for signing, and all are used for verifying */
     ConfirmationTokens(Supplier<List<byte[]>> secrets, InstantSource clock) {
         this.secrets = secrets;
         this.clock = clock;
     }
 
-    /** Empty if there is no secret yet. */
+    /** Issues a token with the default lifetime. Returns empty if there is no secret yet. */
     public Optional<String> issue(Person person) {
         return issue(person, LIFETIME);
     }
 
-    /** @param lifetime after which the statement is no longer accepted */
+    /** @param lifetime the time after which the token expires */
     public Optional<String> issue(Person person, Duration lifetime) {
         var claims = new JWTClaimsSet.Builder()
                 .claim(STUDENT_ID, person.studentId())
@@ -81,7 +84,10 @@ public final class ConfirmationTokens {
         return Hmac.of(secret, PURPOSE);
     }
 
-    /** Returns the confirmed person. Empty if the text is something else, such as an ID token, or has expired. */
+    /**
+     * Returns the person in a confirmation token. Returns empty if the token has expired or the text is something else,
+     * such as an ID token.
+     */
     public Optional<Person> read(String text) {
         try {
             var token = SignedJWT.parse(text);

@@ -10,8 +10,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Writes and reads the keys of screens and gates. They are no tokens, so no other method accepts them. All keys of a
- * device end when its account is signed out everywhere. Thread-safe.
+ * Creates and verifies the keys of screens and gates. These keys are not API tokens, so other methods don't accept
+ * them. Signing a device's account out everywhere invalidates all its keys. Thread-safe.
  */
 public final class DeviceKeys {
 
@@ -23,7 +23,7 @@ public final class DeviceKeys {
         this.texts = new SignedTexts(secret, "device key");
     }
 
-    /** The names stand in the API. */
+    /** The kinds of device. The constants' names are part of the API. */
     public enum Kind {
         SCREEN,
         GATE
@@ -47,7 +47,7 @@ public final class DeviceKeys {
         return account.standing().signedOut().map(Instant::toString).orElse("");
     }
 
-    /** Empty unless it is a valid key of this kind. */
+    /** Returns the device for a key, or empty if the text is not a valid key of this kind. */
     public Optional<Device> read(String typed, Kind kind, Function<UserId, Optional<User>> accounts, Instant now) {
         String key = typed.strip();
         List<String> parts = SignedTexts.read(key);

@@ -11,28 +11,28 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Codes that are sent to a mail address, so that users can show that they read the mails there. A code follows from the
- * cluster's secret, the account, the address and the time. So every node can check it, and none is stored. Thread-safe.
+ * Creates and checks the codes with which users verify their email address. A code is derived from the cluster's
+ * secret, the account, the address and the time, so every node can check it and none has to be stored. Thread-safe.
  */
 public final class EmailCodes {
 
-    /** A code is valid for this time at least, and for twice as long at most. */
+    /** The minimum lifetime of a code. The maximum is twice as long. */
     private static final Duration STEP = Duration.ofMinutes(30);
 
     private static final int CODES = 1_000_000;
 
-    /** The accounts that are remembered for each limit. */
+    /** The maximum number of accounts that each rate limiter tracks. */
     private static final int KEYS_MAX = 50_000;
 
     private final Supplier<byte[]> secret;
     private final RateLimiter<UserId> sent;
     private final RateLimiter<UserId> wrong;
 
-    /** Limits of each account, by their names in docs/api/api.md. */
+    /** The per-account rate limits, with their names in docs/api/api.md. */
     public enum Limit {
-        /** Codes that are sent. */
+        /** The limit on codes sent. */
         SENT("emailCodesMax", 5, Duration.ofMinutes(10)),
-        /** Wrong codes. */
+        /** The limit on wrong codes entered. */
         WRONG("wrongEmailCodesMax", 10, Duration.ofMinutes(1));
 
         private final String text;
@@ -57,12 +57,12 @@ public final class EmailCodes {
         this.wrong = new RateLimiter<>(nanoClock, Limit.WRONG.atOnce, Limit.WRONG.each, KEYS_MAX);
     }
 
-    /** Returns after how long the account may use another code, as far as this limit is concerned; 0 if it may now. */
+    /** Returns how long the account must wait because of this limit, or 0 if it needn't wait. */
     public long waitMillis(Limit limit, UserId user) {
         return limiter(limit).waitMillis(user);
     }
 
-    /** Counts one more. */
+    /** Counts one event against the account's limit. */
     public void count(Limit limit, UserId user) {
         limiter(limit).spend(user);
     }
@@ -74,7 +74,7 @@ public final class EmailCodes {
         };
     }
 
-    /** The code of six digits that shows at {@code now} that the address belongs to the user. */
+    /** Returns the current six-digit verification code for this user and email address. */
     public String code(UserId user, String email, Instant now) {
         return code(user, email, now.getEpochSecond() / STEP.toSeconds());
     }
@@ -84,7 +84,7 @@ public final class EmailCodes {
         return "%06d".formatted(Long.remainderUnsigned(ByteBuffer.wrap(mac).getLong(), CODES));
     }
 
-    /** Whether the code was sent to this address for this user. Blanks in it don't matter. */
+    /** Returns whether the typed code is valid for this user and email address. Ignores whitespace. */
     public boolean isCode(UserId user, String email, String typed, Instant now) {
         String digits = typed.replaceAll("\\s", "");
         return isSame(code(user, email, now), digits) | isSame(code(user, email, now.minus(STEP)), digits);

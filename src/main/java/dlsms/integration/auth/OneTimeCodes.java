@@ -7,12 +7,12 @@ import java.util.Base64;
 import java.util.Locale;
 
 /**
- * One-time codes with which people set their first password, or a new one if they forgot it. A code has sixty random
- * bits, so a fast hash is sufficient.
+ * Creates and checks the one-time codes with which users set their first password or reset a forgotten one. A code has
+ * 60 random bits, so a fast hash is sufficient.
  */
 public final class OneTimeCodes {
 
-    /** Without characters that are easily confused. */
+    /** The alphabet of the codes, which omits easily confused characters. */
     private static final String LETTERS = "23456789ABCDEFGHJKLMNPQRSTUVWXYZ";
 
     private static final int LETTERS_MAX = 12;
@@ -26,9 +26,9 @@ public final class OneTimeCodes {
     }
 
     /**
-     * Creates a code; the same one for a repeated request.
+     * Creates a code. A repeated request gets the same code.
      *
-     * @param request the request's id or a random text
+     * @param request the request id, or a random text
      */
     public String code(String request, String studentId) {
         byte[] drawn = mac("one-time code\n" + request, studentId);
@@ -39,13 +39,13 @@ public final class OneTimeCodes {
         return code.toString();
     }
 
-    /** Returns the hash to store. Blanks, dashes and letter case don't matter. */
+    /** Returns the hash to store for a code. Ignores spaces, dashes and letter case. */
     public String hash(String code, String studentId) {
         String letters = code.toUpperCase(Locale.ROOT).replaceAll("[^0-9A-Z]", "");
         return Base64.getEncoder().withoutPadding().encodeToString(mac("code hash\n" + letters, studentId));
     }
 
-    /** Whether the code matches the hash. Takes the same time for a wrong code. */
+    /** Returns whether the code matches the hash. Compares in constant time. */
     public boolean matches(String code, String studentId, String hash) {
         return MessageDigest.isEqual(
                 hash(code, studentId).getBytes(StandardCharsets.US_ASCII), hash.getBytes(StandardCharsets.US_ASCII));

@@ -1,10 +1,10 @@
 package dlsms.integration.auth;
 
-/** The people who may sign in with a password that this library stores. */
+/** The setting for who may sign in with a password stored by the library. */
 public enum PasswordUse {
-    /** Everybody, and people can create their own accounts. */
+    /** Everybody may use a password, and users can register their own accounts. */
     EVERYBODY,
-    /** Everybody whose account has a password. */
+    /** Everybody whose account has a password may use it. */
     KNOWN,
     STAFF,
     NOBODY

@@ -21,25 +21,25 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Hashes and checks passwords with bcrypt at cost 12, which takes a third of a second of a processor core. So it uses a
- * small thread pool with a bounded queue, and refuses at once if that is full. Thread-safe.
+ * Hashes and checks passwords with bcrypt at cost 12, which takes a third of a second of CPU time. The work runs on a
+ * small thread pool with a bounded queue, and is refused immediately if the queue is full. Thread-safe.
  */
 public final class Passwords implements AutoCloseable {
 
     /** The work factor of new hashes. */
     private static final int COST = 12;
 
-    /** The most bytes in UTF-8 that bcrypt uses. */
+    /** The maximum password length that bcrypt supports, in UTF-8 bytes. */
     public static final int PASSWORD_BYTES_MAX = 72;
 
-    /** The fewest characters of a password. */
+    /** The minimum password length in characters. */
     public static final int PASSWORD_CHARS_MIN = 8;
 
-    /** Waiting passwords for each thread and lane: about five seconds of work. */
+    /** The maximum number of queued passwords per thread and lane, which is about five seconds of work. */
     public static final int WAITING_PER_THREAD_MAX = 16;
 
-    // Checked if there is no such user, so that the answer takes the same time.
-    private static final String NOBODY = "$2b$%02d$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
+    // A dummy hash that is checked for unknown users, so that the response time doesn't reveal whether a user exists.
+    private static final String DUMMY_HASH = "$2b$%02d$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
 
     private final SecureRandom dice = new SecureRandom();
     private final ThreadPoolExecutor pool;
@@ -50,15 +50,19 @@ public final class Passwords implements AutoCloseable {
             Lane.FIRST, new AtomicInteger(),
             Lane.ANYBODY, new AtomicInteger()));
 
-    /** Each lane has its own part of the queue, so that one can't block the other. */
+    /** The priority classes of the queue. Each lane has its own capacity, so that neither can block the other. */
     public enum Lane {
-        /** For users that the node knows and for the node itself. Has priority over the other lane. */
+        /** The priority lane, for known users and for the node itself. */
         FIRST,
-        /** For everybody else. */
+        /** The lane for all other callers. */
         ANYBODY
     }
 
-    /** @param order the lowest one runs next */
+    /**
+     * A queued task.
+     *
+     * @param order the position in the queue; the lowest runs next
+     */
     private record Task(long order, Runnable work) implements Runnable, Comparable<Task> {
 
         @Override
@@ -72,7 +76,7 @@ public final class Passwords implements AutoCloseable {
         }
     }
 
-    /** @param threads at least one; half of the cores is sufficient */
+    /** @param threads the size of the pool, at least one; half the number of cores is enough */
     public Passwords(int threads) {
         this(threads, COST);
     }
@@ -91,25 +95,25 @@ public final class Passwords implements AutoCloseable {
     }
 
     /**
-     * Checks a password against a hash. Without a hash it takes the same time and answers false. Completes on a thread
-     * of the pool.
+     * Checks a password against a hash. Without a hash, the check takes just as long and yields false. The future
+     * completes on a pool thread.
      *
-     * @param wanted false if the caller has gone; then nothing is checked, and the answer is false
-     * @return empty if too many are waiting
+     * @param wanted returns false if the caller has disconnected, which skips the check and yields false
+     * @return the future result, or empty if the queue is full
      */
     public Optional<CompletableFuture<Boolean>> matches(
             Lane lane, String password, Optional<String> hash, BooleanSupplier wanted) {
         return submit(
                 lane,
                 () -> wanted.getAsBoolean()
-                        && Stream.of(password, usual(password)).distinct().anyMatch(each -> check(each, hash)));
+                        && Stream.of(password, normalize(password)).distinct().anyMatch(each -> check(each, hash)));
     }
 
     /**
-     * Normalizes a password before hashing, so that full-width letters or a blank at the end don't matter. The first
-     * release hashed passwords as they were typed.
+     * Normalizes a password before hashing, so that full-width letters and trailing spaces don't matter. The first
+     * release hashed passwords exactly as typed.
      */
-    private static String usual(String password) {
+    private static String normalize(String password) {
         String clean = TypedText.clean(password);
         return clean.codePointCount(0, clean.length()) >= PASSWORD_CHARS_MIN
                         && clean.getBytes(StandardCharsets.UTF_8).length <= PASSWORD_BYTES_MAX
@@ -118,14 +122,14 @@ public final class Passwords implements AutoCloseable {
     }
 
     /**
-     * Creates a hash to store. The same {@code repeatable} and password give the same hash, so that a repeated request
-     * has the same body. Completes on a thread of the pool.
+     * Hashes a password for storage. The same {@code repeatable} and password give the same hash, so that a retried
+     * request has the same body. The future completes on a pool thread.
      *
-     * @param repeatable secret source of the salt, different for each user; empty for a random salt
-     * @return empty if too many are waiting
+     * @param repeatable a secret source for the salt that differs for each user, or empty for a random salt
+     * @return the future hash, or empty if the queue is full
      */
     public Optional<CompletableFuture<String>> hash(Lane lane, String password, Optional<byte[]> repeatable) {
-        byte[] bytes = usual(password).getBytes(StandardCharsets.UTF_8);
+        byte[] bytes = normalize(password).getBytes(StandardCharsets.UTF_8);
         byte[] salt = repeatable.orElseGet(this::random);
         return submit(
                 lane,
@@ -135,12 +139,12 @@ public final class Passwords implements AutoCloseable {
                         StandardCharsets.US_ASCII));
     }
 
-    /** The salt of a repeatable hash, which can't be guessed without the secret. */
+    /** Derives the salt for a repeatable hash. The salt can't be guessed without the secret. */
     public static byte[] salt(byte[] secret, String whose, String requestId) {
         return Hmac.of(secret, "password salt\n" + whose + "\n" + requestId);
     }
 
-    /** Stops the pool; waiting work is dropped. */
+    /** Stops the pool and drops all queued work. */
     @Override
     public void close() {
         pool.shutdownNow();
@@ -149,11 +153,11 @@ public final class Passwords implements AutoCloseable {
     private boolean check(String typed, Optional<String> hash) {
         byte[] password = typed.getBytes(StandardCharsets.UTF_8);
         boolean fits = password.length <= PASSWORD_BYTES_MAX;
-        byte[] looked = fits ? password : Arrays.copyOf(password, PASSWORD_BYTES_MAX);
+        byte[] truncated = fits ? password : Arrays.copyOf(password, PASSWORD_BYTES_MAX);
         boolean verified = BCrypt.verifyer()
                 .verify(
-                        looked,
-                        hash.orElseGet(() -> String.format(Locale.ROOT, NOBODY, cost))
+                        truncated,
+                        hash.orElseGet(() -> String.format(Locale.ROOT, DUMMY_HASH, cost))
                                 .getBytes(StandardCharsets.US_ASCII))
                 .verified;
         return verified && fits && hash.isPresent();
@@ -171,7 +175,7 @@ public final class Passwords implements AutoCloseable {
             return Optional.empty();
         }
         var done = new CompletableFuture<T>();
-        // A task can be overtaken by a limited number of others, so it doesn't wait forever.
+        // Only a bounded number of priority tasks can overtake a task, so no task starves.
         long order = tasks.getAndIncrement() + (lane == Lane.FIRST ? 0 : waitingMax);
         try {
             pool.execute(new Task(order, () -> {

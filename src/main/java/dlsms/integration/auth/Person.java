@@ -6,12 +6,12 @@ import dlsms.core.seat.value.Role;
 import java.util.Optional;
 
 /**
- * A person whom a sign-in service of the university has confirmed, as it describes them.
+ * A person as described by the university sign-in service that authenticated them.
  *
- * @param identity who it is there for good; empty if the service has no such name for people
- * @param group group with its own booking rules; empty if the service says nothing about it
- * @param role role in the library; empty if the service says nothing about it
- * @param email mail address; empty if the service doesn't tell one that can be used
+ * @param identity the permanent identifier at the service, or empty if the service has none
+ * @param group the group for booking rules, or empty if the service doesn't provide one
+ * @param role the role in the library, or empty if the service doesn't provide one
+ * @param email the email address, or empty if the service doesn't provide a valid one
  */
 public record Person(
         Optional<ExternalIdentity> identity,
@@ -27,7 +27,7 @@ public record Person(
                         !text.isEmpty() && ProfileField.EMAIL.problem(text).isEmpty());
     }
 
-    /** Creates a person without a mail address. */
+    /** Creates a person without an email address. */
     public Person(
             Optional<ExternalIdentity> identity,
             String studentId,
@@ -37,7 +37,10 @@ public record Person(
         this(identity, studentId, name, group, role, Optional.empty());
     }
 
-    /** Returns the same person with what another service adds, which knows people's identities and IDs. */
+    /**
+     * Returns this person merged with data from a second service. The identity and student ID come from {@code known},
+     * and so do any other values that are missing here.
+     */
     public Person with(Person known) {
         return new Person(
                 known.identity(),

@@ -11,21 +11,21 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Makes and checks the codes of screens. A code follows from the cluster's secret, the place and the step of time, so
- * every node knows it without storing anything. Thread-safe.
+ * Creates and checks the codes that screens show as proof of presence. A code is derived from the cluster's secret, the
+ * place and the time step, so every node can check it without storing anything. Thread-safe.
  */
 public final class PresenceCodes {
 
     /** How long a screen shows one code. */
     public static final Duration STEP = Duration.ofSeconds(30);
 
-    /** How long the ticket of a scan is valid. Signing in may take that long. */
+    /** How long the ticket issued for a scanned code is valid. It leaves the user time to sign in. */
     public static final Duration TICKET = Duration.ofMinutes(10);
 
     /** A code is accepted in its own step and the next two, which is 90 seconds. */
     private static final int STEPS_ACCEPTED = 3;
 
-    /** For so many steps people are told that their code is too old, and not that it is wrong. */
+    /** The number of time steps during which an expired code is reported as too old rather than wrong. */
     private static final int STEPS_KNOWN = 40;
 
     private static final int DIGITS_VALUES = 1_000_000;
@@ -43,7 +43,11 @@ public final class PresenceCodes {
     /** The result of checking a code or a ticket. */
     public sealed interface Check {
 
-        /** @param time at which the user saw the screen */
+        /**
+         * The code is valid.
+         *
+         * @param time when the user saw the screen
+         */
         record Valid(Scope place, Instant time) implements Check {}
 
         record TooOld() implements Check {}
@@ -55,12 +59,12 @@ public final class PresenceCodes {
         return moment.toEpochMilli() / STEP.toMillis();
     }
 
-    /** The time until the next code. */
+    /** Returns the time until the next code. */
     public static Duration left(Instant now) {
         return STEP.minusMillis(now.toEpochMilli() % STEP.toMillis());
     }
 
-    /** The six digits that people type. */
+    /** Returns the six-digit code that users type. */
     public String digits(Scope place, Instant now) {
         return digits(place, step(now));
     }
@@ -72,7 +76,9 @@ public final class PresenceCodes {
         return value.substring(1);
     }
 
-    /** The code that people scan. It is too long to be guessed, so it can be checked before anybody has signed in. */
+    /**
+     * Returns the code that users scan. It is too long to guess, so it can be checked before the user has signed in.
+     */
     public String scanCode(Scope place, Instant now) {
         return scanned.write(List.of(place.branch(), place.area(), Long.toString(step(now))), "");
     }
@@ -88,7 +94,7 @@ public final class PresenceCodes {
     }
 
     private Check checkDigits(String typed, Scope area, Instant now) {
-        // The node that made the code may be a little ahead of this one.
+        // The clock of the node that created the code may be slightly ahead.
         long newest = step(now.plusSeconds(1));
         for (long step = newest; step > newest - STEPS_KNOWN; step--) {
             for (Scope place : List.of(area, new Scope(area.branch(), ""))) {
@@ -110,7 +116,10 @@ public final class PresenceCodes {
                 : new Check.TooOld();
     }
 
-    /** A ticket works only from the address of the scan, so that it is of no use to a friend at home. */
+    /**
+     * Issues a ticket for a scanned code. The ticket is valid only from the scanning IP address, so that it can't be
+     * passed to a friend at home.
+     */
     public String ticket(Check.Valid scan, CallerAddress from) {
         return tickets.write(
                 List.of(scan.place().branch(), scan.place().area(), Long.toString(Micros.of(scan.time()))),

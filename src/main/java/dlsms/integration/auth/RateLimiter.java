@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how often something may happen for each key: a number of times at once, then once in each interval. It
- * remembers a limited number of keys and drops the least recently used one. Thread-safe.
+ * A per-key rate limiter that allows an initial burst and then one event per interval. Tracks a bounded number of keys
+ * and evicts the least recently used. Thread-safe.
  */
 public final class RateLimiter<K> {
 
@@ -16,7 +16,10 @@ public final class RateLimiter<K> {
     private final long aheadNanosMax;
     private final Map<K, Long> spentUntil;
 
-    /** @param nanoClock a clock like {@link System#nanoTime} @param keysMax number of keys that are remembered */
+    /**
+     * @param nanoClock a clock like {@link System#nanoTime}
+     * @param keysMax the maximum number of keys to track
+     */
     public RateLimiter(LongSupplier nanoClock, int atOnce, Duration each, int keysMax) {
         this.nanoClock = nanoClock;
         this.eachNanos = each.toNanos();
@@ -24,14 +27,14 @@ public final class RateLimiter<K> {
         this.spentUntil = new RecentKeys<>(keysMax);
     }
 
-    /** Returns how long the key must wait; 0 if it needn't. */
+    /** Returns how long to wait until the next event for this key is allowed, or 0 if it is allowed now. */
     public synchronized long waitMillis(K key) {
         Long until = spentUntil.get(key);
         long nanos = until == null ? 0 : until - nanoClock.getAsLong() - aheadNanosMax;
         return nanos <= 0 ? 0 : nanos / 1_000_000 + 1;
     }
 
-    /** Counts one more. */
+    /** Counts one event against the key's limit. */
     public synchronized void spend(K key) {
         long now = nanoClock.getAsLong();
         Long until = spentUntil.get(key);

@@ -5,10 +5,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/** Runs calls that wait for a service of the university, each on a thread of its own. Thread-safe. */
+/** Runs blocking calls to a university service, each on its own virtual thread. Thread-safe. */
 final class ServiceCalls {
 
-    /** The most people who may wait for the service at once; further ones are refused. */
+    /** The maximum number of concurrent calls to the service. Further calls are refused. */
     private static final int WAITING_MAX = 64;
 
     private final Semaphore places = new Semaphore(WAITING_MAX);

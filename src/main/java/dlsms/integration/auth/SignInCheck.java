@@ -3,20 +3,23 @@ package dlsms.integration.auth;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks the settings of one way to sign in, as far as that is possible without a person. */
+/** Checks the settings of one sign-in method, as far as that is possible without a user signing in. */
 public interface SignInCheck {
 
-    /** The way and its service, such as {@code OpenID Connect at https://login.example.org}. */
+    /**
+     * Returns the name of the sign-in method and its service, such as {@code OpenID Connect at
+     * https://login.example.org}.
+     */
     String subject();
 
-    /** Runs the check, which waits for the service. */
+    /** Runs the check. Blocks while waiting for the service. */
     Findings run();
 
     /**
-     * The result of a check. Texts are sentences for administrators.
+     * The result of a check, as sentences for operators.
      *
-     * @param problems with which people can't sign in, and what to do
-     * @param notes what works, and what only a person can check
+     * @param problems the errors that prevent sign-ins, and how to fix them
+     * @param notes what works, and what must be checked by hand
      */
     record Findings(List<String> problems, List<String> notes) {
 

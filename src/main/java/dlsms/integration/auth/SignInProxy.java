@@ -15,37 +15,40 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A web server that signs people in, for example with SAML or Kerberos, and describes them in headers. Browsers can
- * reach nodes directly and send the same headers, so each request must come from the server's address and contain a
- * secret. Thread-safe.
+ * A reverse proxy that authenticates users, for example with SAML or Kerberos, and passes their attributes in headers.
+ * Browsers could reach a node directly and forge these headers, so each request must come from the proxy's address and
+ * contain a secret. Thread-safe.
  *
- * @param addresses addresses of the web server
- * @param secrets texts of which the web server sends one
- * @param signOut address at which the web server signs people out. The page that follows is appended
+ * @param addresses the addresses of the proxy
+ * @param secrets the accepted secrets, of which the proxy sends one
+ * @param signOut the proxy's sign-out URL, to which the page to return to is appended
  */
 public record SignInProxy(
         TrustedProxies addresses, List<String> secrets, UniversityClaims attributes, Optional<String> signOut)
         implements SignInCheck {
 
-    /** The page of this site to which the web server lets only people whom it has signed in. */
+    /** The path on this site that the proxy opens only to authenticated users. */
     public static final String PAGE = "/sign-in/proxy";
 
-    /** The header with the secret. */
+    /** The header in which the proxy sends its secret. */
     public static final String SECRET = "X-SSO-Secret";
 
     private static final int SECRET_CHARS_MIN = 32;
 
-    /** The header with the name of the service that knows the person. People have a permanent identity only with it. */
+    /** The header that names the identity provider. Without it, a user has no permanent identity. */
     private static final String ISSUER = "X-SSO-Issuer";
 
-    /** Attributes of eduPerson and the subject identifier of SAML, each in a header with its name. */
+    /**
+     * The default attribute mapping: eduPerson attributes and the SAML subject identifier, each in a header of the same
+     * name.
+     */
     public static final String USUAL_ATTRIBUTES =
             "student_id=eduPersonPrincipalName,name=displayName,subject=subject-id|eduPersonUniqueId";
 
-    /** mod_shib escapes a semicolon within a value, and nothing else. */
+    /** Separates the values of a header. mod_shib escapes semicolons within a value, and no other character. */
     private static final Pattern SEPARATOR = Pattern.compile("(?<!\\\\);");
 
-    /** Apache's mod_headers writes this for a variable that isn't set. */
+    /** The value that Apache's mod_headers writes for an unset variable. */
     private static final String ABSENT = "(null)";
 
     public SignInProxy {
@@ -53,9 +56,9 @@ public record SignInProxy(
     }
 
     /**
-     * Reads secrets, one per line.
+     * Parses secrets, one per line.
      *
-     * @throws IllegalArgumentException if one is too short
+     * @throws IllegalArgumentException if there is no secret or a secret is too short
      */
     public static List<String> secrets(List<String> lines) {
         List<String> secrets = lines.stream()
@@ -69,10 +72,10 @@ public record SignInProxy(
     }
 
     /**
-     * Returns the person whom the web server has signed in.
+     * Returns the person whom the proxy has authenticated.
      *
-     * @param from remote address of the connection
-     * @param headers returns the texts of all headers with a name, each byte as one character
+     * @param from the remote address of the connection
+     * @param headers returns the values of all headers with a given name, decoded as ISO 8859-1
      */
     public Person person(InetAddress from, Function<String, List<String>> headers) throws Refused {
         if (!addresses.has(from)) {
@@ -81,20 +84,20 @@ public record SignInProxy(
         if (!isSecret(one(SECRET, headers))) {
             throw new Refused("the header " + SECRET + " has another secret than --sso-secret-file");
         }
-        Map<String, Object> told = new TreeMap<>();
+        Map<String, Object> claims = new TreeMap<>();
         for (String name : attributes.allNames()) {
-            boolean isHeader = name.indexOf(':') < 0; // no header's name has a colon
+            boolean isHeader = name.indexOf(':') < 0; // header names can't contain a colon
             List<String> values = isHeader ? values(name, headers) : List.of();
             if (!values.isEmpty()) {
-                told.put(name, values);
+                claims.put(name, values);
             }
         }
-        return attributes.anybody(values(ISSUER, headers).stream().findFirst(), told);
+        return attributes.anybody(values(ISSUER, headers).stream().findFirst(), claims);
     }
 
     /**
-     * Returns a header that the web server must always set. It passes on the browser's own headers, so one that it sets
-     * only for some people could be anybody's.
+     * Returns a header that the proxy must set exactly once for every user. The proxy forwards the browser's own
+     * headers, so a header that it sets only for some users could be forged.
      */
     private static String one(String name, Function<String, List<String>> headers) throws Refused {
         List<String> found = headers.apply(name);

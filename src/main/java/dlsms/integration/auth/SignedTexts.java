@@ -7,7 +7,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Packs texts into one word with a signature, and reads such a word again. Thread-safe. */
+/** Packs a list of strings into one signed, URL-safe token, and unpacks such tokens. Thread-safe. */
 final class SignedTexts {
 
     private static final int SIGNATURE_BYTES = 16;
@@ -17,20 +17,23 @@ final class SignedTexts {
     private final Supplier<byte[]> secret;
     private final String purpose;
 
-    /** @param purpose keeps a word of one kind from being used as another */
+    /** @param purpose included in the signature, so that one kind of token can't be used as another */
     SignedTexts(Supplier<byte[]> secret, String purpose) {
         this.secret = secret;
         this.purpose = purpose;
     }
 
-    /** @param parts without line breaks @param bound is signed too, but is not a part of the word */
+    /**
+     * @param parts the strings to pack, which must not contain line breaks
+     * @param bound extra data that is signed but not included in the token
+     */
     String write(List<String> parts, String bound) {
         String packed = BASE_64.encodeToString(String.join("\n", parts).getBytes(StandardCharsets.UTF_8));
         byte[] signature = Hmac.of(secret.get(), purpose + "\n" + packed + "\n" + bound);
         return packed + "." + BASE_64.encodeToString(Arrays.copyOf(signature, SIGNATURE_BYTES));
     }
 
-    /** Returns the parts without checking the signature; none if the word has another form. */
+    /** Returns the parts of a token without checking its signature, or an empty list if the token is malformed. */
     static List<String> read(String word) {
         int dot = word.indexOf('.');
         try {

@@ -9,50 +9,50 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
 /**
- * Checks whether all nodes accept each other's tokens. Each node sends the others the fingerprints of its secrets,
- * beginning with the one that signs. Thread-safe.
+ * Checks whether all nodes accept each other's tokens. Each node sends the fingerprints of its token secrets to its
+ * peers, starting with the signing secret. Thread-safe.
  */
 public final class TokenKeyFingerprints {
 
     private static final String SEPARATOR = ",";
-    private static final int TOLD_CHARS_MAX = 256;
+    private static final int TEXT_CHARS_MAX = 256;
 
     private final Supplier<List<String>> own;
     private final ConcurrentNavigableMap<String, List<String>> others = new ConcurrentSkipListMap<>();
 
-    /** @param own called each time; returns an empty list if there is no secret yet */
+    /** @param own supplies this node's current fingerprints, or an empty list if there is no secret yet */
     TokenKeyFingerprints(Supplier<List<String>> own) {
         this.own = own;
     }
 
-    /** This node's fingerprints; empty if there is no secret yet. */
+    /** Returns this node's fingerprints, or an empty list if there is no secret yet. */
     public List<String> own() {
         return own.get();
     }
 
-    /** The fingerprints as text for the other nodes. */
+    /** Returns this node's fingerprints as the text to send to other nodes. */
     public String told() {
         return String.join(SEPARATOR, own());
     }
 
     /**
-     * Records what {@code node} reports.
+     * Records the fingerprints that another node has sent.
      *
-     * @param told empty if nothing is known about it any more
+     * @param told the fingerprints as text, or empty to forget the node
      */
     public void heard(String node, String told) {
-        if (told.isEmpty() || told.length() > TOLD_CHARS_MAX) {
+        if (told.isEmpty() || told.length() > TEXT_CHARS_MAX) {
             others.remove(node);
         } else {
             others.put(node, Arrays.asList(told.split(SEPARATOR)));
         }
     }
 
-    /** The nodes that don't accept this node's tokens, or whose tokens this node doesn't accept. */
+    /** Returns the nodes that reject this node's tokens or whose tokens this node rejects. */
     public SortedSet<String> differing() {
         SortedSet<String> differing = new TreeSet<>();
         if (others.isEmpty()) {
-            return differing; // computing this node's own fingerprints takes a while the first time
+            return differing; // avoids own(), which is slow on first use
         }
         List<String> ours = own();
         others.forEach((node, theirs) -> {

@@ -13,21 +13,24 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * The current secrets and the tokens verified with them. Other secrets start with an empty cache. Thread-safe.
+ * The current token secrets, with a cache of the tokens verified with them. When the secrets change, a new instance
+ * starts with an empty cache. Thread-safe.
  *
- * @param keys at least one; the first one signs, all verify
+ * @param keys at least one key; the first is used for signing, and all are used for verifying
  */
 record TokenKeys(List<Key> keys, ConcurrentMap<String, TokenStatus.Valid> verified) {
 
     private static final int PRINT_BYTES = 8;
 
-    /** No token has this text, so its signature is useless to others. */
+    /**
+     * The text that is signed to compute a fingerprint. It is not a valid token, so its signature is safe to publish.
+     */
     private static final String PRINTED = "fingerprint of a dlsms token secret";
 
     /**
-     * A secret.
+     * A token secret with its signer and verifier.
      *
-     * @param print identifies the secret without revealing it
+     * @param print a fingerprint that identifies the secret without revealing it
      */
     record Key(byte[] secret, JWSSigner signer, JWSVerifier verifier, String print) {
 
@@ -70,7 +73,7 @@ record TokenKeys(List<Key> keys, ConcurrentMap<String, TokenStatus.Valid> verifi
         return keys.getFirst().signer();
     }
 
-    /** Whether one of the secrets signed the token. */
+    /** Returns whether the token was signed with one of the secrets. */
     boolean haveSigned(SignedJWT token) throws JOSEException {
         for (Key key : keys) {
             if (token.verify(key.verifier())) {

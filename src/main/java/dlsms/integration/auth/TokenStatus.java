@@ -7,18 +7,18 @@ import java.time.Instant;
 public sealed interface TokenStatus {
 
     /**
-     * The token is signed with the cluster's secret and not expired.
+     * The token is signed with the cluster's secret and has not expired.
      *
-     * @param studentId empty for an operator, who has no account
-     * @param byUniversity whether the user was confirmed by the university
+     * @param studentId the user's student ID, or empty for an operator token that has no account
+     * @param byUniversity whether the user signed in through the university
      */
     record Valid(Actor actor, String studentId, Instant made, Instant expires, boolean byUniversity)
             implements TokenStatus {}
 
-    /** The token was valid once. */
+    /** The token is authentic but has expired. */
     record Expired() implements TokenStatus {}
 
-    /** The token is forged or incomplete, or has another algorithm or a secret that is no longer used. */
+    /** The token is forged or incomplete, uses another algorithm, or was signed with a retired secret. */
     record Invalid() implements TokenStatus {}
 
     /** The token can't be checked yet, because the cluster has no secret and none is configured. */

@@ -26,16 +26,16 @@ public final class Tokens {
     /** How long a token is valid. */
     public static final Duration LIFETIME = Duration.ofHours(24);
 
-    /** HS256 needs a secret at least as long as its hash. */
+    /** The minimum length of a secret. HS256 needs a secret at least as long as its hash. */
     public static final int SECRET_BYTES_MIN = 32;
 
-    /** Longer texts are rejected without a check. */
+    /** The maximum length of a token. Longer tokens are rejected without being parsed. */
     public static final int TOKEN_CHARS_MAX = 8_192;
 
-    /** The most verified tokens in the cache, which is cleared when it is full. */
+    /** The capacity of the cache of verified tokens. The cache is cleared when it is full. */
     static final int VERIFIED_MAX = 10_000;
 
-    /** The claim that marks a user confirmed by the university. */
+    /** The claim that marks a user who signed in through the university. */
     private static final String BY_UNIVERSITY = "by_university";
 
     private static final JWSHeader HEADER = new JWSHeader(JWSAlgorithm.HS256);
@@ -47,9 +47,10 @@ public final class Tokens {
     private final ConfirmationTokens confirmations;
 
     /**
-     * @param secrets the first one signs, all verify; empty if there is none yet. Called each time, so secrets may
-     *     change; each has at least {@link #SECRET_BYTES_MIN} bytes
-     * @param clock wall time
+     * @param secrets supplies the current secrets, or an empty list if there is none yet. The first is used for
+     *     signing, and all are used for verifying. Called on every use, so the secrets may change. Each has at least
+     *     {@link #SECRET_BYTES_MIN} bytes
+     * @param clock the wall clock
      */
     public Tokens(Supplier<List<byte[]>> secrets, InstantSource clock) {
         this.secrets = secrets;
@@ -57,50 +58,50 @@ public final class Tokens {
         this.confirmations = new ConfirmationTokens(secrets, clock);
     }
 
-    /** Issues a token for a user. Empty if there is no secret yet. */
+    /** Issues a token for a user. Returns empty if there is no secret yet. */
     public Optional<String> issue(User user) {
         return issue(Actor.of(user), user.studentId());
     }
 
-    /** Issues a token for a user whom the university has confirmed. */
+    /** Issues a token for a user who signed in through the university. */
     public Optional<String> issueByUniversity(User user) {
         return keys().map(current -> sign(current, Actor.of(user), user.studentId(), end(LIFETIME), true));
     }
 
-    /** Issues a token for any actor, even without an account. Empty if there is no secret yet. */
+    /** Issues a token for any actor, even one without an account. Returns empty if there is no secret yet. */
     public Optional<String> issue(Actor actor, String studentId) {
         return keys().map(current -> sign(current, actor, studentId, end(LIFETIME), false));
     }
 
-    /** A token with the end of its validity. */
+    /** A token and its expiry time. */
     public record Lasting(String text, Instant until) {}
 
-    /** Issues a token with another lifetime. Empty if there is no secret yet. */
+    /** Issues a token with a custom lifetime. Returns empty if there is no secret yet. */
     public Optional<Lasting> issue(User user, Duration lifetime) {
         Instant end = end(lifetime);
         return keys().map(current -> new Lasting(sign(current, Actor.of(user), user.studentId(), end, false), end));
     }
 
     private Instant end(Duration lifetime) {
-        return clock.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS); // the precision of times in tokens
+        return clock.instant().plus(lifetime).truncatedTo(ChronoUnit.SECONDS); // JWT times are whole seconds
     }
 
-    /** Checks a token. Never throws an exception, whatever the text is. */
+    /** Verifies a token. Never throws an exception, even for malformed input. */
     public TokenStatus verify(String token) {
         return keys().map(current -> verify(current, token)).orElseGet(TokenStatus.NoSecret::new);
     }
 
-    /** Statements about people whom the university has confirmed, signed with the same secrets. */
+    /** Returns the issuer of confirmation tokens for university sign-ins, which uses the same secrets. */
     public ConfirmationTokens confirmations() {
         return confirmations;
     }
 
-    /** Names for the sessions of people who came from a CAS server, signed with the same secrets. */
+    /** Returns the issuer of CAS session names, which uses the same secrets. */
     public CasSessions casSessions() {
         return new CasSessions(secrets, clock);
     }
 
-    /** Compares the secrets of the nodes. */
+    /** Returns the object that compares this node's secrets with those of other nodes. */
     public TokenKeyFingerprints prints() {
         return prints;
     }
@@ -111,7 +112,7 @@ public final class Tokens {
                 .orElse(List.of());
     }
 
-    /** The number of verified tokens in the cache. */
+    /** Returns the number of verified tokens in the cache. */
     int remembered() {
         return keys.get().map(current -> current.verified().size()).orElse(0);
     }

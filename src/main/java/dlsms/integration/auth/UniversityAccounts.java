@@ -34,17 +34,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Signs people in with the university's account service: OpenID Connect, with authorization code and PKCE. Waits for
- * the service on separate threads. Thread-safe.
+ * Signs users in through the university's account service, using the OpenID Connect authorization code flow with PKCE.
+ * Blocking calls run on separate threads. Thread-safe.
  */
 public final class UniversityAccounts {
 
-    /** The page of this site that sends browsers to the service. */
+    /** The path on this site that redirects browsers to the account service. */
     public static final String PAGE = "/sign-in";
 
     private static final Logger LOG = LoggerFactory.getLogger(UniversityAccounts.class);
 
-    /** People may have to read something between their password and the way back, and clocks differ. */
+    /**
+     * The maximum age of a forced password entry. It allows for clock skew and for pages that the user must read before
+     * returning.
+     */
     private static final Duration RECENT = Duration.ofMinutes(10);
 
     private final UniversityClient client;
@@ -56,7 +59,7 @@ public final class UniversityAccounts {
         this.service = new UniversityService(client);
     }
 
-    /** Why a person is not signed in; for the log, not for people. */
+    /** Thrown when a sign-in is refused. The message is for the log, not for the user. */
     public static final class Refused extends Exception {
 
         private static final long serialVersionUID = 1;
@@ -66,7 +69,7 @@ public final class UniversityAccounts {
         }
     }
 
-    /** The data that a browser keeps while its user is at the account service. */
+    /** The state of one sign-in attempt, which the browser keeps while the user is at the account service. */
     public record Visit(String state, String nonce, String verifier) {
 
         public static Visit begin() {
@@ -74,22 +77,29 @@ public final class UniversityAccounts {
         }
     }
 
-    /** A person who came back from the service. @param idToken names the session there when the person signs out */
+    /**
+     * A person who has signed in at the account service.
+     *
+     * @param idToken the ID token, which identifies the session at the service when the person signs out
+     */
     public record Visitor(Person person, String idToken) {}
 
-    /** Whether people must enter their password although somebody, perhaps another person, is signed in there. */
+    /**
+     * Whether to ask for the password even if the browser already has a session at the account service, which may be
+     * another person's.
+     */
     public enum PasswordAgain {
         NO,
-        /** Services that can't ask for it let people choose the account. */
+        /** Ask for the password. If the service can't, let the user choose an account instead. */
         IF_POSSIBLE,
-        /** For public places. With services that can't ask for it, nobody signs in. */
+        /** Ask for the password. If the service can't, refuse the sign-in. Used for public computers. */
         ALWAYS
     }
 
     /**
-     * Returns the address to which the browser is sent.
+     * Returns the authorization URL to which the browser is redirected.
      *
-     * @param back address to which it returns with a code
+     * @param back the redirect URI to which the browser returns with a code
      */
     public CompletableFuture<URI> address(Visit visit, URI back, PasswordAgain again) {
         return calls.run(() -> {
@@ -116,11 +126,10 @@ public final class UniversityAccounts {
     }
 
     /**
-     * Returns the page at which a browser signs out of the service (OpenID Connect RP-Initiated Logout 1.0). Empty if
-     * the service has none.
+     * Returns the service's sign-out URL (OpenID Connect RP-Initiated Logout 1.0), or empty if the service has none.
      *
-     * @param idToken of the person who signs out, if it is known
-     * @param back address to which the browser returns with the state; must be registered for that
+     * @param idToken the ID token of the user who signs out, if known
+     * @param back the URI to which the browser returns with the state; it must be registered for this purpose
      */
     public CompletableFuture<Optional<URI>> endOfSession(Optional<String> idToken, URI back, String state) {
         return calls.run(() -> {
@@ -134,8 +143,8 @@ public final class UniversityAccounts {
     }
 
     /**
-     * Ends the session at the account service to which the token belongs, if the service allows that without the
-     * browser. Callers needn't wait: the next person must enter a password in any case.
+     * Ends the token's session at the account service, if the service allows that without a browser. Callers needn't
+     * wait for the result, because the next user must enter a password anyway.
      */
     public CompletableFuture<Void> signOut(String token) {
         return calls.run(() -> {
@@ -150,28 +159,28 @@ public final class UniversityAccounts {
     }
 
     /**
-     * Exchanges the code with which a browser returned for what the service says about the person. The code must belong
-     * to this visit. Fails with {@link Refused}.
+     * Exchanges an authorization code for the person's identity. The code must belong to this sign-in attempt. The
+     * future fails with {@link Refused}.
      */
     public CompletableFuture<Visitor> visitor(Visit visit, URI back, String code, PasswordAgain again) {
         return calls.run(() -> {
             var grant =
                     new AuthorizationCodeGrant(new AuthorizationCode(code), back, new CodeVerifier(visit.verifier()));
             OIDCTokens tokens = tokens(grant);
-            JWTClaimsSet told = service.idToken(tokens.getIDToken(), Optional.of(new Nonce(visit.nonce())));
+            JWTClaimsSet idClaims = service.idToken(tokens.getIDToken(), Optional.of(new Nonce(visit.nonce())));
             if (again != PasswordAgain.NO) {
-                requireRecent(told.getDateClaim("auth_time"));
+                requireRecent(idClaims.getDateClaim("auth_time"));
             }
-            Map<String, Object> claims = client.claims().areIn(told.getClaims())
-                    ? told.getClaims()
-                    : completed(told, tokens.getAccessToken());
+            Map<String, Object> claims = client.claims().areIn(idClaims.getClaims())
+                    ? idClaims.getClaims()
+                    : withUserInfo(idClaims, tokens.getAccessToken());
             return new Visitor(
-                    client.claims().person(told.getIssuer(), claims),
+                    client.claims().person(idClaims.getIssuer(), claims),
                     tokens.getIDToken().serialize());
         });
     }
 
-    /** @param signedIn null if the service doesn't say when the person signed in there */
+    /** @param signedIn when the user authenticated at the service, or null if the service doesn't say */
     private static void requireRecent(Date signedIn) throws Refused {
         if (signedIn != null && signedIn.toInstant().isBefore(Instant.now().minus(RECENT))) {
             throw new Refused("the service was told to ask for the password again, and did not");
@@ -189,28 +198,28 @@ public final class UniversityAccounts {
     }
 
     /**
-     * Adds what only the UserInfo endpoint says. Many services send names and groups only there, because an ID token
-     * can travel through browsers (section 5.4 of OpenID Connect Core).
+     * Adds the claims from the UserInfo endpoint. Many services provide names and groups only there, because an ID
+     * token may pass through browsers (OpenID Connect Core, section 5.4).
      */
-    private Map<String, Object> completed(JWTClaimsSet told, AccessToken access) throws Exception {
+    private Map<String, Object> withUserInfo(JWTClaimsSet idClaims, AccessToken access) throws Exception {
         var claims = new HashMap<String, Object>();
         try {
-            claims.putAll(service.userInfo(access, told.getSubject()));
+            claims.putAll(service.userInfo(access, idClaims.getSubject()));
         } catch (Refused | GeneralException | BadJOSEException | JOSEException | IOException e) {
-            if (!client.claims().nameSomebody(told.getClaims())) {
+            if (!client.claims().nameSomebody(idClaims.getClaims())) {
                 throw e;
             }
             LOG.warn("event=user-info-missing why=\"{}\"", e.getMessage());
         }
-        claims.putAll(told.getClaims());
+        claims.putAll(idClaims.getClaims());
         return claims;
     }
 
-    /** Returns the owner of an ID token. Fails with {@link Refused}. */
+    /** Verifies an ID token and returns its owner. The future fails with {@link Refused}. */
     public CompletableFuture<Person> person(String token) {
         return calls.run(() -> {
-            JWTClaimsSet told = service.idToken(JWTParser.parse(token), Optional.empty());
-            return client.claims().person(told.getIssuer(), told.getClaims());
+            JWTClaimsSet idClaims = service.idToken(JWTParser.parse(token), Optional.empty());
+            return client.claims().person(idClaims.getIssuer(), idClaims.getClaims());
         });
     }
 }

@@ -16,13 +16,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import javax.net.ssl.SSLException;
 
-/** Checks how the library is registered at the university's account service. */
+/** Checks the library's OpenID Connect client registration at the university's account service. */
 public final class UniversityCheck implements SignInCheck {
 
-    /** A token request needs one, although its code is made up. */
+    /** A placeholder redirect URI. A token request needs one, even with a made-up code. */
     private static final URI ANY_ADDRESS = URI.create("https://localhost/sign-in/done");
 
-    /** Answers that services give to an unknown client or a wrong secret. Keycloak gives the second. */
+    /** The error codes for an unknown client or a wrong client secret. Keycloak returns the second one. */
     private static final Set<String> UNKNOWN_CLIENT =
             Set.of(OAuth2Error.INVALID_CLIENT.getCode(), OAuth2Error.UNAUTHORIZED_CLIENT.getCode());
 
@@ -43,17 +43,17 @@ public final class UniversityCheck implements SignInCheck {
     public Findings run() {
         var found = new Findings();
         try {
-            look(service.provider(), found);
+            checkMetadata(service.provider(), found);
             if (!service.hasKeys()) {
                 found.problems().add("the service has no keys for signatures");
             }
-            register(found);
+            checkClient(found);
         } catch (SSLException e) {
             found.problems()
                     .add("the service's certificate is not accepted: " + e.getMessage() + ". --oidc-ca names the file"
                             + " with the certificate of the authority that signed it");
         } catch (IOException e) {
-            // The library reports an answer other than 200 as a failure of the network, too.
+            // The OIDC client library also throws IOException for a status other than 200.
             boolean hasAnswered = String.valueOf(e.getMessage()).contains("Status code");
             found.problems().add(hasAnswered ? wrongIssuer(e) : "the service does not answer: " + e);
         } catch (GeneralException e) {
@@ -67,7 +67,7 @@ public final class UniversityCheck implements SignInCheck {
                 + " /.well-known/openid-configuration can be added";
     }
 
-    private void look(OIDCProviderMetadata provider, Findings found) throws GeneralException, IOException {
+    private void checkMetadata(OIDCProviderMetadata provider, Findings found) throws GeneralException, IOException {
         List<CodeChallengeMethod> challenges = provider.getCodeChallengeMethods();
         if (challenges != null && !challenges.contains(CodeChallengeMethod.S256)) {
             found.problems().add("the service does not support PKCE with S256");
@@ -97,8 +97,11 @@ public final class UniversityCheck implements SignInCheck {
                                 : ", also for the way back from signing out"));
     }
 
-    /** Asks for a token with a code that nobody has. Services check the client first, and then refuse the code. */
-    private void register(Findings found) throws GeneralException, IOException {
+    /**
+     * Tests the client credentials by requesting a token with a made-up code. Services check the client before they
+     * refuse the code.
+     */
+    private void checkClient(Findings found) throws GeneralException, IOException {
         var grant = new AuthorizationCodeGrant(new AuthorizationCode(), ANY_ADDRESS, new CodeVerifier());
         var answer = service.tokens(grant);
         if (answer.indicatesSuccess()) {

@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The claims with which the university's account service describes people, by what the library reads from them. */
+/** Maps the claims of a university sign-in service to the fields of an account. */
 public final class UniversityClaims {
 
-    /** The default claims. */
+    /** The default claim mapping. */
     public static final String USUAL = "student_id=preferred_username,name=name";
 
     private static final Logger LOG = LoggerFactory.getLogger(UniversityClaims.class);
@@ -34,7 +34,7 @@ public final class UniversityClaims {
     private static final List<String> KEYS = List.of(STUDENT_ID, DOMAIN, NAME, SUBJECT, GROUP, EMAIL, STAFF, OPERATOR);
     private static final List<String> RIGHTS = List.of(STAFF, OPERATOR);
 
-    /** The claim that identifies a person at the service for good (OpenID Connect Core, section 2). */
+    /** The claim that permanently identifies a person at the service (OpenID Connect Core, section 2). */
     private static final String USUAL_SUBJECT = "sub";
 
     private final Map<String, String> names;
@@ -46,20 +46,20 @@ public final class UniversityClaims {
     }
 
     /**
-     * Reads the text of {@code --oidc-claims}, which overrides {@link #USUAL}.
+     * Parses the value of {@code --oidc-claims}, which overrides {@link #USUAL}.
      *
-     * @throws IllegalArgumentException names the invalid part
+     * @throws IllegalArgumentException if a part is invalid; the message names that part
      */
     public static UniversityClaims parse(String text) {
         return parse(USUAL, "--oidc-claims and --oidc-scopes", text);
     }
 
     /**
-     * Reads the claims of another service.
+     * Parses the claim mapping of any sign-in service.
      *
-     * @param usual the default in the same form, which the text overrides
-     * @param options what an administrator changes if a claim is missing
-     * @throws IllegalArgumentException names the invalid part
+     * @param usual the default mapping, which {@code text} overrides
+     * @param options the names of the options that an error about a missing claim points to
+     * @throws IllegalArgumentException if a part is invalid; the message names that part
      */
     public static UniversityClaims parse(String usual, String options, String text) {
         Map<String, String> names = new HashMap<>();
@@ -78,7 +78,10 @@ public final class UniversityClaims {
         return new UniversityClaims(names, options);
     }
 
-    /** The claims that are read, without rights, whose names may end at any colon. */
+    /**
+     * Returns the names of the mapped claims. Omits role claims, because in {@code CLAIM:VALUE} the name may end at any
+     * colon.
+     */
     Set<String> names() {
         return Stream.of(STUDENT_ID, NAME, SUBJECT, GROUP, EMAIL)
                 .filter(names::containsKey)
@@ -87,7 +90,7 @@ public final class UniversityClaims {
                 .collect(Collectors.toSet());
     }
 
-    /** The same with all names that a claim with a right may have. */
+    /** Returns {@link #names} plus every possible name of the role claims. */
     Set<String> allNames() {
         Stream<String> rights = RIGHTS.stream()
                 .map(right -> names.getOrDefault(right, ""))
@@ -95,69 +98,72 @@ public final class UniversityClaims {
         return Stream.concat(names().stream(), rights).collect(Collectors.toSet());
     }
 
-    /** Tells whether a service gives a right. */
-    private enum Said {
+    /** What the service's claims say about granting a role. */
+    private enum Grant {
         YES,
         NO,
         /** The claim is missing. */
         NOTHING,
-        /** The claim is too long for the token, so the service names only the place where it can be read. */
+        /** The claim is too long for the token, so the service only says where to fetch it. */
         LEFT_OUT
     }
 
-    /** Whether all claims are there that the library reads. */
-    boolean areIn(Map<String, Object> told) {
-        return names().stream().allMatch(claim -> texts(told, claim).isPresent())
+    /** Returns whether all mapped claims are present. */
+    boolean areIn(Map<String, Object> claims) {
+        return names().stream().allMatch(claim -> texts(claims, claim).isPresent())
                 && RIGHTS.stream()
                         .filter(names::containsKey)
-                        .map(right -> said(told, right))
-                        .allMatch(said -> said == Said.YES || said == Said.NO);
+                        .map(right -> grant(claims, right))
+                        .allMatch(grant -> grant == Grant.YES || grant == Grant.NO);
     }
 
-    /** Whether the claim with the student id is there. */
-    boolean nameSomebody(Map<String, Object> told) {
-        return !first(told, names.get(STUDENT_ID)).isEmpty();
+    /** Returns whether the claim with the student ID is present. */
+    boolean nameSomebody(Map<String, Object> claims) {
+        return !first(claims, names.get(STUDENT_ID)).isEmpty();
     }
 
     /** @param told all claims by name */
-    Person person(String issuer, Map<String, Object> told) throws Refused {
-        String subject = required(told, names.getOrDefault(SUBJECT, USUAL_SUBJECT));
-        return described(Optional.of(new ExternalIdentity(issuer, subject)), told);
+    Person person(String issuer, Map<String, Object> claims) throws Refused {
+        String subject = required(claims, names.getOrDefault(SUBJECT, USUAL_SUBJECT));
+        return described(Optional.of(new ExternalIdentity(issuer, subject)), claims);
     }
 
     /**
-     * Describes a person whom the service may know only by the student id.
+     * Builds a person for whom the service may provide only a student ID.
      *
-     * @param issuer empty if the service doesn't say who it is, so that its names for people identify nobody for good
+     * @param issuer the identity provider, or empty if it is unknown; the person then has no permanent identity
      */
-    Person anybody(Optional<String> issuer, Map<String, Object> told) throws Refused {
-        String subject = first(told, names.getOrDefault(SUBJECT, ""));
+    Person anybody(Optional<String> issuer, Map<String, Object> claims) throws Refused {
+        String subject = first(claims, names.getOrDefault(SUBJECT, ""));
         return described(
-                issuer.filter(known -> !subject.isEmpty()).map(known -> new ExternalIdentity(known, subject)), told);
+                issuer.filter(known -> !subject.isEmpty()).map(known -> new ExternalIdentity(known, subject)), claims);
     }
 
-    private Person described(Optional<ExternalIdentity> identity, Map<String, Object> told) throws Refused {
-        String studentId = withoutDomain(required(told, names.get(STUDENT_ID)));
-        String name = first(told, names.get(NAME));
+    private Person described(Optional<ExternalIdentity> identity, Map<String, Object> claims) throws Refused {
+        String studentId = withoutDomain(required(claims, names.get(STUDENT_ID)));
+        String name = first(claims, names.get(NAME));
         return new Person(
                 identity,
                 studentId,
                 name.isEmpty() ? studentId : name,
-                group(told, studentId),
-                role(told, studentId),
-                Optional.ofNullable(names.get(EMAIL)).map(claim -> first(told, claim)));
+                group(claims, studentId),
+                role(claims, studentId),
+                Optional.ofNullable(names.get(EMAIL)).map(claim -> first(claims, claim)));
     }
 
-    private String required(Map<String, Object> told, String claim) throws Refused {
-        String text = first(told, claim);
+    private String required(Map<String, Object> claims, String claim) throws Refused {
+        String text = first(claims, claim);
         if (text.isEmpty()) {
             throw new Refused(
-                    "the account service sends no claim " + claim + ", only " + told.keySet() + ": see " + options);
+                    "the account service sends no claim " + claim + ", only " + claims.keySet() + ": see " + options);
         }
         return text;
     }
 
-    /** Other domains stay, because the same name there belongs to somebody else. */
+    /**
+     * Removes the configured domain from an ID. Other domains are kept, because the same name in another domain is a
+     * different person.
+     */
     private String withoutDomain(String id) {
         String end = "@" + names.getOrDefault(DOMAIN, "");
         int at = id.length() - end.length();
@@ -166,36 +172,39 @@ public final class UniversityClaims {
                 : id;
     }
 
-    private Optional<String> group(Map<String, Object> told, String studentId) {
+    private Optional<String> group(Map<String, Object> claims, String studentId) {
         String claim = names.get(GROUP);
         if (claim == null) {
             return Optional.empty();
         }
-        Optional<List<String>> groups = texts(told, claim);
+        Optional<List<String>> groups = texts(claims, claim);
         if (groups.isEmpty()) {
-            logUnchanged("group", isLeftOut(told, claim), studentId);
+            logUnchanged("group", isLeftOut(claims, claim), studentId);
         }
         return groups.map(several -> several.stream().findFirst().orElse(""));
     }
 
-    /** Empty if a claim is missing that could give a right: the person keeps the role. */
-    private Optional<Role> role(Map<String, Object> told, String studentId) {
+    /**
+     * Returns the role that the claims grant. Returns empty, so that the user keeps the current role, if a claim that
+     * could grant a role is missing.
+     */
+    private Optional<Role> role(Map<String, Object> claims, String studentId) {
         if (RIGHTS.stream().noneMatch(names::containsKey)) {
             return Optional.empty();
         }
-        Said staff = said(told, STAFF);
-        Said operator = said(told, OPERATOR);
-        if (staff == Said.YES) {
+        Grant staff = grant(claims, STAFF);
+        Grant operator = grant(claims, OPERATOR);
+        if (staff == Grant.YES) {
             return Optional.of(Role.STAFF);
         }
-        boolean isLeftOut = staff == Said.LEFT_OUT || operator == Said.LEFT_OUT;
-        // If the claim for staff says no, people lose that role even if nothing is said of the other one.
-        boolean isMissing = staff == Said.NOTHING || operator == Said.NOTHING && !names.containsKey(STAFF);
+        boolean isLeftOut = staff == Grant.LEFT_OUT || operator == Grant.LEFT_OUT;
+        // If the staff claim says no, the user loses the staff role even when the operator claim is missing.
+        boolean isMissing = staff == Grant.NOTHING || operator == Grant.NOTHING && !names.containsKey(STAFF);
         if (isLeftOut || isMissing) {
             logUnchanged("role", isLeftOut, studentId);
             return Optional.empty();
         }
-        return Optional.of(Role.of(false, operator == Said.YES));
+        return Optional.of(Role.of(false, operator == Grant.YES));
     }
 
     private static void logUnchanged(String what, boolean isLeftOut, String studentId) {
@@ -210,43 +219,43 @@ public final class UniversityClaims {
         }
     }
 
-    /** A right that has no claim is not given. */
-    private Said said(Map<String, Object> told, String right) {
+    /** Returns whether the claims grant a role. A role without a configured claim is never granted. */
+    private Grant grant(Map<String, Object> claims, String right) {
         String text = names.getOrDefault(right, "");
         if (text.isEmpty()) {
-            return Said.NO;
+            return Grant.NO;
         }
         // Both the claim and the value may contain colons, such as urn:mace:example.org:librarian.
-        Said said = Said.NOTHING;
+        Grant grant = Grant.NOTHING;
         for (int colon : colons(text).toArray()) {
             String claim = text.substring(0, colon);
-            Optional<List<String>> values = texts(told, claim);
+            Optional<List<String>> values = texts(claims, claim);
             if (values.isPresent()) {
-                return values.get().contains(text.substring(colon + 1)) ? Said.YES : Said.NO;
+                return values.get().contains(text.substring(colon + 1)) ? Grant.YES : Grant.NO;
             }
-            said = isLeftOut(told, claim) ? Said.LEFT_OUT : said;
+            grant = isLeftOut(claims, claim) ? Grant.LEFT_OUT : grant;
         }
-        return said;
+        return grant;
     }
 
     /**
-     * Whether the service says elsewhere what the claim is: section 5.6.2 of OpenID Connect Core. Entra ID does so for
-     * people with more than 200 groups, or only states that they have groups.
+     * Returns whether the service refers to another source for the claim (OpenID Connect Core, section 5.6.2). For
+     * users with more than 200 groups, Entra ID does this or sends only {@code hasgroups}.
      */
-    private static boolean isLeftOut(Map<String, Object> told, String claim) {
-        return told.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(claim)
+    private static boolean isLeftOut(Map<String, Object> claims, String claim) {
+        return claims.get("_claim_names") instanceof Map<?, ?> elsewhere && elsewhere.containsKey(claim)
                 || claim.equals("groups")
-                        && String.valueOf(told.get("hasgroups")).equals("true");
+                        && String.valueOf(claims.get("hasgroups")).equals("true");
     }
 
     private static IntStream colons(String text) {
         return IntStream.range(0, text.length()).filter(at -> text.charAt(at) == ':');
     }
 
-    /** The first text of a claim. {@code a|b} is the claim b for people without a claim a. */
-    private static String first(Map<String, Object> told, String claim) {
+    /** Returns the first value of a claim. {@code a|b} means claim a, or claim b if a is missing. */
+    private static String first(Map<String, Object> claims, String claim) {
         return alternatives(claim)
-                .flatMap(each -> texts(told, each).stream())
+                .flatMap(each -> texts(claims, each).stream())
                 .flatMap(List::stream)
                 .findFirst()
                 .orElse("");
@@ -256,20 +265,23 @@ public final class UniversityClaims {
         return Stream.of(claim.split("\\|"));
     }
 
-    /** The texts of a claim, which may have one or several. Zitadel has roles as an object with their names as keys. */
-    private static Optional<List<String>> texts(Map<String, Object> told, String claim) {
-        return Optional.ofNullable(value(told, claim)).map(value -> switch (value) {
+    /**
+     * Returns the values of a single-valued or multi-valued claim. For an object, returns its keys, because Zitadel
+     * sends roles that way.
+     */
+    private static Optional<List<String>> texts(Map<String, Object> claims, String claim) {
+        return Optional.ofNullable(value(claims, claim)).map(value -> switch (value) {
             case Collection<?> several -> several.stream().map(String::valueOf).toList();
             case Map<?, ?> named -> named.keySet().stream().map(String::valueOf).toList();
             default -> List.of(value.toString());
         });
     }
 
-    /** A dot selects a claim inside another one. */
-    private static Object value(Map<?, ?> told, String claim) {
-        Object whole = told.get(claim);
+    /** Returns the raw value of a claim. A dot in the name selects a nested claim. */
+    private static Object value(Map<?, ?> claims, String claim) {
+        Object whole = claims.get(claim);
         int dot = claim.indexOf('.');
-        return whole == null && dot > 0 && told.get(claim.substring(0, dot)) instanceof Map<?, ?> inner
+        return whole == null && dot > 0 && claims.get(claim.substring(0, dot)) instanceof Map<?, ?> inner
                 ? value(inner, claim.substring(dot + 1))
                 : whole;
     }

@@ -6,11 +6,11 @@ import java.util.Optional;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * How the library is registered at the university's account service.
+ * The library's OpenID Connect client registration at the university's account service.
  *
- * @param secret empty if the service needs none
- * @param scopes what the library asks for
- * @param connections trusts the service's certificate; empty: as Java does
+ * @param secret the client secret, or empty if the service needs none
+ * @param scopes the scopes to request
+ * @param connections a socket factory that trusts the service's certificate, or empty for Java's default trust store
  */
 public record UniversityClient(
         URI issuer,

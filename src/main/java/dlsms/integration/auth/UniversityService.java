@@ -42,7 +42,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The university's account service over the network: its description, keys and answers. Methods wait for the service.
+ * Makes the network calls to the university's account service for its metadata, keys and tokens. The methods block.
  * Thread-safe.
  */
 final class UniversityService {
@@ -52,7 +52,7 @@ final class UniversityService {
     private static final int KEYS_BYTES_MAX = 1 << 20;
     private static final String GOOGLE = "https://accounts.google.com";
 
-    /** The service as it describes itself, and its present keys. */
+    /** The service's discovery metadata and its current signing keys. */
     private record Known(OIDCProviderMetadata provider, JWKSource<SecurityContext> keys) {}
 
     private final UniversityClient client;
@@ -70,7 +70,10 @@ final class UniversityService {
         return known().provider();
     }
 
-    /** Google refuses the request for it, and doesn't list what it supports as others do. */
+    /**
+     * Returns whether the service supports {@code prompt=login}. Google doesn't, but also doesn't list its supported
+     * prompts, so it is special-cased.
+     */
     boolean asksForPasswordsAgain() throws GeneralException, IOException {
         List<Prompt.Type> supported = provider().getPromptTypes();
         return supported == null
@@ -90,7 +93,7 @@ final class UniversityService {
             known = Optional.of(new Known(
                     provider,
                     JWKSourceBuilder.create(provider.getJWKSetURI().toURL(), retriever)
-                            .refreshAheadCache(false) // would need a thread
+                            .refreshAheadCache(false) // would need a background thread
                             .build()));
         }
         return known.get();
@@ -107,7 +110,7 @@ final class UniversityService {
         return request.send();
     }
 
-    /** Asks for the tokens of a person who came back with a code. */
+    /** Exchanges an authorization code for tokens. */
     TokenResponse tokens(AuthorizationCodeGrant grant) throws GeneralException, IOException {
         URI endpoint = provider().getTokenEndpointURI();
         var request = client.secret().isPresent()
@@ -117,7 +120,10 @@ final class UniversityService {
         return OIDCTokenResponseParser.parse(send(request.build().toHTTPRequest()));
     }
 
-    /** Sends the secret in the header, as services support by default, unless this one names other methods only. */
+    /**
+     * Chooses the client authentication method: HTTP Basic by default, or the request body if the service supports only
+     * that.
+     */
     private ClientAuthentication authentication(Secret secret) throws GeneralException, IOException {
         List<ClientAuthenticationMethod> known = provider().getTokenEndpointAuthMethods();
         return known == null
@@ -127,7 +133,7 @@ final class UniversityService {
                 : new ClientSecretPost(id(), secret);
     }
 
-    /** Whether the service has an asymmetric key, with which it can sign. */
+    /** Returns whether the service publishes an asymmetric signing key. */
     boolean hasKeys() throws GeneralException, IOException {
         try {
             var any = new JWKMatcher.Builder()
@@ -139,14 +145,21 @@ final class UniversityService {
         }
     }
 
-    /** Checks an ID token. @param nonce of the visit for which the service made it, if it is known */
+    /**
+     * Validates an ID token and returns its claims.
+     *
+     * @param nonce the nonce of the sign-in attempt, if known
+     */
     JWTClaimsSet idToken(JWT token, Optional<Nonce> nonce) throws Exception {
         var validator = new IDTokenValidator(provider().getIssuer(), id(), keys(token, "the ID token"), null);
         validator.setMaxClockSkew(CLOCKS_DIFFER_SECONDS_MAX);
         return validator.validate(token, nonce.orElse(null)).toJWTClaimsSet();
     }
 
-    /** Accepts only asymmetric keys of the service, whose private halves nobody else has. */
+    /**
+     * Returns a key selector that accepts only the service's asymmetric keys, because only the service has their
+     * private parts.
+     */
     private JWSVerificationKeySelector<SecurityContext> keys(JWT token, String what) throws Exception {
         if (token.getHeader().getAlgorithm() instanceof JWSAlgorithm algorithm
                 && JWSAlgorithm.Family.SIGNATURE.contains(algorithm)) {
@@ -157,11 +170,11 @@ final class UniversityService {
     }
 
     /**
-     * Returns what the UserInfo endpoint says about a person (OpenID Connect Core, section 5.3). Empty if there is no
+     * Returns the claims from the UserInfo endpoint (OpenID Connect Core, section 5.3), or an empty map if there is no
      * such endpoint.
      *
-     * @param subject of the ID token. Answers about anybody else are refused, because an access token may have been
-     *     exchanged for another one
+     * @param subject the subject of the ID token. A response about anybody else is refused, because the access token
+     *     may have been substituted
      */
     Map<String, Object> userInfo(AccessToken access, String subject) throws Exception {
         if (provider().getUserInfoEndpointURI() == null) {
@@ -174,23 +187,23 @@ final class UniversityService {
             throw new Refused("the UserInfo endpoint says: " + error.getHTTPStatusCode() + " " + error.getCode());
         }
         JWT signed = answer.toSuccessResponse().getUserInfoJWT();
-        JWTClaimsSet told =
+        JWTClaimsSet claims =
                 signed == null ? answer.toSuccessResponse().getUserInfo().toJWTClaimsSet() : userInfo(signed);
-        if (!subject.equals(told.getSubject())) {
+        if (!subject.equals(claims.getSubject())) {
             throw new Refused("the UserInfo endpoint describes another person than the ID token");
         }
-        return told.getClaims();
+        return claims.getClaims();
     }
 
     private JWTClaimsSet userInfo(JWT signed) throws Exception {
         var processor = new DefaultJWTProcessor<>();
         processor.setJWSKeySelector(keys(signed, "the answer of the UserInfo endpoint"));
-        JWTClaimsSet told = processor.process(signed, null);
-        boolean isFromHere = told.getIssuer() == null
-                || told.getIssuer().equals(provider().getIssuer().getValue());
-        if (!isFromHere || !(told.getAudience().isEmpty() || told.getAudience().contains(client.id()))) {
+        JWTClaimsSet claims = processor.process(signed, null);
+        boolean isFromHere = claims.getIssuer() == null
+                || claims.getIssuer().equals(provider().getIssuer().getValue());
+        if (!isFromHere || !(claims.getAudience().isEmpty() || claims.getAudience().contains(client.id()))) {
             throw new Refused("the answer of the UserInfo endpoint was made by or for somebody else");
         }
-        return told;
+        return claims;
     }
 }

@@ -8,7 +8,7 @@ import java.security.cert.CertificateExpiredException;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Says why there is no connection, for an administrator. */
+/** Explains to an operator why a connection to the LDAP directory failed. */
 final class ConnectionFault {
 
     private ConnectionFault() {}

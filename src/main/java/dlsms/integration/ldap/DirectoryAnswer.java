@@ -11,18 +11,30 @@ public sealed interface DirectoryAnswer {
 
     record Wrong() implements DirectoryAnswer {}
 
-    /** The directory knows the person, but doesn't let them in. @param why in its own words, for the log */
+    /**
+     * The directory knows the person but doesn't allow them to sign in.
+     *
+     * @param why the directory's own message, for the log
+     */
     record Closed(AccountFault fault, String why) implements DirectoryAnswer {}
 
-    /** The password was right, but the directory doesn't say clearly enough whose it is. @param why for the log */
+    /**
+     * The password was correct, but the directory doesn't identify its owner unambiguously.
+     *
+     * @param why the details, for the log
+     */
     record Unclear(String why) implements DirectoryAnswer {}
 
-    /** The directory did not answer, or not to the question. @param why for the log */
+    /**
+     * The directory didn't respond, or returned an unexpected error.
+     *
+     * @param why the details, for the log
+     */
     record Silent(String why) implements DirectoryAnswer {}
 
-    /** Another wrong password might make the directory lock the account, so it was not asked. */
+    /** The password was not checked, because another wrong one might make the directory lock the account. */
     record TooManyWrong(Duration pause) implements DirectoryAnswer {}
 
-    /** Too many people wait for the directory. */
+    /** Too many requests are already waiting for the directory. */
     record Busy() implements DirectoryAnswer {}
 }

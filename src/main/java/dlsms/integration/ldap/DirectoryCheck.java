@@ -40,8 +40,8 @@ public final class DirectoryCheck implements SignInCheck {
                                 + ". Use ldaps://, or --ldap-ca"
                                 + " if the directory's certificate is of the university's own authority");
             }
-            if (settings.people() instanceof DirectorySettings.BySearch way) {
-                search(way, opened.connection(), found);
+            if (settings.people() instanceof DirectorySettings.BySearch bySearch) {
+                search(bySearch, opened.connection(), found);
             } else {
                 found.notes().add("whether people find their entry can only be seen when somebody signs in");
             }
@@ -51,10 +51,10 @@ public final class DirectoryCheck implements SignInCheck {
         return found;
     }
 
-    private void search(DirectorySettings.BySearch way, LDAPConnection connection, Findings found)
+    private void search(DirectorySettings.BySearch bySearch, LDAPConnection connection, Findings found)
             throws LDAPException {
         try {
-            way.signIn(connection);
+            bySearch.signIn(connection);
         } catch (LDAPException e) {
             found.problems().add(e.getMessage() + ". Check --ldap-search-login and its password file");
             return;
@@ -66,10 +66,10 @@ public final class DirectoryCheck implements SignInCheck {
             found.problems()
                     .add("the base DN '" + settings.servers().base() + "' doesn't exist, or may not be read"
                             + (names == null ? "" : ". The directory has " + String.join(" and ", names)));
-        } else if (findsNobody(way, connection)) {
+        } else if (findsNobody(bySearch, connection)) {
             found.problems()
                     .add("no name can be found: below '" + settings.servers().base() + "' the search account sees no"
-                            + " entry for " + way.filter() + ". Check --ldap-filter, --ldap-id and its rights");
+                            + " entry for " + bySearch.filter() + ". Check --ldap-filter, --ldap-id and its rights");
         }
         for (String group : Stream.of(
                         settings.details().staff(), settings.details().operator())
@@ -81,10 +81,13 @@ public final class DirectoryCheck implements SignInCheck {
         }
     }
 
-    /** A search that the directory breaks off, because it finds many entries or takes long, says nothing. */
-    private boolean findsNobody(DirectorySettings.BySearch way, LDAPConnection connection) throws LDAPException {
+    /**
+     * Returns whether the filter matches no entry. A search that hits a size or time limit is inconclusive and yields
+     * false.
+     */
+    private boolean findsNobody(DirectorySettings.BySearch bySearch, LDAPConnection connection) throws LDAPException {
         String base = settings.servers().base().toString();
-        var request = new SearchRequest(base, SearchScope.SUB, way.anybody(), SearchRequest.NO_ATTRIBUTES);
+        var request = new SearchRequest(base, SearchScope.SUB, bySearch.anybody(), SearchRequest.NO_ATTRIBUTES);
         request.setSizeLimit(1);
         try {
             return connection.search(request).getEntryCount() == 0;

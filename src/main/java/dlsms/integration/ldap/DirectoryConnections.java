@@ -15,7 +15,7 @@ import java.security.NoSuchAlgorithmException;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 
-/** Opens connections to the directory, each to the first of its servers that can be reached. Thread-safe. */
+/** Opens connections to the LDAP directory, using the first server that is reachable. Thread-safe. */
 final class DirectoryConnections {
 
     private static final int ANSWER_MILLIS_MAX = 5_000;
@@ -27,7 +27,11 @@ final class DirectoryConnections {
         this.servers = servers;
     }
 
-    /** Whether passwords are encrypted on their way. @param plainWhy why not; empty if they are */
+    /**
+     * An open connection to the directory.
+     *
+     * @param plainWhy why the connection is not encrypted, or empty if it is encrypted
+     */
     record Opened(LDAPConnection connection, String plainWhy) implements AutoCloseable {
 
         boolean isLoopback() {
@@ -40,7 +44,7 @@ final class DirectoryConnections {
         }
     }
 
-    /** Fails as the last server did if none can be reached. */
+    /** Connects to the first reachable server. If none is reachable, throws the last server's error. */
     Opened open() throws LDAPException {
         var failure = new LDAPException(ResultCode.CONNECT_ERROR, "the name of the host has no address");
         for (LDAPURL server : servers.urls()) {
@@ -55,7 +59,7 @@ final class DirectoryConnections {
         throw failure;
     }
 
-    /** The name of an Active Directory domain has the addresses of all its domain controllers. */
+    /** Returns all addresses of a host. An Active Directory domain name resolves to all of its domain controllers. */
     private static InetAddress[] addresses(String host) {
         try {
             return InetAddress.getAllByName(host);
@@ -90,7 +94,7 @@ final class DirectoryConnections {
     private static LDAPConnection connected(LDAPURL server, InetAddress address, SocketFactory sockets)
             throws LDAPException {
         var options = new LDAPConnectionOptions();
-        options.setUseSynchronousMode(true); // needs no thread for each connection
+        options.setUseSynchronousMode(true); // avoids a reader thread per connection
         options.setConnectTimeoutMillis(ANSWER_MILLIS_MAX);
         options.setResponseTimeoutMillis(ANSWER_MILLIS_MAX);
         options.setMaxMessageSize(ANSWER_BYTES_MAX);
@@ -105,7 +109,7 @@ final class DirectoryConnections {
         }
     }
 
-    /** Reads the file each time, so that a renewed certificate needs no restart. */
+    /** Creates the TLS context. Reads the CA file on every call, so that a renewed certificate needs no restart. */
     private SSLContext tls() throws LDAPException {
         try {
             return servers.authority().isPresent()

@@ -13,29 +13,30 @@ import java.util.Optional;
 import javax.naming.ldap.Rdn;
 
 /**
- * Where the university's directory is, and how people are known there.
+ * The settings for the university's LDAP directory.
  *
- * @param people how the entry of a person is found
- * @param details the attributes and groups that say who they are in the library
- * @param budget how many wrong passwords the directory may see
+ * @param people how a person's entry is found
+ * @param details the attributes and groups that map to account fields and roles
+ * @param budget how many wrong passwords may be sent to the directory
  */
 public record DirectorySettings(Servers servers, People people, Details details, Budget budget) {
 
-    /** Stands for what the person typed. */
+    /** The placeholder for the ID that the user typed. */
     public static final String ID = "{}";
 
     /**
-     * The directory's servers. The first one that can be reached is asked.
+     * The directory's servers. The first reachable one is used.
      *
-     * @param urls all with the same base DN
-     * @param authority certificates of the authority that signed theirs; empty if Java knows it
-     * @param encrypted whether {@code ldap://} must use StartTLS; else it is used if the server can
+     * @param urls the server URLs, all with the same base DN
+     * @param authority the file with the CA certificates, or empty for Java's default trust store
+     * @param encrypted whether {@code ldap://} requires StartTLS; if false, StartTLS is used when the server supports
+     *     it
      */
     public record Servers(List<LDAPURL> urls, Optional<Path> authority, boolean encrypted) {
 
         /**
-         * @param urls {@code ldaps://HOST/BASE}, several with blanks between them
-         * @throws IllegalArgumentException if one of them is invalid
+         * @param urls one or more URLs of the form {@code ldaps://HOST/BASE}, separated by spaces
+         * @throws IllegalArgumentException if a URL is invalid
          */
         public static Servers of(String urls, Optional<Path> authority, boolean encrypted) {
             List<LDAPURL> servers = new ArrayList<>();
@@ -64,13 +65,13 @@ public record DirectorySettings(Servers servers, People people, Details details,
         }
     }
 
-    /** How the entry of a person is found. */
+    /** The method for finding a person's directory entry. */
     public sealed interface People {}
 
-    /** People sign in under a name that follows from what they type. The directory then says which entry it is. */
+    /** Binds with a name built from the typed ID, and then asks the directory which entry that is. */
     public record ByLogin(String login) implements People {
 
-        /** @param login {@code uid={},ou=people,dc=example,dc=org}, or {@code {}@example.org} */
+        /** @param login a template such as {@code uid={},ou=people,dc=example,dc=org} or {@code {}@example.org} */
         public ByLogin {
             requireId("the name to log in with", login);
         }
@@ -82,10 +83,10 @@ public record DirectorySettings(Servers servers, People people, Details details,
     }
 
     /**
-     * The entry is searched for, and then the person signs in as this entry.
+     * Searches for the person's entry, and then binds as that entry.
      *
-     * @param account who may search; empty if everybody may
-     * @param filter RFC 4515
+     * @param account the account used for searching, or empty for an anonymous search
+     * @param filter the search filter template (RFC 4515)
      */
     public record BySearch(Optional<SearchAccount> account, String filter) implements People {
 
@@ -94,7 +95,7 @@ public record DirectorySettings(Servers servers, People people, Details details,
             filter(filter, "x");
         }
 
-        /** Creates the filter for what a person typed, which can't change the filter's form. */
+        /** Creates the search filter for a typed ID. The ID is escaped to prevent LDAP injection. */
         Filter filter(String typed) {
             return filter(filter, typed);
         }
@@ -112,7 +113,7 @@ public record DirectorySettings(Servers servers, People people, Details details,
             }
         }
 
-        /** Matches every entry that belongs to somebody. */
+        /** Returns a filter that matches every person's entry. */
         Filter anybody() throws LDAPException {
             return Filter.create(filter.replace(ID, "*"));
         }
@@ -135,13 +136,13 @@ public record DirectorySettings(Servers servers, People people, Details details,
     }
 
     /**
-     * The attributes and groups that say who a person is in the library.
+     * The attributes and groups that map to account fields and roles.
      *
-     * @param id attribute with the ID of the account here; empty if {@link PersonReader} chooses it
-     * @param group attribute with the group that has booking rules of its own
-     * @param staff DN of the group of the library's staff
-     * @param operator DN of the group of those who administer the servers
-     * @param nested whether members of groups in these groups count too. Only Active Directory can tell
+     * @param id the attribute with the student ID, or empty to let {@link PersonReader} choose it
+     * @param group the attribute with the user's group for booking rules
+     * @param staff the DN of the group of library staff
+     * @param operator the DN of the group of operators
+     * @param nested whether members of nested groups count too; only Active Directory supports this
      */
     public record Details(
             Optional<String> id,
@@ -151,9 +152,9 @@ public record DirectorySettings(Servers servers, People people, Details details,
             boolean nested) {}
 
     /**
-     * How many wrong passwords for one account the directory may see, so that it doesn't lock the account.
+     * The limit on wrong passwords per account that are sent to the directory, so that it doesn't lock the account.
      *
-     * @param pause how long there must be none before the count begins anew, as in directories
+     * @param pause the time without a wrong password after which the count is reset, as in a directory's lockout policy
      */
     public record Budget(int passwordsMax, Duration pause) {}
 

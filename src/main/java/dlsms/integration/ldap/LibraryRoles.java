@@ -16,15 +16,18 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds a person's role in the library by the groups of the directory. */
+/** Determines a person's role in the library from their groups in the directory. */
 final class LibraryRoles {
 
-    /** Where a person's entry names its groups. FreeIPA and 389 list groups of groups too. */
+    /**
+     * The attribute of a person's entry that lists their groups. FreeIPA and 389 Directory Server include nested
+     * groups.
+     */
     static final String GROUPS = "memberOf";
 
     private static final Logger LOG = LoggerFactory.getLogger(LibraryRoles.class);
 
-    /** A group names its members by their DN, or by their account name. */
+    /** The attributes in which a group lists its members by DN. {@link #MEMBER_NAMES} lists them by account name. */
     private static final List<String> MEMBERS = List.of("member", "uniqueMember");
 
     private static final String MEMBER_NAMES = "memberUid";
@@ -39,9 +42,10 @@ final class LibraryRoles {
     }
 
     /**
-     * Returns the role, or nothing if the directory doesn't say it clearly: then the person keeps the one they have.
+     * Returns the person's role, or empty if the directory gives no clear answer. The person then keeps their current
+     * role.
      *
-     * @param connection of somebody who may read the groups
+     * @param connection a connection that may read the groups
      */
     Optional<Role> role(LDAPConnection connection, SearchResultEntry own) {
         if (details.staff().isEmpty() && details.operator().isEmpty()) {
@@ -83,19 +87,19 @@ final class LibraryRoles {
     }
 
     private Filter member(SearchResultEntry own) {
-        List<Filter> ways = new ArrayList<>();
-        MEMBERS.forEach(each -> ways.add(Filter.createEqualityFilter(each, own.getDN())));
+        List<Filter> filters = new ArrayList<>();
+        MEMBERS.forEach(each -> filters.add(Filter.createEqualityFilter(each, own.getDN())));
         if (details.nested()) {
-            ways.add(Filter.createExtensibleMatchFilter(MEMBERS.getFirst(), NESTED, false, own.getDN()));
+            filters.add(Filter.createExtensibleMatchFilter(MEMBERS.getFirst(), NESTED, false, own.getDN()));
         }
         Optional.ofNullable(own.getAttribute("uid"))
                 .filter(uid -> uid.size() == 1)
                 .map(Attribute::getValue)
-                .ifPresent(uid -> ways.add(Filter.createEqualityFilter(MEMBER_NAMES, uid)));
-        return Filter.createORFilter(ways);
+                .ifPresent(uid -> filters.add(Filter.createEqualityFilter(MEMBER_NAMES, uid)));
+        return Filter.createORFilter(filters);
     }
 
-    /** To a caller who may not read a group, it looks as if it had no members. */
+    /** Throws if the group shows no members, which is also how a group appears to a caller without read access. */
     private static void requireVisibleMembers(LDAPConnection connection, DN group)
             throws LDAPException, UnclearException {
         var request = new SearchRequest(

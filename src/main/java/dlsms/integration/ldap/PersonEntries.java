@@ -14,16 +14,19 @@ import com.unboundid.ldap.sdk.extensions.WhoAmIExtendedResult;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds people's entries. A name that more than one entry has finds none of them. */
+/** Finds people's directory entries. A name that matches more than one entry is an error. */
 final class PersonEntries {
 
-    /** The domain and account name of an entry in Active Directory: {@code DOMAIN\name}. */
+    /**
+     * The Active Directory attribute with an entry's domain and account name, as {@code DOMAIN
+     * ame}.
+     */
     static final String PRINCIPAL = "msDS-PrincipalName";
 
     private static final String ENTRY = "dn:";
     private static final String USER = "u:";
 
-    /** Enough to see that a name belongs to more than one entry. */
+    /** The size limit of a search. Two entries are enough to detect an ambiguous name. */
     private static final int ENTRIES_MAX = 2;
 
     private final LDAPConnection connection;
@@ -36,7 +39,7 @@ final class PersonEntries {
         this.attributes = attributes.toArray(String[]::new);
     }
 
-    /** Returns the entry that matches; empty if none does. */
+    /** Returns the entry that matches the filter, or empty if none does. */
     Optional<SearchResultEntry> matching(Filter filter) throws LDAPException, UnclearException {
         var request = new SearchRequest(base.toString(), SearchScope.SUB, filter, attributes);
         request.setSizeLimit(ENTRIES_MAX);
@@ -56,11 +59,11 @@ final class PersonEntries {
     }
 
     /**
-     * Returns the entry of the person who has signed in on the connection. Directories know people by several names,
-     * and one person's sign-in name may be another one's account name. So the directory itself is asked who has signed
-     * in ("Who am I?", RFC 4532); what was typed says nothing about that.
+     * Returns the entry of the person to whom the connection is bound. Asks the directory ("Who am I?", RFC 4532)
+     * instead of trusting the typed name, because a person has several names, and one person's sign-in name may be
+     * another's account name.
      *
-     * @param loginName name with which the person signed in
+     * @param loginName the name used for the bind
      */
     SearchResultEntry boundAs(String loginName) throws LDAPException, UnclearException {
         String identity = whoAmI(loginName);
@@ -74,7 +77,10 @@ final class PersonEntries {
                 + "'; name a search account with --ldap-search-login");
     }
 
-    /** Directories without "Who am I?" can only have accepted the entry that was named. */
+    /**
+     * Returns the connection's authorization identity. If the directory doesn't support "Who am I?" and the bind name
+     * is a DN, returns that DN.
+     */
     private String whoAmI(String loginName) throws LDAPException {
         String why;
         try {
@@ -101,7 +107,10 @@ final class PersonEntries {
         return found;
     }
 
-    /** Active Directory names the domain and the account, or the account's SID ([MS-ADTS] 3.1.1.3.4.2.4). */
+    /**
+     * Finds the entry for an Active Directory identity, which is either a domain and account name or a SID ([MS-ADTS]
+     * 3.1.1.3.4.2.4).
+     */
     private SearchResultEntry user(String name) throws LDAPException, UnclearException {
         int domainEnd = name.indexOf('\\');
         var found = matching(
@@ -110,7 +119,7 @@ final class PersonEntries {
                                 : Filter.createEqualityFilter("sAMAccountName", name.substring(domainEnd + 1)))
                 .orElseThrow(() -> new UnclearException(name + " signed in, but has no entry below '" + base + "'"));
         String principal = found.getAttributeValue(PRINCIPAL);
-        // Account names are unique in a domain, not in a forest.
+        // Account names are unique within a domain, but not across a forest.
         if (domainEnd >= 0 && principal != null && !principal.equalsIgnoreCase(name)) {
             throw new UnclearException(name + " signed in, but below the base DN there is only " + principal);
         }

@@ -16,10 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads from a person's own entry who they are. */
+/** Builds a {@link Person} from that person's directory entry. */
 final class PersonReader {
 
-    /** Account names, the first that an entry has: in Active Directory only the first one is unique. */
+    /** The attributes for the account name, in order of preference. In Active Directory, only the first is unique. */
     private static final List<String> IDS = List.of("sAMAccountName", "uid");
 
     private static final List<String> NAMES = List.of("displayName", "cn");
@@ -29,12 +29,12 @@ final class PersonReader {
     private static final String OBJECT_GUID = "objectGUID";
 
     /**
-     * Never given to another entry. FreeIPA has the last three and 389 the last two, some of them only since an
-     * upgrade. So the order decides: a person keeps the first one.
+     * The attributes with an id that is never reused, in order of preference. FreeIPA has the last three and 389
+     * Directory Server the last two, some only after an upgrade. The fixed order keeps a person's id stable.
      */
     private static final List<String> SUBJECTS = List.of(OBJECT_GUID, "ipaUniqueID", "nsUniqueId", "entryUUID");
 
-    /** Parts of a directory's own name; others say where in it an entry is. */
+    /** The DN components that name the directory itself. Other components locate an entry within it. */
     private static final Set<String> DIRECTORY_PARTS = Set.of("dc", "o", "c", "l", "st");
 
     private final DN base;
@@ -45,7 +45,9 @@ final class PersonReader {
         this.details = settings.details();
     }
 
-    /** The attributes to ask for. Most directories leave out the permanent ones unless they are named. */
+    /**
+     * Returns the attributes to request. Most directories return the permanent ids only if they are requested by name.
+     */
     List<String> attributes() {
         List<String> all = new ArrayList<>(List.of(PersonEntries.PRINCIPAL, LibraryRoles.GROUPS, MAIL));
         Stream.of(IDS, NAMES, SUBJECTS).forEach(all::addAll);
@@ -64,7 +66,10 @@ final class PersonReader {
                 first(own, List.of(MAIL)).map(Attribute::getValue));
     }
 
-    /** An attribute may have several values in any order; then the one that names the entry counts. */
+    /**
+     * Returns the student ID. If the attribute has several values, which are unordered, uses the value in the entry's
+     * RDN.
+     */
     private String id(SearchResultEntry own) throws LDAPException, UnclearException {
         List<String> names = details.id().map(List::of).orElse(IDS);
         Attribute id = first(own, names)
@@ -82,7 +87,7 @@ final class PersonReader {
         throw new UnclearException("the entry " + own.getDN() + " has several values of " + id.getName());
     }
 
-    /** Several values have no order, so none of them is the person's group. */
+    /** Returns the person's group. Returns empty if the attribute has several values, because they are unordered. */
     private Optional<String> group(SearchResultEntry own) {
         return details.group()
                 .flatMap(name -> first(own, List.of(name)))
@@ -106,8 +111,8 @@ final class PersonReader {
     }
 
     /**
-     * The directory by its base DN, as an LDAP URL without a host. Leaves out the branch of the tree, so that people
-     * keep their identity when the branch of the base DN changes.
+     * Returns the directory's base DN as an LDAP URL without a host. Omits subtree components such as {@code ou}, so
+     * that people keep their identity when the configured subtree changes.
      */
     private String issuer(SearchResultEntry own) {
         try {
@@ -117,7 +122,7 @@ final class PersonReader {
             }
             return "ldap:///" + name.toNormalizedString();
         } catch (LDAPException e) {
-            throw new IllegalStateException(e); // the directory itself gave this name
+            throw new IllegalStateException(e); // this DN came from the directory, so it is valid
         }
     }
 

@@ -12,12 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Why a directory refuses to sign somebody in. Active Directory says it by a number in the text, 389 and FreeIPA by
- * result codes and texts, OpenLDAP by the control of draft-behera-ldap-password-policy.
+ * Determines why a directory refused a bind. Active Directory gives the reason as a number in the message, 389
+ * Directory Server and FreeIPA use result codes and messages, and OpenLDAP uses the control from
+ * draft-behera-ldap-password-policy.
  */
 final class SignInRefusal {
 
-    /** {@code AcceptSecurityContext error, data 775, v3839}: an error code of Windows. */
+    /** Matches the Windows error code in a message such as {@code AcceptSecurityContext error, data 775, v3839}. */
     private static final Pattern WINDOWS = Pattern.compile("\\bdata ([0-9a-f]{3,8})\\b");
 
     private static final Pattern EXPIRED_PASSWORD = Pattern.compile("password (has |is )?expired|new password");
@@ -25,7 +26,7 @@ final class SignInRefusal {
 
     private SignInRefusal() {}
 
-    /** @param result a refusal to a name and a password */
+    /** @param result the result of a failed bind */
     static DirectoryAnswer of(LDAPResult result) {
         String text =
                 Optional.ofNullable(result.getDiagnosticMessage()).orElse("").toLowerCase(Locale.ROOT);
@@ -42,14 +43,17 @@ final class SignInRefusal {
                         : new DirectoryAnswer.Silent(why));
     }
 
-    /** The directory accepts an expired password only to let the person change it. */
+    /**
+     * Returns the fault in the password policy control, if any. Even a successful bind may have one, because a
+     * directory accepts an expired password so that it can be changed.
+     */
     static Optional<AccountFault> byPolicy(LDAPResult result) {
         PasswordPolicyErrorType error;
         try {
             var policy = PasswordPolicyResponseControl.get(result);
             error = policy == null ? null : policy.getErrorType();
         } catch (LDAPException e) {
-            return Optional.empty(); // a control that can't be read says nothing
+            return Optional.empty(); // ignore a malformed control
         }
         return switch (error) {
             case ACCOUNT_LOCKED -> Optional.of(AccountFault.LOCKED);
@@ -69,7 +73,7 @@ final class SignInRefusal {
         };
     }
 
-    /** @param usual for a text that says nothing of it */
+    /** @param usual the fault to return if the message is not recognized */
     private static AccountFault byText(String text, AccountFault usual) {
         if (EXPIRED_PASSWORD.matcher(text).find()) {
             return AccountFault.PASSWORD_EXPIRED;
@@ -80,7 +84,10 @@ final class SignInRefusal {
         return CLOSED.matcher(text).find() ? AccountFault.CLOSED : usual;
     }
 
-    /** A directory that doesn't know the name, or no password for it, may say so instead of "invalid credentials". */
+    /**
+     * Returns whether the code means wrong credentials. For an unknown name or an entry without a password, some
+     * directories return a code other than "invalid credentials".
+     */
     private static boolean isWrong(ResultCode code) {
         return code == ResultCode.INVALID_CREDENTIALS
                 || code == ResultCode.NO_SUCH_OBJECT

@@ -13,12 +13,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
 /**
- * A university's LDAP directory, for universities without an account service. A person who can sign in there with a
- * password is accepted. Waits for the directory on separate threads. Thread-safe.
+ * Checks passwords against a university's LDAP directory, for universities without an account service. Anybody who can
+ * bind to the directory is accepted. Blocking calls run on separate threads. Thread-safe.
  */
 public final class UniversityDirectory {
 
-    /** The most people who may wait for the directory at once; further ones are refused. */
+    /** The maximum number of concurrent requests to the directory. Further requests are refused. */
     private static final int WAITING_MAX = 64;
 
     private final DirectorySettings settings;
@@ -36,39 +36,46 @@ public final class UniversityDirectory {
         this.roles = new LibraryRoles(settings.details());
     }
 
-    /** Contains what a person typed. @param isKnown whether the account was used from the same place before */
+    /**
+     * The ID and password that a user typed.
+     *
+     * @param isKnown whether the account has been used from the same address before
+     */
     public record Attempt(String typed, String password, boolean isKnown) {
 
         @Override
         public String toString() {
-            return "Attempt()"; // people type their password in the wrong field too
+            return "Attempt()"; // hide the ID too: users sometimes type their password there
         }
     }
 
-    /** Checks a password. Any answer but a bug comes as a {@link DirectoryAnswer}. */
+    /**
+     * Checks a password. All expected failures are reported as a {@link DirectoryAnswer}; the future fails only on a
+     * bug.
+     */
     public CompletableFuture<DirectoryAnswer> ask(Attempt attempt) {
-        if (attempt.password().isEmpty()) { // directories accept an empty password as an anonymous sign-in
+        if (attempt.password().isEmpty()) { // LDAP treats an empty password as an anonymous bind
             return CompletableFuture.completedFuture(new DirectoryAnswer.Wrong());
         }
         return answer(() -> switch (settings.people()) {
-            case DirectorySettings.ByLogin way -> signIn(way, attempt);
-            case DirectorySettings.BySearch way -> signIn(way, attempt);
+            case DirectorySettings.ByLogin lookup -> signIn(lookup, attempt);
+            case DirectorySettings.BySearch lookup -> signIn(lookup, attempt);
         });
     }
 
     /**
-     * Describes a person whom another service has signed in. The answer is {@link DirectoryAnswer.Wrong} if the
-     * directory doesn't know the person, or can only be asked with a person's password.
+     * Looks up a person whom another service has authenticated. The answer is {@link DirectoryAnswer.Wrong} if the
+     * person is unknown, or if the directory can be queried only with the person's own password.
      *
-     * @param name with which people sign in
+     * @param name the person's sign-in name
      */
     public CompletableFuture<DirectoryAnswer> find(String name) {
-        return settings.people() instanceof DirectorySettings.BySearch way
-                ? answer(() -> find(way, name))
+        return settings.people() instanceof DirectorySettings.BySearch lookup
+                ? answer(() -> find(lookup, name))
                 : CompletableFuture.completedFuture(new DirectoryAnswer.Wrong());
     }
 
-    /** Asks the directory something. */
+    /** A blocking request to the directory. */
     private interface Question {
 
         DirectoryAnswer ask() throws LDAPException, UnclearException;
@@ -95,9 +102,9 @@ public final class UniversityDirectory {
         return result;
     }
 
-    private DirectoryAnswer signIn(DirectorySettings.ByLogin way, Attempt attempt)
+    private DirectoryAnswer signIn(DirectorySettings.ByLogin lookup, Attempt attempt)
             throws LDAPException, UnclearException {
-        String name = way.name(attempt.typed());
+        String name = lookup.name(attempt.typed());
         try (var person = connections.open()) {
             Optional<DirectoryAnswer> refusal =
                     refusal(person.connection(), name, TypedText.key(attempt.typed()), attempt);
@@ -110,13 +117,13 @@ public final class UniversityDirectory {
         }
     }
 
-    private DirectoryAnswer signIn(DirectorySettings.BySearch way, Attempt attempt)
+    private DirectoryAnswer signIn(DirectorySettings.BySearch lookup, Attempt attempt)
             throws LDAPException, UnclearException {
         try (var search = connections.open()) {
-            way.signIn(search.connection());
+            lookup.signIn(search.connection());
             var entries =
                     new PersonEntries(search.connection(), settings.servers().base(), people.attributes());
-            Optional<SearchResultEntry> found = entries.matching(way.filter(attempt.typed()));
+            Optional<SearchResultEntry> found = entries.matching(lookup.filter(attempt.typed()));
             if (found.isEmpty()) {
                 return new DirectoryAnswer.Wrong();
             }
@@ -128,21 +135,21 @@ public final class UniversityDirectory {
         }
     }
 
-    private DirectoryAnswer find(DirectorySettings.BySearch way, String name) throws LDAPException, UnclearException {
+    private DirectoryAnswer find(DirectorySettings.BySearch lookup, String name) throws LDAPException, UnclearException {
         try (var search = connections.open()) {
-            way.signIn(search.connection());
+            lookup.signIn(search.connection());
             var entries =
                     new PersonEntries(search.connection(), settings.servers().base(), people.attributes());
-            Optional<SearchResultEntry> found = entries.matching(way.filter(name));
+            Optional<SearchResultEntry> found = entries.matching(lookup.filter(name));
             return found.isEmpty() ? new DirectoryAnswer.Wrong() : confirmed(search.connection(), found.get());
         }
     }
 
-    /** @param account whose wrong passwords count together */
+    /** @param account the key under which wrong passwords are counted */
     private Optional<DirectoryAnswer> refusal(LDAPConnection connection, String name, String account, Attempt attempt)
             throws LDAPException {
         DirectorySettings.Budget budget = settings.budget();
-        // The last try is the owner's: strangers can't use it up.
+        // Reserve the last attempt for addresses that the owner has used, so that strangers can't lock the owner out.
         int max = attempt.isKnown() ? budget.passwordsMax() : Math.max(1, budget.passwordsMax() - 1);
         Duration pause = wrong.count(account, max, budget.pause()).join();
         if (pause.isPositive()) {
@@ -159,7 +166,7 @@ public final class UniversityDirectory {
         }
     }
 
-    /** @param reader connection of somebody who may read the groups */
+    /** @param reader a connection that may read the groups */
     private DirectoryAnswer confirmed(LDAPConnection reader, SearchResultEntry own)
             throws LDAPException, UnclearException {
         return new DirectoryAnswer.Confirmed(people.person(own, roles.role(reader, own)));

@@ -3,17 +3,17 @@ package dlsms.integration.ldap;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Counts the wrong passwords of each account for the whole cluster. */
+/** Counts the wrong passwords of each account across the cluster. */
 public interface WrongPasswords {
 
     /**
-     * Counts a password before it is checked, so that simultaneous ones can't exceed the limit. Doesn't count it if
-     * there were {@code max} without a pause.
+     * Counts an attempt before its password is checked, so that concurrent attempts can't exceed the limit. The attempt
+     * is not counted if there have already been {@code max} attempts with no gap of {@code pause}.
      *
-     * @return how long to wait; zero if the password may be checked
+     * @return how long to wait, or zero if the password may be checked
      */
     CompletableFuture<Duration> count(String account, int max, Duration pause);
 
-    /** Forgets the wrong passwords of an account, because its owner has signed in. */
+    /** Resets an account's count after a successful sign-in. */
     void forget(String account);
 }

@@ -13,10 +13,10 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 
-/** Writes calendars (.ics) for phones, which read them regularly. Special characters in texts are escaped. */
+/** Writes iCalendar files (.ics), such as the feeds that phones subscribe to. Escapes special characters in texts. */
 public final class CalendarFile {
 
-    /** The suggested interval for reading the calendar again; most phones do it less often. */
+    /** The suggested refresh interval. Most phones refresh less often. */
     private static final int REFRESH_MINUTES = 60;
 
     private static final int REVISION_MILLIS = 20;
@@ -24,19 +24,21 @@ public final class CalendarFile {
     private CalendarFile() {}
 
     /**
-     * @param id must stay the same whenever the calendar is read
-     * @param revision calendars update an event only if this number has increased
+     * A calendar event.
+     *
+     * @param id the event's UID, which must be stable across refreshes
+     * @param revision the sequence number; calendar apps update an event only if it has increased
      */
     public record Event(String id, int revision, Instant start, Instant end, String title, String place) {}
 
-    /** The id of a reservation's event, in every calendar and mail. */
+    /** Returns the UID of a reservation's event, which is the same in every calendar and email. */
     public static String idOfReservation(int number) {
         return "reservation-" + number + "@dlsms";
     }
 
     /**
-     * Returns a greater revision whenever the event is written later: the end may have changed, and so may the names of
-     * places, which no reservation knows. It has room for the longest time from making a reservation to its end.
+     * Returns a sequence number that increases with time. It can't be a count of changes, because a reservation doesn't
+     * record that its place was renamed. The range covers the longest time from a reservation's creation to its end.
      */
     public static int revision(Instant created, Instant now) {
         long age = java.time.Duration.between(created, now).toMillis() / REVISION_MILLIS;
@@ -44,9 +46,9 @@ public final class CalendarFile {
     }
 
     /**
-     * Writes the events as iCalendar in UTC.
+     * Writes the events as iCalendar, with times in UTC.
      *
-     * @param now the time of this version
+     * @param now the time stamp of this version
      */
     public static byte[] write(String name, Instant now, List<Event> events) {
         var calendar = new ICalendar();
@@ -60,10 +62,11 @@ public final class CalendarFile {
     }
 
     /**
-     * Writes an invitation. Calendars add its event, or change the one with the same id if the revision is greater.
+     * Writes an invitation. Calendar apps add the event, or update the event with the same UID if the revision is
+     * higher.
      *
-     * @param organizer mail address of the library
-     * @param attendee mail address of the person, who needn't answer
+     * @param organizer the library's email address
+     * @param attendee the user's email address; no reply is requested
      */
     public static byte[] invitation(Event event, Instant now, String organizer, String attendee) {
         VEvent entry = entry(event, now);
@@ -74,7 +77,10 @@ public final class CalendarFile {
         return scheduled("REQUEST", entry, organizer);
     }
 
-    /** Writes a cancellation, with which calendars remove the event. The parameters are those of the invitation. */
+    /**
+     * Writes a cancellation, which makes calendar apps remove the event. Takes the same parameters as {@link
+     * #invitation}.
+     */
     public static byte[] cancellation(Event event, Instant now, String organizer, String attendee) {
         VEvent entry = entry(event, now);
         entry.setStatus(Status.cancelled());

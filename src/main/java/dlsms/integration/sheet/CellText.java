@@ -4,35 +4,35 @@ import java.text.Normalizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Normalizes the text of a cell when reading, and protects it when writing. */
+/** Normalizes cell text when reading, and escapes it against formula injection when writing. */
 final class CellText {
 
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Z}]+");
 
-    /** Invisible characters without meaning. Those that join letters or emojis are kept. */
+    /** Matches invisible characters that have no meaning. Joiners of letters and emojis are not included. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\x{ad}\\x{200b}\\x{2060}\\x{feff}]");
 
-    /** Some programs write ids like this, so that spreadsheets don't treat them as numbers. */
+    /** Matches {@code ="..."}, which some programs write so that spreadsheets don't treat an ID as a number. */
     private static final Pattern AS_TEXT = Pattern.compile("=\"(.*)\"");
 
-    /** A text that a spreadsheet would treat as a formula, possibly with apostrophes that prevent that. */
+    /** Matches text that a spreadsheet would treat as a formula, with or without escaping apostrophes in front. */
     private static final Pattern FORMULA = Pattern.compile("'*[=+\\-@].*", Pattern.DOTALL);
 
     /**
-     * If a spreadsheet expects another separator than the file has, as in Germany, it splits a text here. The second
-     * part could then be a formula.
+     * Matches a separator that is followed by the start of a formula. A spreadsheet that expects a different separator,
+     * as in Germany, would split the text there and evaluate the second part.
      */
     private static final Pattern FORMULA_INSIDE = Pattern.compile("([;,\\t|]\\s*)(?=[=+\\-@])");
 
-    /** Invisible, and removed when reading. */
+    /** An invisible character that breaks up a formula. It is removed when reading. */
     private static final String WORD_JOINER = "\u2060";
 
-    /** Replaces bytes that are invalid in the encoding. */
+    /** The Unicode replacement character, which marks bytes that could not be decoded. */
     static final char BROKEN = '\ufffd';
 
     private CellText() {}
 
-    /** Returns the intended text. */
+    /** Returns a cell's text with whitespace normalized and with invisible characters and formula escapes removed. */
     static String read(String cell) {
         String visible = INVISIBLE
                 .matcher(Normalizer.normalize(cell, Normalizer.Form.NFC))
@@ -45,7 +45,7 @@ final class CellText {
         return text.startsWith("'") && FORMULA.matcher(text).matches() ? text.substring(1) : text;
     }
 
-    /** Protects a text from being executed as a formula. {@link #read} returns the original text. */
+    /** Escapes a text so that spreadsheets don't evaluate it as a formula. {@link #read} reverses the escaping. */
     static String written(String text) {
         String safe = FORMULA_INSIDE.matcher(text).replaceAll("$1" + WORD_JOINER);
         return FORMULA.matcher(safe).matches() ? "'" + safe : safe;

@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A column that a table may have.
+ * A column that an imported table may have.
  *
- * @param name name in reports
- * @param titles accepted titles; letter case, blanks and punctuation don't matter
- * @param vague titles that mean this column only if none of {@code titles} is present
+ * @param name the column's name in import reports
+ * @param titles the accepted titles, ignoring case, whitespace and punctuation
+ * @param vague fallback titles that apply only if none of {@code titles} is present
  */
 public record Column(String name, Set<String> titles, Set<String> vague) {
 
@@ -24,7 +24,7 @@ public record Column(String name, Set<String> titles, Set<String> vague) {
         return new Column(name, keys(Stream.concat(Stream.of(name), Stream.of(others))), Set.of());
     }
 
-    /** Returns a copy with titles that count only if none of the usual ones is present. */
+    /** Returns a copy with fallback titles, which apply only if none of the regular titles is present. */
     public Column orElse(String... others) {
         return new Column(name, titles, keys(Stream.of(others)));
     }
@@ -38,17 +38,17 @@ public record Column(String name, Set<String> titles, Set<String> vague) {
     }
 
     /**
-     * Returns a copy with the titles that a person has assigned.
+     * Returns a copy with the titles that the user has assigned by hand.
      *
-     * @param said names of columns by title
+     * @param assigned maps titles in the file to column names
      */
-    Column titled(Map<String, String> said) {
-        Set<String> taken = said.keySet().stream().map(Column::key).collect(Collectors.toSet());
+    Column titled(Map<String, String> assigned) {
+        Set<String> taken = assigned.keySet().stream().map(Column::key).collect(Collectors.toSet());
         return new Column(
                 name,
                 Stream.concat(
                                 titles.stream().filter(title -> !taken.contains(title)),
-                                said.entrySet().stream()
+                                assigned.entrySet().stream()
                                         .filter(each -> each.getValue().equals(name))
                                         .map(each -> key(each.getKey())))
                         .collect(Collectors.toUnmodifiableSet()),

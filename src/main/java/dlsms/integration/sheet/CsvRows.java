@@ -25,10 +25,13 @@ final class CsvRows {
     private static final Charset TRADITIONAL = Charset.forName("Big5");
     private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
 
-    /** Excel's notation for the separator of a file. */
+    /** Matches the {@code sep=} line with which Excel declares a file's separator. */
     private static final Pattern SEPARATOR_LINE = Pattern.compile("\\A\"?sep=(.)\"?\\R", Pattern.CASE_INSENSITIVE);
 
-    /** Chinese names have at least two characters. A misread western letter stands alone between Latin ones. */
+    /**
+     * Matches a likely Chinese name, which has at least two characters. A wrongly decoded Western letter appears as a
+     * single Chinese character between Latin letters.
+     */
     private static final Pattern CHINESE_WORD = Pattern.compile("(?<![A-Za-z])\\p{IsHan}{2,}(?![A-Za-z])");
 
     private static final Pattern CHINESE_LETTER = Pattern.compile("\\p{IsHan}");
@@ -39,23 +42,23 @@ final class CsvRows {
 
     private record Text(String content, String encoding) {}
 
-    /** Returns one table for each possible separator. */
-    static List<RawRows> read(byte[] file, Optional<Charset> said) {
-        Text text = said.map(charset -> new Text(new String(file, charset), charset.name()))
+    /** Parses the file once for each possible separator and returns the resulting tables. */
+    static List<RawRows> read(byte[] file, Optional<Charset> declared) {
+        Text text = declared.map(charset -> new Text(new String(file, charset), charset.name()))
                 .orElseGet(() -> decode(file));
         return read(text);
     }
 
     private static List<RawRows> read(Text text) {
-        Matcher said = SEPARATOR_LINE.matcher(text.content());
-        return said.lookingAt()
-                ? List.of(read(text, said.group(1).charAt(0), said.end(), 1))
+        Matcher declared = SEPARATOR_LINE.matcher(text.content());
+        return declared.lookingAt()
+                ? List.of(read(text, declared.group(1).charAt(0), declared.end(), 1))
                 : SEPARATORS.stream()
                         .map(separator -> read(text, separator, 0, 0))
                         .toList();
     }
 
-    /** Decodes the text, whatever its encoding. */
+    /** Decodes a file, detecting its encoding. */
     static String text(byte[] file) {
         return decode(file).content();
     }
@@ -89,9 +92,9 @@ final class CsvRows {
     }
 
     /**
-     * In western text every second byte is zero.
+     * Detects UTF-16 without a byte order mark. In Western text, every second byte is then zero.
      *
-     * @param at position of the first such byte
+     * @param at the position of the first such byte
      */
     private static Optional<Text> unmarked(byte[] file, Charset charset, int at) {
         int zeros = 0;
@@ -112,7 +115,7 @@ final class CsvRows {
         }
     }
 
-    /** If nearly all of the text is valid, it was UTF-8 and a part was damaged. */
+    /** Detects damaged UTF-8, in which most non-ASCII characters are still valid. */
     private static Optional<Text> damaged(byte[] file) {
         String text = new String(file, StandardCharsets.UTF_8);
         long broken = text.chars().filter(each -> each == CellText.BROKEN).count();
@@ -120,7 +123,10 @@ final class CsvRows {
         return right > 2 * broken ? Optional.of(new Text(text, StandardCharsets.UTF_8.name())) : Optional.empty();
     }
 
-    /** Both encodings use two bytes for a character, and each has its own range for common characters. */
+    /**
+     * Returns whether the file is more likely Big5 than GB18030. Both use two bytes per character, but with different
+     * ranges for common characters.
+     */
     private static boolean isTraditional(byte[] file) {
         int traditional = 0;
         int simplified = 0;
@@ -146,8 +152,8 @@ final class CsvRows {
     }
 
     /**
-     * @param from position where the table begins
-     * @param before number of rows before it
+     * @param from the position in the text at which the table starts
+     * @param before the number of rows before that position
      */
     private static RawRows read(Text text, char separator, int from, int before) {
         var format = CSVFormat.DEFAULT

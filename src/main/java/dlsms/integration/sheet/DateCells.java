@@ -14,10 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads dates and periods as people and spreadsheets write them. A cell with any other text is not a date. */
+/**
+ * Parses dates and date ranges in the formats that people and spreadsheets use. A cell that contains any other text is
+ * not a date.
+ */
 public final class DateCells {
 
-    /** The day zero of dates in spreadsheets. */
+    /** The epoch of serial dates in spreadsheets. */
     static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
 
     private static final int MONTHS = 12;
@@ -25,7 +28,7 @@ public final class DateCells {
 
     private static final Pattern SERIAL = Pattern.compile("[3-7][0-9]{4}(?:\\.0+)?");
 
-    /** Programs add this to a date without a time. */
+    /** Matches the time 00:00 that programs append to a plain date. */
     private static final Pattern MIDNIGHT = Pattern.compile("(?<=[0-9])[ T]00?:00(?::00(?:\\.0+)?)?Z?$");
 
     private static final Pattern SLASHES =
@@ -44,7 +47,7 @@ public final class DateCells {
             NAME + "[-/ ]?\\s*" + DAY + "[-/, ]+" + YEAR,
             "(?<year>[0-9]{4})[-/ ]" + NAME + "[-/ ](?<day>[0-9]{1,2})");
 
-    /** One end of a period may omit what the other one contains. */
+    /** The patterns for a partial date. One end of a range may omit the parts that the other end contains. */
     private static final List<Pattern> PARTS = patterns(
             "(?<day>[0-9]{1,2})(?:st|nd|rd|th|\\.|日|号)?",
             "(?<day>[0-9]{1,2})\\.\\s*(?<month>[0-9]{1,2})\\.?",
@@ -56,7 +59,7 @@ public final class DateCells {
     private static final Pattern YEAR_FIRST = Pattern.compile("[0-9]{4}[^0-9].*");
 
     private static final Pattern FROM = Pattern.compile("^(?:from|vom|von|自|从)\\s*", Pattern.CASE_INSENSITIVE);
-    /** For example December 24-26, 2026. */
+    /** Matches a range such as "December 24-26, 2026". */
     private static final Pattern MONTH_BEFORE = Pattern.compile(
             "^(" + DayNames.MONTH + ")\\.?\\s*([0-9]{1,2}[^0-9a-z]+[0-9]{1,2}),?\\s+([0-9]{4})$",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
@@ -80,13 +83,13 @@ public final class DateCells {
         UNKNOWN
     }
 
-    /** Consecutive days, including the first and the last one. */
+    /** A range of days, including the first and the last. */
     public record Period(LocalDate first, LocalDate last) {}
 
     /**
-     * The parts of a date; 0 if a part is missing.
+     * The parsed parts of a date. A missing part is 0.
      *
-     * @param weekday weekday written beside the date
+     * @param weekday the weekday written next to the date, if any
      */
     private record Typed(int year, int month, int day, Optional<DayOfWeek> weekday) {
 
@@ -101,8 +104,7 @@ public final class DateCells {
     }
 
     /**
-     * Determines the order that the dates of a column have in common. A single date with a number above 12 decides for
-     * the others.
+     * Determines the order of day and month for a whole column. One date with a number above 12 is enough to decide it.
      */
     public static Order order(List<String> cells) {
         List<Order> orders = cells.stream()
@@ -126,15 +128,15 @@ public final class DateCells {
                 .replaceAll("");
     }
 
-    /** Reads a date without knowing the order of day and month. */
+    /** Parses a date whose order of day and month is unknown. */
     public static Optional<LocalDate> date(String cell) {
         return date(cell, Order.UNKNOWN);
     }
 
     /**
-     * Reads a date. Empty if it isn't one, or {@linkplain #isAmbiguous it is ambiguous}.
+     * Parses a date. Returns empty if the cell is not a date or is {@linkplain #isAmbiguous ambiguous}.
      *
-     * @param order order for ambiguous dates
+     * @param order the order to assume for ambiguous dates
      */
     public static Optional<LocalDate> date(String cell, Order order) {
         return whole(clean(cell), order).flatMap(typed -> typed.date(0, 0));
@@ -158,7 +160,7 @@ public final class DateCells {
         int second = Integer.parseInt(found.group(3));
         Order own = order(first, second);
         Order order = own == Order.UNKNOWN ? column : own;
-        // 26-12-24 has three possible meanings
+        // A date such as 26-12-24 is refused, because it has three possible meanings.
         boolean isYearLast = found.group(2).equals("/") || found.group(4).length() > 2;
         return isYearLast && (order != Order.UNKNOWN || first == second)
                 ? Optional.of(
@@ -193,7 +195,7 @@ public final class DateCells {
         return found.namedGroups().containsKey(name) ? Optional.ofNullable(found.group(name)) : Optional.empty();
     }
 
-    /** Reads one day or a period. Empty if it is neither, or ambiguous. */
+    /** Parses a single day or a range of days. Returns empty if the cell is neither, or is ambiguous. */
     public static Optional<Period> period(String cell, Order column) {
         Optional<LocalDate> one = date(cell, column);
         if (one.isPresent()) {
@@ -229,9 +231,9 @@ public final class DateCells {
     }
 
     /**
-     * Completes one end of a period from the other one.
+     * Fills in the missing parts of one end of a range from the other end.
      *
-     * @param years added if the date fits only then
+     * @param years the number of years to add if the date doesn't fit otherwise
      */
     private static Optional<LocalDate> near(Typed typed, LocalDate other, int years, Predicate<LocalDate> fits) {
         return Stream.of(0, typed.month() == 0 ? 0 : years)
@@ -240,7 +242,7 @@ public final class DateCells {
                 .findFirst();
     }
 
-    /** @param isMonthFirst as in 2026-12-24 to 12-31 */
+    /** @param isMonthFirst true if the range starts with a year, as in "2026-12-24 to 12-31" */
     private static Optional<Typed> part(String text, Order order, boolean isMonthFirst) {
         DayNames.Split split = DayNames.split(text);
         Matcher numbers = TWO_NUMBERS.matcher(split.date());
@@ -257,7 +259,7 @@ public final class DateCells {
         return typed(PARTS, split);
     }
 
-    /** Whether the cell has a date that could mean both month-day and day-month. */
+    /** Returns whether the cell contains a date that could be either month-day or day-month. */
     public static boolean isAmbiguous(String cell) {
         String text = clean(cell);
         return order(List.of(text)) == Order.UNKNOWN
@@ -268,7 +270,10 @@ public final class DateCells {
                                 && Integer.parseInt(found.group(3)) <= MONTHS);
     }
 
-    /** Explains why the cell is neither a date nor a period, and what to write instead; for the owner of the table. */
+    /**
+     * Returns an error message for the user that explains why the cell is not a valid date or range, and what to write
+     * instead.
+     */
     public static String problem(String cell) {
         String text = clean(cell);
         if (isAmbiguous(cell)) {

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Names of weekdays and months in English, German and Chinese, with common abbreviations. They are listed here because
- * a small Java runtime has only the English ones.
+ * a minimal Java runtime has only the English names.
  */
 final class DayNames {
 
@@ -41,11 +41,14 @@ final class DayNames {
             "november nov",
             "december dec dezember dez");
 
-    /** A pattern for the name of a month. */
+    /** A regular expression for the name of a month. */
     static final String MONTH =
             "(?:" + MONTHS.keySet().stream().sorted(DayNames::longestFirst).collect(Collectors.joining("|")) + ")";
 
-    /** A weekday beside a date. Single letters are excluded, because they mean something else there. */
+    /**
+     * A regular expression for a weekday next to a date. Single characters are excluded, because they have other
+     * meanings in a date.
+     */
     private static final String WEEKDAY = "(?:"
             + WEEKDAYS.keySet().stream()
                     .filter(name -> name.length() > 1)
@@ -60,7 +63,7 @@ final class DayNames {
 
     private DayNames() {}
 
-    /** A date without its weekday, and the weekday. */
+    /** A date text split into the date itself and its weekday, if any. */
     record Split(String date, Optional<DayOfWeek> weekday) {}
 
     private static int longestFirst(String one, String other) {
@@ -77,12 +80,12 @@ final class DayNames {
         return found;
     }
 
-    /** Empty if it is not a weekday. */
+    /** Parses the name of a weekday. Returns empty if the name is unknown. */
     static Optional<DayOfWeek> weekday(String typed) {
         return Optional.ofNullable(WEEKDAYS.get(key(typed)));
     }
 
-    /** Empty if it is not a month. */
+    /** Parses the name of a month. Returns empty if the name is unknown. */
     static Optional<Month> month(String typed) {
         return Optional.ofNullable(MONTHS.get(key(typed)));
     }
@@ -91,7 +94,7 @@ final class DayNames {
         return typed.strip().replaceAll("\\.$", "").toLowerCase(Locale.ROOT);
     }
 
-    /** Separates a weekday before or after a date. */
+    /** Splits off a weekday that precedes or follows a date. */
     static Split split(String typed) {
         var found = BESIDE_A_DATE.matcher(typed);
         if (!found.find()) {

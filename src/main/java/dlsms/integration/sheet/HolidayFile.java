@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads holidays from calendar files (.ics): events that last whole days. */
+/** Reads holidays, which are all-day events, from calendar files (.ics). */
 public final class HolidayFile {
 
     private static final TimeZone UTC = TimeZone.getTimeZone("UTC");
@@ -37,15 +37,18 @@ public final class HolidayFile {
     private static final Pattern BEGIN = Pattern.compile("^BEGIN:VCALENDAR", CASE_INSENSITIVE | MULTILINE);
     private static final Pattern END = Pattern.compile("^END:VCALENDAR", CASE_INSENSITIVE | MULTILINE);
 
-    /** Blanks at the end of a line, except before a continuation line, where they belong to the text. */
+    /** Matches trailing whitespace, except before a continuation line, where it is part of the text. */
     private static final Pattern TRAILING_BLANKS = Pattern.compile("[ \\t]+(?=\\r?\\n[^ \\t])");
 
-    /** Events with another frequency repeat several times a day, so they don't last whole days. */
+    /**
+     * The supported recurrence frequencies. Events with other frequencies repeat within a day, so they can't be all-day
+     * events.
+     */
     private static final Set<Frequency> FREQUENCIES =
             Set.of(Frequency.DAILY, Frequency.WEEKLY, Frequency.MONTHLY, Frequency.YEARLY);
 
     private final List<VEvent> events;
-    // exceptions of recurring events, by the events' ids
+    // The dates of overridden occurrences of recurring events, by UID.
     private final Map<String, Set<LocalDate>> exceptions = new HashMap<>();
     private final boolean marksHolidays;
     private final Window window;
@@ -63,7 +66,7 @@ public final class HolidayFile {
 
     private record Event(VEvent entry, boolean isCalledOff) {
 
-        /** Empty if there is none. */
+        /** Returns the event's UID, or an empty string if it has none. */
         String id() {
             return value(entry.getUid()).orElse("");
         }
@@ -85,21 +88,31 @@ public final class HolidayFile {
     public sealed interface Read {}
 
     /**
+     * The holidays found in a file.
+     *
      * @param days the days in order, without duplicates
-     * @param leftOut number of events that begin or end within a day
+     * @param leftOut the number of events skipped because they are not all-day events
      */
     public record Found(List<Day> days, int leftOut) implements Read {}
 
-    /** @param why explanation for the owner of the file */
+    /**
+     * The file is not a usable calendar.
+     *
+     * @param why the error message for the user
+     */
     public record Unreadable(String why) implements Read {}
 
-    /** @param reason the event's title; may be empty */
+    /**
+     * One day of an all-day event.
+     *
+     * @param reason the event's title, which may be empty
+     */
     public record Day(LocalDate date, String reason, HolidayGuess guess) {}
 
     /**
-     * The requested days.
+     * The range of days to read.
      *
-     * @param zone time zone of the library
+     * @param zone the library's time zone
      */
     public record Window(LocalDate first, LocalDate last, ZoneOffsets zone) {}
 
@@ -158,7 +171,10 @@ public final class HolidayFile {
         return new Found(List.copyOf(days.values()), leftOut);
     }
 
-    /** If several events are on one day, a working day has precedence; otherwise one holiday is enough. */
+    /**
+     * Chooses between two events on the same day. A working day takes precedence over a holiday, and a holiday over all
+     * other kinds.
+     */
     private static Day likelier(Day one, Day other) {
         return one.guess() == HolidayGuess.WORKDAY || one.guess().closes() && other.guess() != HolidayGuess.WORKDAY
                 ? one
@@ -179,8 +195,8 @@ public final class HolidayFile {
     }
 
     /**
-     * Returns the days on which an event begins: the first one, those of its rule and additional ones, without
-     * exceptions.
+     * Returns the start days of all occurrences of an event, taking recurrence rules, extra dates and exceptions into
+     * account.
      */
     private Set<LocalDate> begins(VEvent event, LocalDate first) {
         Set<LocalDate> begins = new TreeSet<>(Set.of(first));
@@ -204,7 +220,7 @@ public final class HolidayFile {
         return begins;
     }
 
-    /** Calculated in UTC, where each day has 24 hours. */
+    /** Adds the dates of a recurrence rule. Calculates in UTC, where every day has 24 hours. */
     private void addAll(Collection<LocalDate> begins, Recurrence typed, LocalDate first) {
         if (typed.getFrequency() == null || !FREQUENCIES.contains(typed.getFrequency())) {
             return;

@@ -6,19 +6,19 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The probable kind of a day in a calendar of holidays. Libraries are open on many of these days. */
+/** The probable kind of a day in a holiday calendar. Libraries stay open on many days that such calendars list. */
 public enum HolidayGuess {
-    /** Most people don't work, or the title says that something is closed. */
+    /** A public holiday, or an event whose title says that something is closed. */
     HOLIDAY,
     /** A holiday only in some regions of the country. */
     REGIONAL,
-    /** A day that people commemorate or celebrate, but work. */
+    /** A day that people commemorate or celebrate but on which they work. */
     OBSERVANCE,
-    /** A weekend day on which people work, in exchange for another free day. */
+    /** A weekend day on which people work, in exchange for another day off. */
     WORKDAY,
-    /** A date in a university's year, such as the beginning of lectures. */
+    /** A date in the academic year, such as the start of lectures. */
     TERM,
-    /** An event of several weeks, such as a semester. */
+    /** An event that lasts several weeks, such as a semester. */
     LONG,
     /** The title says that the event was cancelled. */
     CALLED_OFF;
@@ -38,12 +38,15 @@ public enum HolidayGuess {
             "\\b(?:closed|closure|geschlossen|schließtag|betriebsferien)\\b|闭馆|休馆|放假|[(（\\[【]\\s*休\\s*[)）\\]】]",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
 
-    /** Descriptions of holidays in calendars. */
+    /** Matches the descriptions that calendars give to public holidays. */
     private static final Pattern IS_HOLIDAY = Pattern.compile(
             "^(?:public|bank|national|federal|gesetzlicher|statutory|legal)?\\s*(?:holiday|feiertag)\\b|法定节假日|公共假[日期]",
             Pattern.CASE_INSENSITIVE);
 
-    /** Google's description of such days explains how to hide them, in the calendar's language. */
+    /**
+     * Matches the descriptions of observances. Google's descriptions explain how to hide these days, in the calendar's
+     * language.
+     */
     private static final Pattern IS_OBSERVANCE = Pattern.compile(
             "^(?:observance|gedenktag|season)\\b|to hide observances|google (?:calendar|kalender|日历)|节气|纪念日",
             Pattern.CASE_INSENSITIVE);
@@ -66,17 +69,17 @@ public enum HolidayGuess {
                     + "|commencement|graduation|open|offen|offenen|geöffnet)\\b|注册|报到|开学|考试|选课|(?<!不)(?:开放|开馆)",
             Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CHARACTER_CLASS);
 
-    /** Whether the library is probably closed. */
+    /** Returns whether the library is probably closed on such a day. */
     public boolean closes() {
         return this == HOLIDAY;
     }
 
     /**
-     * Guesses the kind of an event's days.
+     * Guesses the kind of an event.
      *
-     * @param days number of consecutive days
-     * @param marksHolidays whether the calendar marks its holidays, as Apple's do; then days without a mark are not
-     *     holidays
+     * @param days the length of the event in days
+     * @param marksHolidays whether the calendar marks its holidays explicitly, as Apple's do; if so, unmarked days are
+     *     not holidays
      */
     static HolidayGuess of(VEvent event, String title, long days, boolean marksHolidays) {
         String mark = mark(event).orElse("");
@@ -116,7 +119,7 @@ public enum HolidayGuess {
         return days >= LONG_DAYS ? LONG : HOLIDAY;
     }
 
-    /** Apple's calendars of Chinese holidays have this mark. */
+    /** Returns the holiday or workday marker that Apple's calendars of Chinese holidays put on events. */
     static Optional<String> mark(VEvent event) {
         return Optional.ofNullable(event.getExperimentalProperty("X-APPLE-SPECIAL-DAY"))
                 .map(RawProperty::getValue)

@@ -17,27 +17,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the moments of one table as programs export them and spreadsheets save them again. Seconds are dropped, because
- * spreadsheets drop them too, and both files must mean the same. One thread.
+ * Parses the date-time cells of one table, either as a program exported them or as a spreadsheet saved them again.
+ * Drops seconds, as spreadsheets do, so that both versions of a file give the same result. Not thread-safe.
  */
 public final class MomentCells {
 
     private static final int DAY_SECONDS = 86_400;
 
-    /** The parts are the date, the time without seconds, am or pm, and the offset. */
+    /** Matches a date with a time. The groups are the date, the time without seconds, am or pm, and the offset. */
     private static final Pattern WITH_TIME = Pattern.compile(
             "(?:(?<date>.*?[0-9日号])(?:T|,? |,? (?:at|um) |(?<=[日号])))?"
                     + "(?<time>(?:上午|早上|凌晨|下午|晚上)? ?[0-9]{1,2}:[0-9]{2})(?::[0-5][0-9](?:[.,][0-9]+)?)?"
                     + "(?<half> ?(?:uhr|h|[ap]\\.?m\\.?))? ?(?<offset>Z|UTC|GMT|[+-][0-9]{2}(?::?[0-9]{2})?)?",
             Pattern.CASE_INSENSITIVE);
 
-    /** The days since {@link DateCells#DAY_ZERO}, with the time as a fraction of a day. */
+    /** Matches a serial date: the days since {@link DateCells#DAY_ZERO}, with the time as a fraction of a day. */
     private static final Pattern SERIAL = Pattern.compile("([3-7][0-9]{4})[.,]([0-9]+)");
 
     private final DateCells.Order order;
-    private final Map<String, Optional<LocalDate>> dates = new HashMap<>(); // a table repeats few days very often
+    private final Map<String, Optional<LocalDate>> dates = new HashMap<>(); // cache: the same dates recur often
 
-    /** @param cells all that have a date; together they say whether the day or the month comes first */
+    /** @param cells all cells that contain a date, from which the order of day and month is inferred */
     public MomentCells(List<String> cells) {
         this.order = DateCells.order(cells.stream()
                 .map(cell -> cell.replaceFirst("[ T,]+[0-9]{1,2}:.*", ""))
@@ -46,22 +46,24 @@ public final class MomentCells {
     }
 
     /**
-     * Holds the parsed content of a cell.
+     * The parsed content of a cell.
      *
-     * @param date absent if the cell has only a time of day
-     * @param minutes after midnight
-     * @param offset absent if it is a local time
+     * @param date the date, or empty if the cell has only a time of day
+     * @param minutes the minutes after midnight
+     * @param offset the UTC offset, or empty for a local time
      */
     public record Moment(Optional<LocalDate> date, int minutes, Optional<ZoneOffset> offset) {
 
-        /** @param day counts if the cell has none */
+        /** @param day the date to use if the cell has none */
         public Instant at(LocalDate day, ZoneId local) {
             LocalDateTime time = date.orElse(day).atTime(LocalTime.MIDNIGHT).plusMinutes(minutes);
             return time.atZone(offset.map(ZoneId.class::cast).orElse(local)).toInstant();
         }
     }
 
-    /** Reads a date with a time, or one of both. A date alone is its midnight. Empty if it is none of these. */
+    /**
+     * Parses a date, a time of day, or both. A date without a time means midnight. Returns empty for any other text.
+     */
     public Optional<Moment> moment(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC);
         Matcher parts = WITH_TIME.matcher(text);
@@ -109,7 +111,10 @@ public final class MomentCells {
         return new Moment(date, minutes, Optional.empty());
     }
 
-    /** Reads a date. Empty if it isn't one, or if the table leaves open which one it is. */
+    /**
+     * Parses a date. Returns empty if the cell is not a date, or if the table doesn't resolve the order of its day and
+     * month.
+     */
     public Optional<LocalDate> date(String cell) {
         return dates.computeIfAbsent(cell, text -> DateCells.date(text, order));
     }

@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads opening times from the cells of a row: begin and end in two cells, or everything in one, such as 8-12, 14-18
- * Uhr.
+ * Parses the opening times in a row. They are either a start and an end in two cells, or one cell such as "8-12, 14-18
+ * Uhr".
  */
 public final class OpenCells {
 
@@ -59,7 +59,10 @@ public final class OpenCells {
             "(?:from |von |ab )?(.+?)\\s*(?:[-–—~～]|(?<![a-z])(?:to|bis|until|till)(?![a-z])|至|到)\\s*(.+)",
             Pattern.CASE_INSENSITIVE);
 
-    /** On a 12-hour clock, an earlier begin or end probably means the afternoon. */
+    /**
+     * A start before this time probably means the afternoon on a 12-hour clock. {@link #LATE_MORNING} is the threshold
+     * for an end.
+     */
     private static final int MORNING = ClockTime.minutes("6:00").orElseThrow();
 
     private static final int LATE_MORNING = ClockTime.minutes("10:00").orElseThrow();
@@ -70,20 +73,24 @@ public final class OpenCells {
     public sealed interface Read {}
 
     /**
-     * @param spans the opening times; empty if the place is closed
+     * The parsed opening times.
+     *
+     * @param spans the opening times, or an empty list if the place is closed
      * @param isSaid false if both cells are empty
      */
     public record Open(List<OpenSpan> spans, boolean isSaid) implements Read {}
 
     /**
+     * The cells are invalid or ambiguous.
+     *
      * @param isEnd whether the problem is in the second cell
-     * @param why explanation for the owner of the table
+     * @param why the error message for the user
      */
     public record Unclear(boolean isEnd, String why) implements Read {}
 
     /**
-     * @param opens the begin, or complete opening times
-     * @param closes the end; may be empty
+     * @param opens the cell with the start time, or with the complete opening times
+     * @param closes the cell with the end time, which may be empty
      */
     public static Read read(String opens, String closes) {
         String first = word(opens);
@@ -119,11 +126,11 @@ public final class OpenCells {
 
     private static String word(String cell) {
         String text = Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
-        // keeps the last dot of p.m.
+        // Remove a trailing dot, except in "a.m." and "p.m.".
         return text.endsWith(".") && !text.endsWith("m.") ? text.substring(0, text.length() - 1) : text;
     }
 
-    /** A plain number is an hour here, not a fraction of a day as in spreadsheets. */
+    /** Appends ":00" to a plain number, so that it is read as an hour and not as a spreadsheet's fraction of a day. */
     private static String time(String typed) {
         return HOUR.matcher(typed).matches() ? typed + ":00" : typed;
     }
@@ -156,7 +163,7 @@ public final class OpenCells {
 
     private static boolean isUnclear(TimeCells.Clock opens, TimeCells.Clock closes) {
         if (closes.isHalfSaid()) {
-            return opens.canBeLater() && opens.later() < closes.minutes(); // 8:00 to 10:00 pm
+            return opens.canBeLater() && opens.later() < closes.minutes(); // such as 8:00 to 10:00 pm
         }
         boolean endsEarly = closes.minutes() < opens.minutes() && closes.minutes() < LATE_MORNING; // 9:00 to 5:00
         return closes.canBeLater()

@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A table with one possible interpretation of the file, before its columns are identified.
+ * One possible way to read a file as a table, before its columns are identified.
  *
- * @param brokenOff why the rest after the last row can't be read
+ * @param brokenOff the reason why the rest of the file could not be read, if any
  */
 record RawRows(String format, List<Row> rows, Optional<String> brokenOff) {
 
-    /** The most rows that are read. */
+    /** The maximum number of rows to read. */
     static final int MAX = 40_000;
 
-    /** @param number number of the row as in a spreadsheet, from 1 */
+    /** @param number the row number as a spreadsheet shows it, starting at 1 */
     record Row(int number, List<String> cells) {
 
         boolean isEmpty() {

@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Recognizes lines below a table that don't belong to it: totals, page numbers, author and date. */
+/** Recognizes footer lines that are not data rows of a table, such as totals, page numbers, the author and the date. */
 public final class RemarkLines {
 
-    /** A total in any column. A name would have further words. */
+    /** Matches the label of a total, in any column. The label must fill the whole cell, so that names don't match. */
     private static final Pattern TOTAL = words(
             "(?:grand[ -]?|sub[ -]?)?totals?|summen?|zwischensumme|gesamt(?:zahl|summe)?|insgesamt|anzahl"
                     + "|合计|总计|总数|小计|共计|人数|總計|合計",
             "\\s*[:：=]?");
 
-    /** Text that begins like this in the key column is a remark about the table. */
+    /** Matches text in the key column that is a remark about the table rather than a key. */
     private static final Pattern REMARK = words(
             "(?:grand |sub-?)?totals?|sum|summe|gesamt(?:zahl|summe)?|insgesamt|anzahl|count|number of|records?|rows?"
                     + "|\\(?[0-9]+ (?:rows?|records?|students?|people|persons?|patrons?|users?|entries|seats?|zeilen?"
@@ -27,14 +27,14 @@ public final class RemarkLines {
     private static final Pattern CHINESE_REMARK =
             Pattern.compile("(?:合计|总计|总数|小计|共计|人数|總計|合計|共\\s*[0-9]|第\\s*[0-9]+\\s*页|制表|导出|打印|备注|说明|注[:：]|生成).*");
 
-    /** Names of people that begin like a remark. */
+    /** Matches personal names that start with the same word as a remark. */
     private static final Pattern NAME = words("page|date|sum|rows?|records?|count|stand", "(?: \\p{L}+){0,2}");
 
     private static final Pattern LINE = Pattern.compile("[*=_–—`-]{3,}.*");
 
     private static final Pattern LETTER = Pattern.compile("[\\p{L}\\p{N}]");
 
-    /** A number in the key column beside a total. */
+    /** Matches a count in the key column next to the label of a total. */
     private static final Pattern COUNT = Pattern.compile("[0-9]{1,5}");
 
     private static final Pattern NUMBER =
@@ -47,9 +47,9 @@ public final class RemarkLines {
     }
 
     /**
-     * Whether the line is not a row of the table.
+     * Returns whether the line is a remark rather than a data row.
      *
-     * @param key column that each row must have
+     * @param key the column that every data row must fill
      */
     public static boolean isOne(SheetFile.Line line, Column key) {
         List<String> texts = Stream.concat(

@@ -10,20 +10,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The result of reading a file with a table. */
+/** The result of reading a spreadsheet or CSV file. */
 public sealed interface SheetFile {
 
-    /** The most removed rows that are named; further ones are only counted. */
+    /** The maximum number of skipped rows that are listed individually. Further ones are only counted. */
     int NOTES_NAMED_MAX = 3;
 
     /**
-     * A table.
+     * A table that was read successfully.
      *
-     * @param format description of format and encoding, for people who wonder why a letter is wrong
-     * @param columns names of the recognized columns
-     * @param ignored titles of unknown columns
-     * @param titles titles of all columns in order, each with the name of the recognized column or an empty text
-     * @param lines the rows, without empty ones
+     * @param format a description of the format and encoding, which helps users diagnose garbled characters
+     * @param columns the names of the recognized columns
+     * @param ignored the titles of unknown columns
+     * @param titles all column titles in order, each mapped to the recognized column's name or to an empty string
+     * @param lines the non-empty rows
      */
     record Table(
             String format,
@@ -33,7 +33,9 @@ public sealed interface SheetFile {
             List<Line> lines)
             implements SheetFile {
 
-        /** Returns the table without remarks such as totals, which the format then lists. */
+        /**
+         * Returns the table without remark rows such as totals. The skipped rows are listed in the format description.
+         */
         public Table without(Predicate<Line> isNote) {
             List<Line> notes = lines.stream().filter(isNote).toList();
             if (notes.isEmpty()) {
@@ -57,8 +59,8 @@ public sealed interface SheetFile {
     /**
      * The file has no usable table.
      *
-     * @param why explanation for the owner of the file
-     * @param titles probable titles of its columns
+     * @param why the error message for the user
+     * @param titles the probable column titles
      */
     record Unreadable(String why, List<String> titles) implements SheetFile {
 
@@ -68,27 +70,27 @@ public sealed interface SheetFile {
     }
 
     /**
-     * A row.
+     * A data row.
      *
-     * @param row number of the row as in a spreadsheet, from 1
-     * @param cells texts by column name, including empty ones
-     * @param others non-empty texts of unknown columns, by title
+     * @param row the row number as a spreadsheet shows it, starting at 1
+     * @param cells the cell texts by column name, including empty ones
+     * @param others the non-empty texts of unknown columns, by title
      */
     record Line(int row, Map<String, String> cells, Map<String, String> others) {
 
-        /** Empty if the column is missing. */
+        /** Returns the text in the given column, or an empty string if the table lacks that column. */
         public String cell(Column column) {
             return cells.getOrDefault(column.name(), "");
         }
 
-        /** Returns a copy with another text in one cell. */
+        /** Returns a copy of this row with one cell replaced. */
         public Line with(Column column, String text) {
             var changed = new HashMap<>(cells);
             changed.replace(column.name(), text);
             return new Line(row, changed, others);
         }
 
-        /** Prefers a text with letters to a number. */
+        /** Returns a cell that identifies this row in messages, preferring text to numbers. */
         private Optional<String> firstText() {
             return Stream.concat(cells.values().stream(), others.values().stream())
                     .filter(text -> !text.isEmpty())

@@ -16,19 +16,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Reads tables from Excel files or text files in any encoding and with any separator. There may be titles and notes
- * above the header, and columns may have any order.
+ * Reads tables from Excel files, or from text files in any encoding and with any separator. Titles and notes may
+ * precede the header row, and columns may be in any order.
  */
 public final class SheetReader {
 
-    /** The header must be within this many rows. */
+    /** The number of rows at the top of a file that are searched for the header row. */
     private static final int HEADER_ROWS = 20;
 
     private final List<Column> known;
     private final List<Column> needed;
     private final Set<String> leftOut; // titles of ignored columns
 
-    /** @param needed a table must have one of these columns */
+    /** @param needed the columns of which a table must have at least one */
     public SheetReader(List<Column> known, Column... needed) {
         this(known, List.of(needed), Set.of());
     }
@@ -40,32 +40,36 @@ public final class SheetReader {
     }
 
     /**
-     * Returns a reader for a table whose columns a person has identified.
+     * Returns a reader for a table whose columns the user has assigned by hand.
      *
-     * @param said names of columns by their titles in the table; an empty name means that the column is ignored
+     * @param assigned maps titles in the table to column names; an empty name means that the column is ignored
      */
-    public SheetReader with(Map<String, String> said) {
-        UnaryOperator<Column> titled = column -> column.titled(said);
+    public SheetReader with(Map<String, String> assigned) {
+        UnaryOperator<Column> titled = column -> column.titled(assigned);
         return new SheetReader(
                 known.stream().map(titled).toList(),
                 needed.stream().map(titled).toList(),
-                said.keySet().stream()
-                        .filter(title -> said.get(title).isEmpty())
+                assigned.keySet().stream()
+                        .filter(title -> assigned.get(title).isEmpty())
                         .collect(Collectors.toSet()));
     }
 
-    /** The names of the columns that a table may have. */
+    /** Returns the names of the columns that a table may have. */
     public List<String> names() {
         return known.stream().map(Column::name).toList();
     }
 
-    /** @param columns columns by their position in the row */
+    /**
+     * A candidate header row.
+     *
+     * @param columns the recognized columns, by position
+     */
     private record Header(RawRows rows, int at, Map<Integer, Column> columns) {}
 
     /**
-     * Reads a file. Never throws an exception, whatever the file is.
+     * Reads a file. Never throws an exception, even for a malformed file.
      *
-     * @param encoding encoding of a text file; empty to detect it
+     * @param encoding the encoding of a text file, or empty to detect it
      */
     public SheetFile read(byte[] file, Optional<Charset> encoding) {
         if (isOldExcel(file)) {
@@ -87,7 +91,10 @@ public final class SheetReader {
                         likelyTitles(candidates)));
     }
 
-    /** If several sheets match, such as last year's, the reader can't know which one is meant. */
+    /**
+     * Returns the table of the best sheet. Fails if several sheets match equally well, such as this year's and last
+     * year's.
+     */
     private SheetFile onlyOne(Header best, List<Header> headers) {
         List<String> equal = headers.stream()
                 .filter(header -> header.columns().size() == best.columns().size()
@@ -100,7 +107,7 @@ public final class SheetReader {
                 : table(best);
     }
 
-    /** Returns the cells of the first row with the most cells, among the first rows. */
+    /** Guesses the column titles by taking the fullest row near the top of the file. */
     private static List<String> likelyTitles(List<RawRows> candidates) {
         return candidates.stream()
                 .flatMap(rows -> rows.rows().stream().limit(HEADER_ROWS))
@@ -191,7 +198,7 @@ public final class SheetReader {
         List<SheetFile.Line> lines = new ArrayList<>();
         RawRows.Row titles = rows.get(header.at());
         for (RawRows.Row row : rows.subList(header.at() + 1, rows.size())) {
-            // Reports repeat their titles on each page.
+            // Skip empty rows and repeated header rows, which reports print on each page.
             if (!row.isEmpty() && !row.cells().equals(titles.cells())) {
                 var cells = new HashMap<String, String>();
                 header.columns()

@@ -12,20 +12,20 @@ import org.apache.commons.csv.CSVPrinter;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/** Writes tables for spreadsheets. Cells are protected from being treated as formulas. */
+/** Writes tables as CSV or Excel files. Prevents spreadsheets from evaluating cells as formulas. */
 public final class SheetWriter {
 
-    /** Excel recognizes UTF-8 by this mark. */
+    /** The byte order mark, by which Excel recognizes UTF-8. */
     private static final char MARK = '\ufeff';
 
     private SheetWriter() {}
 
-    /** @param excel whether to write Excel's format instead of text separated by commas */
+    /** @param excel true for an Excel file, false for CSV */
     public static byte[] file(List<List<String>> rows, boolean excel) {
         return excel ? xlsx("DL-SMS", rows) : csv(rows);
     }
 
-    /** Writes text separated by commas. */
+    /** Writes the rows as CSV. */
     public static byte[] csv(List<List<String>> rows) {
         var file = new ByteArrayOutputStream();
         try (Writer text = new OutputStreamWriter(file, StandardCharsets.UTF_8)) {
@@ -41,7 +41,7 @@ public final class SheetWriter {
         return file.toByteArray();
     }
 
-    /** Writes Excel's format; every cell is a text. */
+    /** Writes the rows as an Excel file in which every cell is text. */
     public static byte[] xlsx(String name, List<List<String>> rows) {
         var file = new ByteArrayOutputStream();
         try (var workbook = new Workbook(file, "DL-SMS", "1.0")) {

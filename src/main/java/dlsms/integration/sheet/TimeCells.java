@@ -16,7 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads weekdays, times of day and moments as people and spreadsheets write them. */
+/** Parses weekdays, times of day and date-times in the formats that people and spreadsheets use. */
 public final class TimeCells {
 
     private static final int DAY_MINUTES = 1_440;
@@ -34,12 +34,12 @@ public final class TimeCells {
 
     private static final Pattern BLANK = Pattern.compile("\\s+");
 
-    /** The days since {@link DateCells#DAY_ZERO}, with the time as a fraction of a day. */
+    /** Matches a serial date: the days since {@link DateCells#DAY_ZERO}, with the time as a fraction of a day. */
     private static final Pattern SERIAL_TIME = Pattern.compile("([3-7][0-9]{4})(\\.[0-9]+)");
 
     /**
-     * The time as a fraction of a day. Programs don't write a zero at the end, so 0.30 was typed by a person who means
-     * 00:30.
+     * Matches a time written as a fraction of a day. Excludes values such as 0.30: programs don't write trailing zeros,
+     * so a person typed it to mean 00:30.
      */
     private static final Pattern PART_OF_DAY = Pattern.compile("[01]|0\\.[0-9]*[1-9]|[01]\\.0+");
 
@@ -56,9 +56,9 @@ public final class TimeCells {
     private TimeCells() {}
 
     /**
-     * Reads a local time such as 2026-12-24 08:00.
+     * Parses a local date-time such as 2026-12-24 08:00.
      *
-     * @param isEnd whether a date alone means the end of that day instead of its beginning
+     * @param isEnd whether a date without a time means the end of that day instead of its start
      */
     public static Optional<LocalDateTime> dateTime(String cell, boolean isEnd) {
         try {
@@ -85,7 +85,10 @@ public final class TimeCells {
                         .mapToObj(minutes -> date.atStartOfDay().plusMinutes(minutes)));
     }
 
-    /** Reads one or several weekdays, such as Mo-Fr or Tue, Thu. Empty if there is none, or there is other text. */
+    /**
+     * Parses one or more weekdays, such as "Mo-Fr" or "Tue, Thu". Returns an empty list if the cell contains anything
+     * else.
+     */
     public static List<DayOfWeek> weekdays(String cell) {
         String typed = Normalizer.normalize(cell, Normalizer.Form.NFKC).strip().toLowerCase(Locale.ROOT);
         if (DAILY.contains(typed)) {
@@ -120,9 +123,9 @@ public final class TimeCells {
     /**
      * A time of day.
      *
-     * @param minutes minutes after midnight
-     * @param isHalfSaid whether it contains am or pm
-     * @param canBeLater whether it may mean the afternoon, as 5:00 does for many people with a 12-hour clock
+     * @param minutes the minutes after midnight
+     * @param isHalfSaid whether the text contains am or pm
+     * @param canBeLater whether the time could also mean the afternoon, as 5:00 does on a 12-hour clock
      */
     record Clock(int minutes, boolean isHalfSaid, boolean canBeLater) {
 
@@ -131,7 +134,7 @@ public final class TimeCells {
         }
     }
 
-    /** Reads a time of day as minutes after midnight. Empty if it isn't one. */
+    /** Parses a time of day as minutes after midnight. Returns empty if the cell is not a time. */
     public static OptionalInt minutes(String cell) {
         return clock(cell).map(clock -> OptionalInt.of(clock.minutes())).orElseGet(OptionalInt::empty);
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Detects the western encoding of a text: that of Windows, of Excel for Mac, or of Excel's "CSV (MS-DOS)". In a wrong
- * encoding, words contain symbols or capital letters.
+ * Detects which Western encoding a text uses: Windows, Excel for Mac, or Excel's "CSV (MS-DOS)". A wrong encoding shows
+ * up as symbols or capital letters inside words.
  */
 final class WesternEncodings {
 
@@ -15,7 +15,7 @@ final class WesternEncodings {
     private static final Charset MAC = Charset.forName("x-MacRoman");
     private static final Charset DOS = Charset.forName("IBM850");
 
-    /** Characters that also occur between letters in correct text. */
+    /** Non-letters that may appear between letters in correctly decoded text. */
     private static final String JOINS = "’‘–—·´`­";
 
     /** Characters that never directly follow a letter. */
@@ -27,7 +27,7 @@ final class WesternEncodings {
 
     private WesternEncodings() {}
 
-    /** Returns the most probable encoding; Windows' if the text gives no indication. */
+    /** Returns the most probable encoding, or Windows-1252 if the text gives no indication. */
     static Charset of(byte[] file) {
         boolean isMacs = hasMacLines(file);
         int windows = score(new String(file, WINDOWS));
@@ -41,7 +41,7 @@ final class WesternEncodings {
                 .orElse(WINDOWS);
     }
 
-    /** Only old Mac programs end lines with a single carriage return. */
+    /** Returns whether a line ends with a lone carriage return, which only old Mac programs write. */
     private static boolean hasMacLines(byte[] file) {
         return IntStream.range(0, file.length)
                 .anyMatch(at -> file[at] == '\r' && (at + 1 == file.length || file[at + 1] != '\n'));
@@ -54,7 +54,7 @@ final class WesternEncodings {
                 .sum();
     }
 
-    /** Returns a positive number if the character is probable at this position. */
+    /** Scores how plausible a character is at this position: positive if likely, negative if unlikely. */
     private static int score(String text, int at) {
         char letter = text.charAt(at);
         char before = at == 0 ? ' ' : text.charAt(at - 1);

@@ -15,10 +15,11 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * The whole days of an event. Calendars write them as dates, or as times from midnight to midnight, local or in UTC.
+ * The days of an all-day event. Calendars write them as dates, or as times from midnight to midnight in local time or
+ * UTC.
  *
  * @param first the first day
- * @param count number of consecutive days
+ * @param count the number of consecutive days
  */
 record WholeDays(LocalDate first, long count) {
 
@@ -26,9 +27,9 @@ record WholeDays(LocalDate first, long count) {
     private static final int HALF_DAY_HOURS = 12;
 
     /**
-     * Returns the days of an event; empty if it begins or ends within a day.
+     * Returns the days of an event, or empty if it is not an all-day event.
      *
-     * @param zone time zone of the library, for times in UTC
+     * @param zone the library's time zone, for converting times in UTC
      */
     static Optional<WholeDays> of(VEvent event, ZoneOffsets zone) {
         if (event.getDateStart() == null || event.getDateStart().getValue() == null) {
@@ -67,7 +68,7 @@ record WholeDays(LocalDate first, long count) {
         return isWhole && days > 0 ? Optional.of(new WholeDays(from.toLocalDate(), days)) : Optional.empty();
     }
 
-    /** Outlook marks such events from a calendar in another time zone. */
+    /** Returns whether the event has Outlook's all-day flag, which identifies all-day events from another time zone. */
     private static boolean saysAllDay(VEvent event) {
         return Optional.ofNullable(event.getExperimentalProperty("X-MICROSOFT-CDO-ALLDAYEVENT"))
                 .map(RawProperty::getValue)
@@ -79,7 +80,7 @@ record WholeDays(LocalDate first, long count) {
         return time.plusHours(HALF_DAY_HOURS).toLocalDate();
     }
 
-    /** Returns the day on which an event begins, as needed for the rule of a recurring event. */
+    /** Returns the day that a calendar date or time refers to, as needed for recurrence rules. */
     static LocalDate day(ICalDate date, ZoneOffsets zone) {
         LocalDateTime clock = clock(date, zone);
         return isUtc(date)
@@ -97,7 +98,7 @@ record WholeDays(LocalDate first, long count) {
         return LocalDateTime.ofInstant(date.toInstant(), ZoneOffset.UTC);
     }
 
-    /** Returns the local time. Times with a named time zone are used as they are written. */
+    /** Converts a calendar time to local time. A time with a named time zone is taken as written. */
     private static LocalDateTime clock(ICalDate date, ZoneOffsets zone) {
         DateTimeComponents typed = date.getRawComponents();
         if (typed == null) {

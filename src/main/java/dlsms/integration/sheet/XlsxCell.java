@@ -13,33 +13,37 @@ import org.dhatim.fastexcel.reader.Cell;
 /** Converts cells of a workbook to text: numbers with all digits, dates as 2026-12-24, times as 08:00. */
 final class XlsxCell {
 
-    /** Excel stores no more digits of a number. */
+    /** Excel's maximum precision. */
     private static final MathContext DIGITS = new MathContext(15);
 
-    /** The format of numbers with leading zeros. */
+    /** Matches a number format that pads with leading zeros. */
     private static final Pattern ZEROS = Pattern.compile("0{2,64}");
 
     /**
-     * Parts of a format that don't influence the value: literal text, colours and languages, but not hours such as [h].
+     * Matches the parts of a number format that don't affect the value: literal text, colours and locales, but not
+     * elapsed time such as [h].
      */
     private static final Pattern NO_CODE = Pattern.compile("\"[^\"]*\"|\\\\.|_.|\\*.|\\[(?![hms]+])[^]]*]");
 
     private static final Pattern DATE = Pattern.compile("[yd]|mmm", Pattern.CASE_INSENSITIVE);
     private static final Pattern TIME = Pattern.compile("[hms]", Pattern.CASE_INSENSITIVE);
 
-    /** Numbers of date formats that Chinese, Japanese and Korean workbooks don't define explicitly. */
+    /**
+     * The ids of the built-in date formats of Chinese, Japanese and Korean Excel, which workbooks don't define
+     * explicitly.
+     */
     private static final Set<Integer> EASTERN_DATES = Set.of(27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58);
 
     private static final Set<Integer> EASTERN_TIMES = Set.of(32, 33, 34, 35, 55, 56);
 
-    /** Excel's notation for characters that XML can't contain. */
+    /** Matches Excel's escape sequences for tab, line feed and carriage return. */
     private static final Pattern ESCAPED_BLANK = Pattern.compile("_x000[9AD]_");
 
-    /** Some programs write dates and times like this instead of as numbers. */
+    /** Matches an ISO date-time, which some programs write instead of a serial number. */
     private static final Pattern ISO_TIME =
             Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}(:[0-9]{2}(\\.[0-9]+)?)?");
 
-    /** A time without a date is stored with a date before this year. */
+    /** A date before this year means that the cell holds only a time of day. */
     private static final int FIRST_YEAR = 1905;
 
     private static final int DAY_MINUTES = 1_440;
@@ -85,14 +89,17 @@ final class XlsxCell {
                 : minute.toString().replace('T', ' ');
     }
 
-    /** Converts a fraction of a day; a whole day is 24:00. For a date with a time, only the time is used. */
+    /** Formats a fraction of a day as a time; a whole day is 24:00. For a date with a time, formats only the time. */
     private static String time(BigDecimal days) {
         double shown = days.doubleValue() < 2 ? days.doubleValue() : days.doubleValue() % 1;
         long minutes = Math.round(shown * DAY_MINUTES);
         return "%02d:%02d".formatted(minutes / HOUR_MINUTES, minutes % HOUR_MINUTES);
     }
 
-    /** If digits are lost, the number keeps the notation that shows it, such as 1.2E+16. */
+    /**
+     * Formats a number. If Excel has lost digits, keeps the scientific notation, such as 1.2E+16, so that the loss is
+     * visible.
+     */
     private static String number(BigDecimal exact, String format) {
         BigDecimal kept = exact.round(DIGITS).stripTrailingZeros();
         if (kept.precision() - kept.scale() > DIGITS.getPrecision()) {

@@ -12,20 +12,20 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * Converts workbooks to the format that our library reads. Excel can also save "Strict Open XML", which has other
- * namespaces, and dates as text.
+ * Converts workbooks saved as "Strict Open XML" to the regular format that fastexcel reads. The strict format has
+ * different namespaces and stores dates as text.
  */
 final class XlsxForm {
 
     private static final String STRICT = "http://purl.oclc.org/ooxml/officeDocument/relationships";
     private static final String USUAL = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
 
-    /** The type of a cell that contains a date as text. */
+    /** Matches the type attribute of a cell that stores a date as text. */
     private static final Pattern DATE_TYPE = Pattern.compile("(<(?:\\w+:)?c\\s[^>]*?\\bt=)([\"'])d\\2");
 
     private XlsxForm() {}
 
-    /** Returns the workbook in the usual format. */
+    /** Returns the workbook converted to the regular format. */
     static byte[] usual(byte[] file) throws IOException {
         var usual = new ByteArrayOutputStream();
         try (ZipFile from = ZipFile.builder().setByteArray(file).get();
@@ -40,7 +40,10 @@ final class XlsxForm {
         return usual.toByteArray();
     }
 
-    /** Decodes each byte as one character, so that nothing else changes, whatever the encoding is. */
+    /**
+     * Converts one file of the workbook. Decodes it as ISO 8859-1, so that all other bytes stay unchanged whatever the
+     * real encoding is.
+     */
     private static byte[] usual(String name, byte[] part) {
         if (!name.endsWith(".xml") && !name.endsWith(".rels")) {
             return part;

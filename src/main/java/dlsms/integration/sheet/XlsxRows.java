@@ -19,7 +19,7 @@ import org.dhatim.fastexcel.reader.SheetVisibility;
 /** Reads Excel files. */
 final class XlsxRows {
 
-    /** The largest unpacked size. Fifty thousand rows need a tenth of it. */
+    /** The maximum uncompressed size of a workbook. 50,000 rows need about a tenth of this. */
     private static final long UNPACKED_BYTES_MAX = 100 << 20;
 
     private XlsxRows() {}
@@ -28,7 +28,7 @@ final class XlsxRows {
         return file.length > 1 && file[0] == 'P' && file[1] == 'K';
     }
 
-    /** Returns one table for each sheet. Empty if it isn't an Excel file or is damaged. */
+    /** Returns one table for each visible sheet, or an empty list if the file is not a valid Excel file. */
     static List<RawRows> read(byte[] file) {
         try {
             return isTooLarge(file) ? List.of() : sheets(file);
@@ -40,7 +40,7 @@ final class XlsxRows {
     private static List<RawRows> sheets(byte[] file) throws IOException {
         try {
             return sheets(file, true);
-            // the library reports unknown formats with many types of exceptions
+            // fastexcel throws many different exception types for unsupported formats.
         } catch (IOException | RuntimeException e) {
             byte[] usual = XlsxForm.usual(file);
             try {
@@ -69,7 +69,7 @@ final class XlsxRows {
         }
     }
 
-    /** If rows have no numbers of their own, the library counts them from 0. */
+    /** Makes row numbers start at 1. fastexcel numbers rows from 0 if the file has no explicit row numbers. */
     private static List<RawRows.Row> counted(List<RawRows.Row> rows) {
         return rows.isEmpty() || rows.getFirst().number() > 0
                 ? rows

@@ -15,24 +15,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Encodes an answer to bytes. A long answer that many callers get, such as a list of seats, is encoded once for all.
- */
+/** Serializes responses. A large response that many callers receive, such as a seat list, is serialized only once. */
 final class AnswerMarshaller<T extends MessageLite> implements MethodDescriptor.Marshaller<T> {
 
-    /** Encoding a shorter answer takes less time than looking for it. */
+    /** The minimum size of a cached response. Serializing a smaller one is faster than a cache lookup. */
     private static final int BYTES_MIN = 8_192;
 
-    private static final int REMEMBERED = 4;
+    private static final int CACHE_SIZE = 4;
 
     private final MethodDescriptor.Marshaller<T> plain;
-    private final IdentityCache<T, Encoded> latest = new IdentityCache<>(REMEMBERED, AnswerMarshaller::encoded);
+    private final IdentityCache<T, Encoded> latest = new IdentityCache<>(CACHE_SIZE, AnswerMarshaller::encoded);
 
     private AnswerMarshaller(MethodDescriptor.Marshaller<T> plain) {
         this.plain = plain;
     }
 
-    /** Returns the service with answers that are encoded by this class. */
+    /** Returns a copy of the service that serializes its responses with this class. */
     static ServerServiceDefinition of(ServerServiceDefinition service) {
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
         service.getMethods().forEach(method -> methods.add(shared(method)));
@@ -45,7 +43,7 @@ final class AnswerMarshaller<T extends MessageLite> implements MethodDescriptor.
         return shared.build();
     }
 
-    // All messages of our services are protobuf messages.
+    // The casts are safe, because all our services use protobuf messages.
     @SuppressWarnings("unchecked")
     private static <Q, R> ServerMethodDefinition<Q, R> shared(ServerMethodDefinition<Q, R> method) {
         MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
@@ -69,7 +67,7 @@ final class AnswerMarshaller<T extends MessageLite> implements MethodDescriptor.
         return plain.parse(stream);
     }
 
-    /** An encoded message. It is compressed when a caller first accepts that. */
+    /** A serialized message. The compressed form is created when the first caller asks for it. */
     private static final class Encoded {
 
         private final byte[] plain;
@@ -86,7 +84,7 @@ final class AnswerMarshaller<T extends MessageLite> implements MethodDescriptor.
         }
     }
 
-    /** The bytes of a message, which gRPC reads without copying them to a buffer first. */
+    /** A stream over a serialized message, which gRPC can drain without copying it to a buffer first. */
     private static final class Bytes extends ByteArrayInputStream implements KnownLength, Drainable {
 
         private final Encoded message;

@@ -12,7 +12,9 @@ import io.grpc.Deadline;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** An admitted call. When it is answered, it also knows the state that the answer is based on. */
+/**
+ * The context of an admitted call. Once the call is answered, it also records the state on which the response is based.
+ */
 public final class CallContext {
 
     static final Context.Key<CallContext> KEY = Context.key("dlsms-incoming");
@@ -23,7 +25,7 @@ public final class CallContext {
     private final Context context;
     private volatile Result.Basis basis = new Result.Basis(0, false);
 
-    /** @param context is cancelled when the call ends */
+    /** @param context the gRPC context, which is cancelled when the call ends */
     CallContext(CallGuard.Admitted admitted, CallOrigin origin, Deadline deadline, Context context) {
         this.admitted = admitted;
         this.origin = origin;
@@ -35,15 +37,15 @@ public final class CallContext {
         return KEY.get();
     }
 
-    /** Creates the call's terms for a use case that begins now. */
+    /** Creates the {@link Call} for a use case that starts now, for a request that has no request id field. */
     public Call read() {
         return call("");
     }
 
     /**
-     * Creates the call's terms for a use case that begins now.
+     * Creates the {@link Call} for a use case that starts now.
      *
-     * @param requestId the id in the request, which takes precedence over the one in the metadata; empty if it has none
+     * @param requestId the id in the request message, or empty; it takes precedence over the id in the metadata
      */
     public Call call(String requestId) {
         var terms = admitted.terms();
@@ -56,7 +58,11 @@ public final class CallContext {
         return admitted.actor();
     }
 
-    /** The user whom a request is about. @param number 0: the caller */
+    /**
+     * Returns the user whom a request refers to.
+     *
+     * @param number the user id in the request, or 0 for the caller
+     */
     public UserId user(int number) {
         return number == 0 ? admitted.actor().user() : new UserId(number);
     }
@@ -69,7 +75,7 @@ public final class CallContext {
         basis = state;
     }
 
-    /** The state that the answer is based on. */
+    /** Returns the state on which the response is based. */
     Result.Basis basis() {
         return basis;
     }

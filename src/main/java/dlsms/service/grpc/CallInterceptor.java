@@ -26,7 +26,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lets the {@link CallGuard} check each call before its method begins. */
+/** Passes each call to the {@link CallGuard} before its method runs. */
 final class CallInterceptor implements ServerInterceptor {
 
     private static final Map<String, Metadata.Key<String>> KEYS = Stream.of(
@@ -48,14 +48,14 @@ final class CallInterceptor implements ServerInterceptor {
         this.methods = methods;
     }
 
-    /** Converts texts by key to metadata. It is the inverse of {@link #text}. */
+    /** Builds gRPC metadata from a lookup function. This is the inverse of {@link #text}. */
     static Metadata metadata(Function<String, Optional<String>> texts) {
         var headers = new Metadata();
         KEYS.forEach((name, key) -> texts.apply(name).ifPresent(text -> headers.put(key, text)));
         return headers;
     }
 
-    /** The value of one of our keys in the metadata. */
+    /** Returns the value of one of the metadata keys in {@link #KEYS}. */
     static Optional<String> text(Metadata headers, String key) {
         return Optional.ofNullable(headers.get(KEYS.get(key)));
     }

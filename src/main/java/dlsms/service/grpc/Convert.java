@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Times of messages. */
+/** Converts and validates times and other fields of protobuf messages. */
 public final class Convert {
 
     private Convert() {}
@@ -23,7 +23,7 @@ public final class Convert {
                 .build();
     }
 
-    /** A time that must be there. What is finer than a microsecond is cut off. */
+    /** Converts a required timestamp, truncating it to microseconds. */
     public static Result<Instant> instant(String field, Timestamp time) {
         if (time.equals(Timestamp.getDefaultInstance())) {
             return bad(field, field + " is missing");
@@ -38,13 +38,18 @@ public final class Convert {
         return Result.failed(Failure.Invalid.of(Failure.Flaw.BAD_TIME, field, text));
     }
 
-    /** The fields {@code start_time} and {@code end_time}. Whether they make sense is for the rules to say. */
+    /**
+     * Converts the required fields {@code start_time} and {@code end_time}. The rules decide whether the slot is
+     * acceptable.
+     */
     public static Result<Slot> slot(Timestamp start, Timestamp end) {
         return instant("start_time", start)
                 .flatMap(from -> instant("end_time", end).map(to -> new Slot(from, to)));
     }
 
-    /** The same, but they may be left out together, and are in order. */
+    /**
+     * Converts an optional time window. Either both ends or neither must be set, and the start must precede the end.
+     */
     public static Result<Optional<Slot>> window(Timestamp start, Timestamp end) {
         boolean absent = start.equals(Timestamp.getDefaultInstance()) && end.equals(Timestamp.getDefaultInstance());
         return absent ? Result.ok(Optional.empty()) : ordered(start, end).map(Optional::of);
@@ -57,7 +62,7 @@ public final class Convert {
                         : Result.failed(new Failure.Rejected(Refusal.END_NOT_AFTER_START.rejected())));
     }
 
-    /** A forgotten field must not count as "no". */
+    /** Checks that a boolean field is set, so that an omitted field is not taken as false. */
     public static Result<Inputs.Fine> given(boolean isGiven, String field) {
         return isGiven ? Inputs.check() : badValue(field, field + " must be true or false");
     }

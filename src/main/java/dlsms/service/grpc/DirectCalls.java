@@ -31,8 +31,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Calls the services' methods within this process, for other interfaces such as HTTP. These calls pass the same checks
- * and limits as calls over gRPC, and get the same answers.
+ * Calls the gRPC service methods in-process, for other protocols such as HTTP. These calls are subject to the same
+ * checks and limits as calls over gRPC, and get the same responses.
  */
 public final class DirectCalls {
 
@@ -56,39 +56,39 @@ public final class DirectCalls {
     /**
      * The caller of a method.
      *
-     * @param metadata returns the value of a key; absent if the caller didn't send it
+     * @param metadata returns the value of a metadata key, or empty if the caller didn't send the key
      * @param thread runs the call's callbacks
      */
     public record Caller(SocketAddress peer, Function<String, Optional<String>> metadata, Executor thread) {}
 
-    /** Receives the answers of a call. Called on any thread, but never concurrently. */
+    /** Receives the responses of a call. Its methods may be called on any thread, but never concurrently. */
     public interface Answers {
 
-        /** Whether the caller can take another message now. Streams ask this before they send. */
+        /** Returns whether the caller can accept another message. Streams check this before sending. */
         boolean isReady();
 
         void send(Message message);
 
-        /** Ends the answers. */
+        /** Signals the end of the call. No more messages follow. */
         void end(End end);
     }
 
     /**
-     * The end of a call.
+     * The final status of a call.
      *
-     * @param problem absent if the call succeeded
-     * @param index the log index of the state that the answer is based on
-     * @param replayed whether this repeats the answer to an earlier request with the same id
+     * @param problem the error, or empty if the call succeeded
+     * @param index the log index of the state on which the response is based
+     * @param replayed whether this repeats the response to an earlier request with the same id
      */
     public record End(Optional<Problem> problem, String index, boolean replayed) {}
 
-    /** A call that has begun. */
+    /** A call in progress. */
     public interface Call {
 
-        /** Tells the call that the caller can take messages again. */
+        /** Signals that the caller can accept messages again. */
         void ready();
 
-        /** Cancels the call because the caller has gone. */
+        /** Cancels the call because the caller has disconnected. */
         void cancel();
     }
 
@@ -98,9 +98,9 @@ public final class DirectCalls {
     }
 
     /**
-     * Calls a method whose request is read only after the call was admitted.
+     * Calls a method, building its request only after the call has been admitted.
      *
-     * @param request if it throws, the call ends and this method throws the same
+     * @param request builds the request; if it throws, the call is cancelled and the exception propagates
      */
     public Call begin(String method, Supplier<Message> request, Caller caller, Answers answers) {
         return begin(methods.get(method), request, caller, answers);
@@ -146,11 +146,14 @@ public final class DirectCalls {
         return switch (time) {
             case USUAL -> Optional.of(CallTimes.USUAL);
             case HOUR -> Optional.of(CallTimes.HOUR);
-            case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends it
+            case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends such streams
         };
     }
 
-    /** Stands in for gRPC's server: passes the request to the handler and its answers to the caller. */
+    /**
+     * An in-process replacement for gRPC's server call. Passes the request to the handler and the responses to the
+     * caller.
+     */
     private static final class DirectCall<Q, R> extends ServerCall<Q, R> implements Call {
 
         private final MethodDescriptor<Q, R> method;
@@ -192,7 +195,7 @@ public final class DirectCalls {
             }
         }
 
-        /** Cancels the call at its deadline and answers TOO_LATE, unless it has ended. */
+        /** Cancels the call with TOO_LATE when its deadline passes, unless it has already ended. */
         void expire() {
             if (!isOver) {
                 cancel();
@@ -201,7 +204,7 @@ public final class DirectCalls {
         }
 
         @Override
-        public void request(int messages) {} // start() passes the only message without being asked
+        public void request(int messages) {} // no flow control: start() delivers the only message
 
         @Override
         public void sendHeaders(Metadata headers) {}

@@ -22,7 +22,7 @@ public final class Errors {
     private static final Metadata.Key<com.google.rpc.Status> DETAILS = Metadata.Key.of(
             "grpc-status-details-bin", ProtoUtils.metadataMarshaller(com.google.rpc.Status.getDefaultInstance()));
 
-    /** Tells clients that have enabled gRPC's own retries when to retry. */
+    /** The trailer that sets the retry delay for clients that use gRPC's built-in retries. */
     private static final Metadata.Key<String> PUSHBACK =
             Metadata.Key.of("grpc-retry-pushback-ms", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -36,12 +36,15 @@ public final class Errors {
         return statusOf(problem).asRuntimeException(trailersOf(problem));
     }
 
-    /** The status's code and text. It has no stack trace, because there may be many errors. */
+    /** Returns the gRPC status for a problem. The status has no stack trace, because errors may be frequent. */
     static Status statusOf(Problem problem) {
         return code(problem.kind()).toStatus().withDescription(problem.text()).withCause(new Cause(problem));
     }
 
-    /** The reason, its details and the time to retry, as a RetryInfo and as a pushback. */
+    /**
+     * Returns the trailers for a problem: its reason, its details, and the retry delay both as a RetryInfo and as a
+     * pushback.
+     */
     static Metadata trailersOf(Problem problem) {
         var info = ErrorInfo.newBuilder()
                 .setDomain(DOMAIN)
@@ -61,7 +64,9 @@ public final class Errors {
         return trailers;
     }
 
-    /** Returns the problem that {@link #statusOf} was called with, or describes any other status as a problem. */
+    /**
+     * Returns the problem from which {@link #statusOf} created the status. Any other status becomes an internal error.
+     */
     static Problem problemOf(Status status) {
         if (status.getCause() instanceof Cause cause) {
             return cause.problem;
@@ -70,7 +75,7 @@ public final class Errors {
         return new Problem(Problem.Kind.INTERNAL, status.getCode().name(), text, Map.of(), 0);
     }
 
-    /** Carries the problem to other interfaces in this process, which then need not read the trailers. */
+    /** Attaches the problem to a status, so that in-process callers don't have to parse the trailers. */
     private static final class Cause extends Exception {
 
         private static final long serialVersionUID = 1;

@@ -16,10 +16,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The services for clients with their checks and limits. The server builds the ports and threads. */
+/**
+ * The gRPC services for clients, wrapped with their checks and limits. The {@code server} package creates the ports and
+ * threads.
+ */
 public final class GrpcApi implements AutoCloseable {
 
-    /** The rules of all methods. gRPC's own services have none in their descriptions, so they are here. */
+    /**
+     * The rules of all methods. The rules for gRPC's standard services are listed here, because their .proto files have
+     * none.
+     */
     static final MethodRules METHODS = MethodRules.with(Map.of(
             "grpc.health.v1.Health/Check", openToAnybody(MethodRule.Time.USUAL),
             "grpc.health.v1.Health/List", openToAnybody(MethodRule.Time.USUAL),
@@ -35,9 +41,9 @@ public final class GrpcApi implements AutoCloseable {
     private final HealthReporter health;
 
     /**
-     * @param gateway provides the index of the state for each answer, and the readiness for health checks
-     * @param services are open on the public port and to direct calls
-     * @param probe is open on the public port and on the peer port
+     * @param gateway provides the log index for each response, and the readiness for health checks
+     * @param services the services for the public port and for in-process calls
+     * @param probe the service that is offered on both the public port and the peer port
      */
     public GrpcApi(
             CallGuard callGuard, Gateway gateway, Gate gate, List<BindableService> services, BindableService probe) {
@@ -62,7 +68,7 @@ public final class GrpcApi implements AutoCloseable {
         }
     }
 
-    /** Loads what the first call would otherwise have to wait for. */
+    /** Loads the method rules now, so that the first call doesn't have to wait for them. */
     public static void prepare() {
         METHODS.has("");
     }
@@ -75,42 +81,46 @@ public final class GrpcApi implements AutoCloseable {
         return List.copyOf(publicServices);
     }
 
-    /** Opens the services to another interface. @param watch intercepts every call */
+    /**
+     * Returns in-process access to the services, for another protocol such as HTTP.
+     *
+     * @param watch intercepts every call
+     */
     public DirectCalls directCalls(ServerInterceptor watch) {
         return new DirectCalls(direct, watch, gate, streams.timer());
     }
 
-    /** Counts the connections and streams of the public port. */
+    /** Returns the gate that counts the connections and streams of the public port. */
     public Gate gate() {
         return gate;
     }
 
-    /** Limits how long streams of the public port last and how many bytes they hold. */
+    /** Returns the tracer factory that limits the duration and memory use of streams on the public port. */
     public ServerStreamTracer.Factory streamWatch() {
         return streams;
     }
 
-    /** The number of open calls and watches on the public port. */
+    /** Returns the number of open calls and watches on the public port. */
     public long openStreams() {
         return gate.permits().calls() + gate.permits().watches();
     }
 
-    /** The bytes of their requests and answers in memory. */
+    /** Returns the memory that the requests and responses of open calls use, in bytes. */
     public long bytesHeld() {
         return gate.permits().bytesHeld();
     }
 
-    /** The number of requests that could not be decoded. */
+    /** Returns the number of requests that could not be decoded. */
     public long unreadableRequests() {
         return requests.unreadable();
     }
 
-    /** Whether the public port accepts calls. False while a limit that all callers share is reached. */
+    /** Returns whether the public port accepts calls. False while a limit shared by all callers is reached. */
     public boolean takesCalls() {
         return health.takesCalls();
     }
 
-    /** The probe for the peer port, with the same checks as on the public port. */
+    /** Returns the probe service for the peer port, with the same checks as on the public port. */
     public ServerServiceDefinition probe() {
         return probe;
     }

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 
-/** Compresses answers. An answer that was compressed for another caller is not compressed again. */
+/** A gRPC compressor that reuses the compressed form of a response across callers. */
 public final class Gzip implements Compressor {
 
     /** The encoding's name in gRPC. */
@@ -17,7 +17,7 @@ public final class Gzip implements Compressor {
 
     private Gzip() {}
 
-    /** A registry for servers that encode answers with {@link AnswerMarshaller}. */
+    /** Returns a compressor registry for servers that serialize responses with {@link AnswerMarshaller}. */
     public static CompressorRegistry registry() {
         CompressorRegistry registry = CompressorRegistry.newEmptyInstance();
         registry.register(new Gzip());
@@ -54,7 +54,7 @@ public final class Gzip implements Compressor {
             this.target = target;
         }
 
-        /** Writes a whole message that is compressed already. */
+        /** Writes a whole message that is already compressed. */
         void writeCompressed(byte[] message) throws IOException {
             target.write(message);
         }

@@ -15,17 +15,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Implements grpc.health.v1.Health: SERVING while this node is ready, see {@link Readiness}. A thread of its own checks
- * that periodically.
+ * Implements {@code grpc.health.v1.Health}. Reports SERVING while this node is ready, polling {@link Readiness} on a
+ * dedicated thread.
  */
 final class HealthReporter implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(HealthReporter.class);
 
-    private static final long LOOK_EVERY_MILLIS = 100;
+    private static final long CHECK_INTERVAL_MILLIS = 100;
 
-    /** The port counts as full when a limit has been reached for a second. A shorter time is only a peak. */
-    private static final int FULL_LOOKS_MAX = 10;
+    /** The number of consecutive checks (one second) after which the port counts as full. Shorter peaks are ignored. */
+    private static final int FULL_CHECKS_MAX = 10;
 
     private final HealthStatusManager manager = new HealthStatusManager();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
@@ -33,17 +33,19 @@ final class HealthReporter implements AutoCloseable {
     private final Readiness readiness;
     private final Permits permits;
     private final List<String> services;
-    private int fullLooks;
+    private int fullChecks;
     private volatile boolean takesCalls = true;
 
-    /** @param services names of the services; the empty name for the whole server is always included */
+    /**
+     * @param services the service names to report on; the empty name, which means the whole server, is always included
+     */
     HealthReporter(Readiness readiness, Permits permits, List<String> services) {
         this.readiness = readiness;
         this.permits = permits;
         readiness.watch(Readiness.Lack.CALLS, () -> !takesCalls);
         this.services = services;
-        look();
-        thread.scheduleWithFixedDelay(this::look, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        updateStatus();
+        thread.scheduleWithFixedDelay(this::updateStatus, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     BindableService service() {
@@ -57,22 +59,22 @@ final class HealthReporter implements AutoCloseable {
         manager.enterTerminalState();
     }
 
-    /** False if a limit that all callers share has been reached for a second. */
+    /** Returns false if a limit shared by all callers has been reached for at least a second. */
     boolean takesCalls() {
         return takesCalls;
     }
 
-    private void look() {
-        lookAtPort();
+    private void updateStatus() {
+        checkPort();
         ServingStatus status = readiness.lacks().isEmpty() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
         manager.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
         services.forEach(service -> manager.setStatus(service, status));
     }
 
-    private void lookAtPort() {
+    private void checkPort() {
         Optional<Limit> full = permits.fullFor();
-        fullLooks = full.isPresent() ? Math.min(fullLooks + 1, FULL_LOOKS_MAX) : 0;
-        boolean takes = fullLooks < FULL_LOOKS_MAX;
+        fullChecks = full.isPresent() ? Math.min(fullChecks + 1, FULL_CHECKS_MAX) : 0;
+        boolean takes = fullChecks < FULL_CHECKS_MAX;
         if (takes != takesCalls) {
             takesCalls = takes;
             if (takes) {

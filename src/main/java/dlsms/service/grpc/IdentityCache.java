@@ -7,27 +7,30 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Caches values computed from the latest keys, so that a value that many callers need at once is computed once. Keys
- * are compared by identity. Thread-safe.
+ * Caches the values of the most recent keys, so that a value that many callers need at the same time is computed only
+ * once. Keys are compared by identity. Thread-safe.
  */
 public final class IdentityCache<K, V> {
 
     private final int max;
     private final Function<K, V> make;
-    private final Deque<Made> latest = new ArrayDeque<>();
+    private final Deque<Entry> latest = new ArrayDeque<>();
 
-    /** @param max the number of cached values @param make computes the value of a key */
+    /**
+     * @param max the maximum number of cached values
+     * @param make computes the value for a key
+     */
     public IdentityCache(int max, Function<K, V> make) {
         this.max = max;
         this.make = make;
     }
 
-    private final class Made {
+    private final class Entry {
 
         private final WeakReference<K> of;
         private Optional<V> value = Optional.empty();
 
-        Made(K of) {
+        Entry(K of) {
             this.of = new WeakReference<>(of);
         }
 
@@ -35,7 +38,7 @@ public final class IdentityCache<K, V> {
             return of.refersTo(other);
         }
 
-        // Other threads that need the same value wait here.
+        // Returns the value, computing it on the first call. Concurrent callers block until it is ready.
         synchronized V value(K key) {
             V known = value.orElseGet(() -> make.apply(key));
             value = Optional.of(known);
@@ -48,8 +51,8 @@ public final class IdentityCache<K, V> {
         return made(key).value(key);
     }
 
-    private synchronized Made made(K key) {
-        for (Made each : latest) {
+    private synchronized Entry made(K key) {
+        for (Entry each : latest) {
             if (each.isOf(key)) {
                 return each;
             }
@@ -58,7 +61,7 @@ public final class IdentityCache<K, V> {
         if (latest.size() == max) {
             latest.removeLast();
         }
-        var made = new Made(key);
+        var made = new Entry(key);
         latest.addFirst(made);
         return made;
     }

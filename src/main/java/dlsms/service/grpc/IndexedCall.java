@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds to the trailers of each answer and error the log index of the state it is based on: that of the write's entry,
- * or the one at which the read was served. It also marks answers to repeated requests.
+ * Adds a log index to the trailers of each response and error: the index of the write's entry, or the index at which
+ * the read was served. Also marks responses to repeated requests.
  */
 final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
 
     static final Metadata.Key<String> INDEX = Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Marks an answer that repeats the one to an earlier request with the same id. */
+    /** The trailer that marks a response as a replay of the response to an earlier request with the same id. */
     static final Metadata.Key<String> REPLAYED = Metadata.Key.of("x-dlsms-replayed", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Gateway gateway;
@@ -34,12 +34,14 @@ final class IndexedCall<Q, R> extends ForwardingServerCall.SimpleForwardingServe
     }
 
     @Override
-    @SuppressWarnings("unchecked") // a message's builder makes messages of the same type
+    @SuppressWarnings("unchecked") // a message's builder builds the same type
     public void sendMessage(R message) {
         super.sendMessage(isReplayed() && message instanceof Message answer ? (R) marked(answer) : message);
     }
 
-    /** Also sets the field {@code replayed} in the answer and its parts, because not all clients read trailers. */
+    /**
+     * Sets the {@code replayed} field in the response and its nested messages, because not all clients read trailers.
+     */
     private static Message marked(Message answer) {
         Message.Builder marked = answer.toBuilder();
         answer.getAllFields().forEach((field, value) -> {

@@ -8,19 +8,25 @@ import dlsms.service.Result;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** {@code update_mask}: which fields count of a request that changes something. Without it, those that are set. */
+/**
+ * Handles {@code update_mask}, which selects the fields that an update request changes. Without a mask, the fields that
+ * are set are changed.
+ */
 public final class Masks {
 
     private static final String MASK = "update_mask";
 
     private Masks() {}
 
-    /** The new values of something of which only one field can be changed. */
+    /** Checks that an update changes only the given field, and returns the new values. */
     public static <M extends Message> Result<M> only(String field, FieldMask mask, M values) {
         return some(List.of(field), mask, values).map(named -> values);
     }
 
-    /** Returns those of the changeable fields that count, in the order of {@code changeable}. There is at least one. */
+    /**
+     * Returns the fields that an update changes, in the order of {@code changeable}. Fails if there are none, or if any
+     * is not changeable.
+     */
     public static Result<List<String>> some(List<String> changeable, FieldMask mask, Message values) {
         List<String> named = mask.getPathsCount() > 0
                 ? mask.getPathsList()
@@ -33,10 +39,10 @@ public final class Masks {
     }
 
     /**
-     * A request whose own fields are the new values, with only those that its mask names. One that it names and that is
-     * not set is emptied.
+     * Applies the mask of a request whose top-level fields are the new values. Clears the fields that the mask doesn't
+     * name. A field that the mask names but the request doesn't set gets its default value.
      */
-    @SuppressWarnings("unchecked") public // a message's builder makes messages of its type
+    @SuppressWarnings("unchecked") public // a message's builder builds the same type
     static <M extends Message> Result<M> applied(M request) {
         FieldDescriptor maskField = request.getDescriptorForType().findFieldByName(MASK);
         List<String> named = ((FieldMask) request.getField(maskField)).getPathsList();
@@ -52,18 +58,18 @@ public final class Masks {
         if (!others.isEmpty()) {
             return refused(names, others);
         }
-        Message.Builder counts = request.toBuilder();
+        Message.Builder masked = request.toBuilder();
         for (FieldDescriptor field : changeable) {
             if (!named.contains(field.getName())) {
-                counts.clearField(field);
+                masked.clearField(field);
             } else if (!request.hasField(field) && field.getJavaType() == FieldDescriptor.JavaType.ENUM) {
                 return Result.failed(Failure.Invalid.of(
                         Failure.Flaw.BAD_VALUE, field.getName(), field.getName() + " can't be empty"));
             } else if (!request.hasField(field)) {
-                counts.setField(field, request.getField(field)); // its default
+                masked.setField(field, request.getField(field)); // sets the default value
             }
         }
-        return Result.ok((M) counts.build());
+        return Result.ok((M) masked.build());
     }
 
     private static <M> Result<M> refused(List<String> changeable, List<String> named) {

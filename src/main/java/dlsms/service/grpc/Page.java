@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * A part of a list.
+ * A requested page of a list.
  *
- * @param after the number or text after which the page begins; empty: the list's begin
- * @param size of the page
+ * @param after the key of the element after which the page starts, or empty for the first page
+ * @param size the maximum number of elements on the page
  */
 public record Page(String after, int size) {
 
     /**
-     * Reads the page that a caller asks for.
+     * Parses the paging fields of a request.
      *
-     * @param size 0: as many as one page can have
+     * @param size the requested page size, or 0 for the default size {@code usual}
      */
     public static Result<Page> of(int size, String token, int usual, int max) {
         if (size < 0) {
@@ -40,7 +40,7 @@ public record Page(String after, int size) {
                 Failure.Flaw.BAD_VALUE, "page_token", "page_token is not the next_page_token of another page"));
     }
 
-    /** The number after which the page begins; 0: the begin. */
+    /** Returns the number after which the page starts, or 0 for the first page. */
     public Result<Integer> afterNumber() {
         try {
             return Result.ok(after.isEmpty() ? 0 : Integer.parseInt(after));
@@ -49,7 +49,7 @@ public record Page(String after, int size) {
         }
     }
 
-    /** The moment after which the page begins; the epoch: the begin. */
+    /** Returns the time after which the page starts, or the epoch for the first page. */
     public Result<Instant> afterTime() {
         try {
             return Result.ok(after.isEmpty() ? Instant.EPOCH : Instant.parse(after));
@@ -58,12 +58,16 @@ public record Page(String after, int size) {
         }
     }
 
-    /** What this page has of a list that begins after {@link #after}. */
+    /** Returns this page's elements, given the elements that follow {@link #after}. */
     public <T> List<T> of(List<T> rest) {
         return rest.size() > size ? rest.subList(0, size) : rest;
     }
 
-    /** The token of the next page; empty: there is none. @param name of an element, by which the next page finds it */
+    /**
+     * Returns the token of the next page, or an empty string if this is the last page.
+     *
+     * @param name returns the key by which the next page finds an element
+     */
     public <T> String next(List<T> rest, Function<T, ?> name) {
         return rest.size() > size
                 ? Base64.getUrlEncoder()

@@ -13,19 +13,19 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Answers with an error if a request is not a message of the method or contains text that isn't UTF-8. gRPC would
- * report that as a failure of the service.
+ * Returns a client error if a request can't be parsed as the method's message or contains invalid UTF-8. gRPC itself
+ * would report a server error.
  */
 final class ReadableRequests implements ServerInterceptor {
 
     private final LongAdder unreadable = new LongAdder();
 
-    /** Returns the service with this check. */
+    /** Returns the service wrapped with this interceptor. */
     ServerServiceDefinition of(ServerServiceDefinition service) {
         return ServerInterceptors.intercept(ServerInterceptors.useInputStreamMessages(service), this);
     }
 
-    /** The number of refused requests. */
+    /** Returns the number of requests that could not be parsed. */
     long unreadable() {
         return unreadable.sum();
     }

@@ -12,17 +12,20 @@ import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs use cases and sends their results as answers. */
+/** Runs use cases and sends their results as gRPC responses. */
 public final class Replies {
 
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 
-    /** A list with up to this many elements is converted on the I/O thread, which takes a fraction of a millisecond. */
+    /**
+     * The maximum size of a list that is converted on the I/O thread. Converting such a list takes a fraction of a
+     * millisecond.
+     */
     private static final int ON_IO_MAX = 200;
 
     private Replies() {}
 
-    /** Runs a use case and sends its result. If the caller has gone, nothing is sent. */
+    /** Runs a use case and sends its result. Sends nothing if the caller has disconnected. */
     public static <T, R> void send(
             StreamObserver<R> to,
             Function<CallContext, CompletableFuture<Result<T>>> useCase,
@@ -31,8 +34,8 @@ public final class Replies {
     }
 
     /**
-     * Runs a use case and sends the resulting list. A long list is compressed if the caller accepts that, and converted
-     * on a thread of its own, because the I/O thread serves others.
+     * Runs a use case and sends the resulting list. A long list is converted on a separate thread, so that it doesn't
+     * block the I/O thread, and is compressed if the caller supports that.
      */
     public static <T, R> void sendList(
             StreamObserver<R> to,
@@ -41,7 +44,11 @@ public final class Replies {
         sendSized(to, useCase, List::size, message);
     }
 
-    /** As {@link #sendList}, for a result that contains a list. @param size counts its elements */
+    /**
+     * Like {@link #sendList}, for a result that contains a list.
+     *
+     * @param size returns the number of elements in the list
+     */
     public static <T, R> void sendSized(
             StreamObserver<R> to,
             Function<CallContext, CompletableFuture<Result<T>>> useCase,
@@ -58,8 +65,8 @@ public final class Replies {
     }
 
     /**
-     * Begins a stream or sends the reason for its refusal. The use case sends the messages itself. It must already have
-     * set the observer's cancel handler.
+     * Runs a use case that starts a stream, and sends an error if it fails. The use case sends the stream's messages
+     * itself. The observer's cancel handler must already be set.
      */
     public static <T> void begin(StreamObserver<?> to, Function<CallContext, CompletableFuture<Result<T>>> useCase) {
         follow(to, useCase, (incoming, result) -> {

@@ -16,16 +16,14 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
-/**
- * Ends streams that would last forever when they reach their greatest age. The status tells the client to open a new
- * one.
- */
+/** Closes open-ended streams when they reach their maximum age. The status tells the client to open a new stream. */
 final class StreamAgeLimiter implements ServerInterceptor {
 
     /**
-     * Streams live up to a tenth longer, at random, so that clients that connected together don't reconnect together.
+     * The maximum random jitter, as a fraction of the maximum age. It keeps clients that connected together from
+     * reconnecting together.
      */
-    private static final double LATER_MAX = 0.1;
+    private static final double JITTER_MAX = 0.1;
 
     private final MethodRules methods;
     private final Duration max;
@@ -46,11 +44,11 @@ final class StreamAgeLimiter implements ServerInterceptor {
         var aging = new Aging<>(call);
         var listener = next.startCall(aging, headers);
         long nanos = (long)
-                (max.toNanos() * (1 + LATER_MAX * ThreadLocalRandom.current().nextDouble()));
+                (max.toNanos() * (1 + JITTER_MAX * ThreadLocalRandom.current().nextDouble()));
         return new Ending<>(listener, aging, timer.schedule(aging::end, nanos, TimeUnit.NANOSECONDS));
     }
 
-    /** Synchronizes the service's answers with the end of the stream, which come from different threads. */
+    /** Synchronizes the service's responses with the stream's expiry, because they come from different threads. */
     private static final class Aging<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
         private boolean isOld;
@@ -94,7 +92,7 @@ final class StreamAgeLimiter implements ServerInterceptor {
         }
     }
 
-    /** Reports the end to the service as a cancellation, so that it forgets the stream. */
+    /** Reports the stream's expiry to the service as a cancellation, so that the service releases the stream. */
     private static final class Ending<Q> extends SimpleForwardingServerCallListener<Q> {
 
         private final Aging<Q, ?> aging;

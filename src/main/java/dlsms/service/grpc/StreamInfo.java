@@ -5,7 +5,7 @@ import io.grpc.Context;
 import java.util.Optional;
 
 /**
- * Describes a call that has not been checked yet.
+ * Information about a call that has not been admitted yet.
  *
  * @param hasInvalidTimeout whether the caller sent an invalid {@code grpc-timeout}
  */
@@ -13,7 +13,7 @@ record StreamInfo(Gate.Arrival arrival, boolean hasInvalidTimeout) {
 
     static final Context.Key<StreamInfo> KEY = Context.key("dlsms-coming");
 
-    /** The information about the current call. Absent if the port has no {@link StreamWatch}. */
+    /** Returns the information about the current call, or empty if the port has no {@link StreamWatch}. */
     static Optional<StreamInfo> current() {
         return in(Context.current());
     }

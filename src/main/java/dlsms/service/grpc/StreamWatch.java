@@ -17,16 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Counts each stream of the public port against the limits from its first byte to its last, and ends streams that take
- * too long. So a client that never finishes its request or never reads its answer occupies resources for a limited
- * time. If the caller's own timeout is short enough, gRPC ends the stream.
+ * Counts each stream of the public port against the limits, from its first byte to its last, and ends streams that take
+ * too long. This bounds how long a client that never finishes its request or never reads the response can hold
+ * resources. If the caller's own timeout is within the maximum, gRPC enforces it instead.
  */
 final class StreamWatch extends ServerStreamTracer.Factory implements AutoCloseable {
 
     private static final Metadata.Key<String> TIMEOUT =
             Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** The format that gRPC's protocol defines. */
+    /** The format of {@code grpc-timeout}, as defined by the gRPC protocol. */
     private static final Pattern TIMEOUT_FORM = Pattern.compile("[0-9]{1,8}[HMSmun]");
 
     private final Gate gate;
@@ -42,7 +42,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
         timer = executor;
     }
 
-    /** Ends calls and streams at their time. */
+    /** Returns the timer that ends calls and streams at their deadlines. */
     ScheduledExecutorService timer() {
         return timer;
     }
@@ -59,7 +59,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
             // gRPC would end the stream without an error. CallInterceptor reports the error instead.
             headers.discardAll(TIMEOUT);
         }
-        // Long answers are sent in pieces as the caller reads them, so their total size isn't held in memory.
+        // Long responses are sent in chunks as the caller reads them, so they are never held in memory as a whole.
         boolean countsBytes = method.time() != MethodRule.Time.HOUR;
         return new WatchedStream(new StreamInfo(arrival, hasInvalidTimeout), countsBytes, deadline, timer);
     }
@@ -81,7 +81,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
         return switch (time) {
             case USUAL -> deadline(headers);
             case HOUR -> Optional.of(after(CallTimes.HOUR));
-            case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends it
+            case ENDLESS -> Optional.empty(); // StreamAgeLimiter ends such streams
         };
     }
 
@@ -93,7 +93,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
         return isShort(timeout) ? Optional.empty() : Optional.of(after(CallTimes.MAX));
     }
 
-    /** Whether this is a valid timeout within the maximum. */
+    /** Returns whether the text is a valid timeout that doesn't exceed the maximum. */
     private static boolean isShort(String timeout) {
         if (!TIMEOUT_FORM.matcher(timeout).matches()) {
             return false;
@@ -102,7 +102,7 @@ final class StreamWatch extends ServerStreamTracer.Factory implements AutoClosea
         return Long.parseLong(timeout, 0, digits, 10) <= longest(timeout.charAt(digits));
     }
 
-    /** The maximum in this unit. Less than 0 for an unknown unit. */
+    /** Returns the maximum timeout in the given unit, or -1 for an unknown unit. */
     private static long longest(char unit) {
         return switch (unit) {
             case 'n' -> CallTimes.MAX.toNanos();

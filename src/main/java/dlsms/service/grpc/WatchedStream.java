@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeoutException;
 
-/** A stream of the public port, which counts against the limits. Called by several threads. */
+/** Counts one stream of the public port against the limits. Called from several threads. */
 final class WatchedStream extends ServerStreamTracer {
 
     private final StreamInfo info;
@@ -20,7 +20,7 @@ final class WatchedStream extends ServerStreamTracer {
     private final ScheduledExecutorService timer;
     private volatile Optional<Context.CancellableContext> context = Optional.empty();
 
-    /** @param deadline ends the stream; absent if something else does */
+    /** @param deadline the time at which to end the stream, or empty if something else ends it */
     WatchedStream(StreamInfo info, boolean countsBytes, Optional<Deadline> deadline, ScheduledExecutorService timer) {
         this.info = info;
         this.permit = info.arrival().permit();
@@ -29,7 +29,8 @@ final class WatchedStream extends ServerStreamTracer {
         this.timer = timer;
     }
 
-    // gRPC ends a stream in any state when the deadline of its context passes.
+    // Adds the deadline to the stream's context. gRPC ends the stream when that deadline passes, whatever the stream's
+    // state.
     @Override
     public Context filterContext(Context parent) {
         Context known = parent.withValue(StreamInfo.KEY, info);
@@ -43,12 +44,13 @@ final class WatchedStream extends ServerStreamTracer {
     public void inboundWireSize(long more) {
         hold(more);
         if (permit.isTooLarge()) {
-            info.arrival().stream().ifPresent(this::breakOff);
+            info.arrival().stream().ifPresent(this::abort);
         }
     }
 
-    // gRPC doesn't notice that this side resets a stream and would keep what it has received of the request.
-    private void breakOff(HttpStream stream) {
+    // Resets the stream and cancels its context. gRPC doesn't notice a reset by the server, and would otherwise keep
+    // the partial request in memory.
+    private void abort(HttpStream stream) {
         stream.whenOver(() -> context.ifPresent(limited -> limited.cancel(new TimeoutException("broken off"))));
         stream.reset();
     }
@@ -64,7 +66,8 @@ final class WatchedStream extends ServerStreamTracer {
         }
     }
 
-    // Not called if gRPC refuses the headers. Then Gate gives the permit back when the HTTP/2 stream ends.
+    // Releases the permit. gRPC doesn't call this method if it refuses the headers; in that case Gate releases the
+    // permit when the HTTP/2 stream ends.
     @Override
     public void streamClosed(Status status) {
         permit.giveBack();

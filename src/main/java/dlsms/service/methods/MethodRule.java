@@ -1,12 +1,12 @@
 package dlsms.service.methods;
 
 /**
- * The properties that all calls of a method share, over gRPC and HTTP. They come from the method's option {@code rule}
- * in proto/, whose comments explain the constants.
+ * The properties of an API method that apply to all its calls, over both gRPC and HTTP. They come from the method's
+ * {@code rule} option in proto/, where the constants are documented.
  */
 public record MethodRule(Effect effect, Callers callers, Time time) {
 
-    /** The kind of a method, which decides when it is refused because too many requests wait. */
+    /** The effect of a method, which determines when its calls are refused because of overload. */
     public enum Effect {
         READS,
         WRITES,
@@ -14,7 +14,7 @@ public record MethodRule(Effect effect, Callers callers, Time time) {
         ANSWERS
     }
 
-    /** The callers that are allowed. */
+    /** The callers that may use a method. */
     public enum Callers {
         ANYBODY,
         SIGNED_IN,

@@ -9,12 +9,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The rule of each method that callers may know, by the method's full name: "library.SeatService/GetSeats". Those in
- * proto/ are read when a rule is first asked for, which takes a while.
+ * The rules of all public methods, keyed by full method name such as "library.SeatService/GetSeats". The rules in
+ * proto/ are loaded on first use, which is slow.
  */
 public final class MethodRules {
 
-    /** So that a method without a rule is not open to everybody. */
+    /** The rule for methods that have none, so that they are not open to everybody. */
     private static final MethodRule STRICTEST =
             new MethodRule(MethodRule.Effect.WRITES, MethodRule.Callers.STAFF, MethodRule.Time.USUAL);
 
@@ -24,7 +24,7 @@ public final class MethodRules {
         this.others = Map.copyOf(others);
     }
 
-    /** By the options in proto/. */
+    /** Lazily loads the rules from the options in proto/. */
     private static final class Described {
 
         static final Map<String, MethodRule> RULES = PublicApi.files()
@@ -35,17 +35,17 @@ public final class MethodRules {
                         MethodRules::name, method -> ruleOf(method).orElseThrow()));
     }
 
-    /** @param others of methods that are described elsewhere than in proto/ */
+    /** @param others the rules of methods that are not defined in proto/ */
     public static MethodRules with(Map<String, MethodRule> others) {
         return new MethodRules(others);
     }
 
-    /** The method's rule; the strictest where it has none. */
+    /** Returns the method's rule, or the strictest rule if it has none. */
     public MethodRule of(String method) {
         return find(method).orElse(STRICTEST);
     }
 
-    /** Whether the method has a rule. */
+    /** Returns whether the method has a rule. */
     public boolean has(String method) {
         return find(method).isPresent();
     }
@@ -58,7 +58,7 @@ public final class MethodRules {
         return method.getService().getFullName() + "/" + method.getName();
     }
 
-    // The original system's files have an option of their own, with the same values.
+    // Reads a method's rule option. The original system's .proto files use a separate option with the same values.
     private static Optional<MethodRule> ruleOf(MethodDescriptor method) {
         MethodOptions options = method.getOptions();
         if (options.hasExtension(MethodRuleProto.rule)) {

@@ -25,12 +25,12 @@ import dlsms.wire.v1.Seats;
 import dlsms.wire.v1.Waitlist;
 import java.util.stream.Stream;
 
-/** The files in proto/ that say what callers may ask. */
+/** The .proto files that define the public API. */
 public final class PublicApi {
 
     private PublicApi() {}
 
-    /** Those of today's API. */
+    /** Returns the files of the current API. */
     public static Stream<FileDescriptor> v1() {
         return Stream.of(
                 Accounts.getDescriptor(),
