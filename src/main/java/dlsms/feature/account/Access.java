@@ -14,17 +14,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Sign-in and permissions. All interfaces share one instance, so that all refuse the same. */
+/** Sign-in and permission checks. All APIs share one instance, so they all refuse the same calls. */
 public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens tokens, AttemptLimiter attempts) {
 
     /**
-     * How people sign in.
+     * The configured sign-in methods.
      *
-     * @param university its account service, where there is one
-     * @param directory which knows people's passwords, where there is one
-     * @param cas its CAS server, where there is one
-     * @param proxy a web server that signs people in, where there is one
-     * @param passwords those that the library keeps
+     * @param university the university's account service, if any
+     * @param directory the university's directory, which checks passwords, if any
+     * @param cas the university's CAS server, if any
+     * @param proxy a web server that signs people in, if any
+     * @param passwords who may use a password that the library stores
      */
     public record SignIn(
             Optional<UniversityAccounts> university,
@@ -42,7 +42,7 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
             this(university, directory, Optional.empty(), Optional.empty(), passwords);
         }
 
-        /** The pages that send browsers to the university's services. */
+        /** Returns the paths of the pages that redirect browsers to the university's sign-in services. */
         public List<String> universityPages() {
             return Stream.of(
                             university.map(each -> UniversityAccounts.PAGE),
@@ -53,12 +53,15 @@ public record Access(CallGuard guard, LogIns logIns, Accounts accounts, Tokens t
         }
     }
 
-    /** Where everybody signs in with a password. */
+    /** Creates an instance for which everybody signs in with a password. */
     public static Access of(Gateway gateway, Tokens tokens, Passwords passwords, boolean allowUnauthenticated) {
         return of(gateway, tokens, passwords, SignIn.BY_PASSWORD, allowUnauthenticated);
     }
 
-    /** @param allowUnauthenticated who shows no token may do everything: for clients of the original system only */
+    /**
+     * @param allowUnauthenticated whether a caller without a token may do everything; only for clients of the original
+     *     system
+     */
     public static Access of(
             Gateway gateway, Tokens tokens, Passwords passwords, SignIn signIn, boolean allowUnauthenticated) {
         var attempts = new AttemptLimiter(System::nanoTime);

@@ -41,10 +41,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** dlsms.v1.AccountService. */
+/** Implements the gRPC service dlsms.v1.AccountService. */
 public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase {
 
-    private static final int PAGE_USUAL = 100;
+    private static final int PAGE_DEFAULT = 100;
     private static final int PAGE_MAX = 1_000;
 
     private final LogIns logIns;
@@ -113,7 +113,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
                                 user -> Session.newBuilder().setUser(user(user)).build()));
     }
 
-    // A token is good until it expires: what a browser forgets is its cookie, and that is the HTTP port's.
+    // Does nothing, because a token stays valid until it expires. The HTTP port deletes the browser's cookie.
     @Override
     public void deleteSession(DeleteSessionRequest request, StreamObserver<Empty> to) {
         to.onNext(Empty.getDefaultInstance());
@@ -234,7 +234,7 @@ public final class AccountApi extends AccountServiceGrpc.AccountServiceImplBase 
     public void listUsers(ListUsersRequest request, StreamObserver<ListUsersResponse> to) {
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
                         .then(page -> page.afterNumber()
                                 .then(after -> accounts.find(
                                                 incoming.read(), request.getQuery(), new UserId(after), page.size() + 1)

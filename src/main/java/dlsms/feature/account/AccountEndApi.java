@@ -20,7 +20,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/** dlsms.v1.AccountEndService. */
+/** Implements the gRPC service dlsms.v1.AccountEndService. */
 public final class AccountEndApi extends AccountEndServiceGrpc.AccountEndServiceImplBase {
 
     private final AccountEnds ends;

@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** What staff see and decide about the end of accounts. Any thread. */
+/** Lets staff view, schedule and cancel the end of accounts. Thread-safe. */
 public final class AccountEnds {
 
-    /** The most accounts in one request or answer. */
+    /** The maximum number of accounts in one request or response. */
     public static final int LISTED_MAX = 20_000;
 
     private static final int DAYS_MAX = 365;
@@ -33,7 +33,10 @@ public final class AccountEnds {
         this.gateway = gateway;
     }
 
-    /** @param unusedMonths 0 if unused accounts stay @param ending the number of accounts whose end is announced */
+    /**
+     * @param unusedMonths the months after which an unused account ends; 0 if unused accounts are kept
+     * @param ending the number of accounts that are scheduled to end
+     */
     public record Overview(int unusedMonths, int ending, Capacity capacity) {}
 
     public CompletableFuture<Result<Overview>> overview(Call call) {
@@ -58,7 +61,7 @@ public final class AccountEnds {
                 .thenCompose(done -> gateway.readAfter(call, done, (state, any) -> overview(state)));
     }
 
-    /** Returns the accounts whose end is announced, those that end first at the top. */
+    /** Returns the accounts that are scheduled to end, earliest first. */
     public CompletableFuture<Result<List<User>>> ending(Call call) {
         return gateway.read(call, state -> List.copyOf(state.users()))
                 .thenCompose(result -> result.then(users -> gateway.aside(() -> new Result.Ok<>(
@@ -70,7 +73,11 @@ public final class AccountEnds {
                         result.basis()))));
     }
 
-    /** Announces the end of accounts. @param days until they end; 0: the usual time */
+    /**
+     * Schedules the end of accounts.
+     *
+     * @param days the number of days until the accounts end; 0 for the default
+     */
     public CompletableFuture<Result<Overview>> end(Call call, List<UserId> users, int days) {
         int left = days == 0 ? (int) AccountReview.WARNING.toDays() : days;
         return Inputs.check(listed(users), require(left >= 1 && left <= DAYS_MAX, "days", "days is 1 to " + DAYS_MAX))
@@ -90,12 +97,12 @@ public final class AccountEnds {
                         "account " + id + " can't end: it is unknown, erased, or belongs to staff or a device"));
     }
 
-    /** Takes back the end of accounts. */
+    /** Cancels the scheduled end of accounts. */
     public CompletableFuture<Result<Overview>> keep(Call call, List<UserId> users) {
         return Inputs.check(listed(users)).then(fine -> write(call, users, AccountCommand.NoteUse::new));
     }
 
-    /** Writes one piece after the other. A piece that comes again changes nothing, so it needs no request id. */
+    /** Writes the accounts in batches, one after the other. Batches are idempotent, so they need no request id. */
     private CompletableFuture<Result<Overview>> write(
             Call call, List<UserId> users, Function<List<UserId>, AccountCommand> command) {
         int size = Math.min(users.size(), AccountCommand.ACCOUNTS_MAX);

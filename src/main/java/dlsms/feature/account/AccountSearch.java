@@ -9,27 +9,27 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Finds people by parts of what is known of them. The texts to look in are made once for each account: that takes
- * longer than to look. Any thread.
+ * Finds accounts by parts of their student ID, name or card number. Each account's search text is cached, because
+ * building it takes longer than searching it. Thread-safe.
  */
 final class AccountSearch {
 
-    private final ConcurrentHashMap<UserId, Known> known = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<UserId, Indexed> known = new ConcurrentHashMap<>();
 
-    /** @param text all that is looked in, as {@link PlainText#of} */
-    private record Known(User user, String text) {
+    /** @param text the user's searchable fields, normalized by {@link PlainText#of} */
+    private record Indexed(User user, String text) {
 
-        static Known of(User user) {
+        static Indexed of(User user) {
             String name = PlainText.of(user.name());
             String written = PlainText.withoutUmlauts(user.name());
-            return new Known(
+            return new Indexed(
                     user,
                     PlainText.of(user.studentId()) + "\n" + name + "\n"
                             + PlainText.of(user.standing().card()) + (written.equals(name) ? "" : "\n" + written));
         }
     }
 
-    /** @param query words that must all be found, in whatever order; empty: everybody */
+    /** @param query words that must all match, in any order; an empty query matches every user */
     List<User> find(Collection<User> users, String query, UserId after, int max) {
         List<String> words = Stream.of(PlainText.of(query).split(" "))
                 .filter(word -> !word.isEmpty())
@@ -42,11 +42,11 @@ final class AccountSearch {
     }
 
     private String text(User user) {
-        Known before = known.get(user.id());
+        Indexed before = known.get(user.id());
         if (before != null && before.user() == user) {
             return before.text();
         }
-        Known now = Known.of(user);
+        Indexed now = Indexed.of(user);
         known.put(user.id(), now);
         return now.text();
     }

@@ -19,16 +19,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Brings the uses of accounts that this node has seen to the log, and on the leader looks through the accounts for
- * those whose review is due. It also measures how full the cluster is. One thread calls {@link #look}.
+ * Writes the account activity that this node has seen to the log and, on the leader, scans for accounts whose review is
+ * due. It also measures how full the cluster is. Only one thread may call {@link #look}.
  */
 public final class AccountUpkeep {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration BETWEEN_MEASUREMENTS = Duration.ofMinutes(1);
 
-    /** One look reads this many accounts on the loop's thread, so it sees 100,000 in less than a minute. */
-    private static final int LOOKED_AT_MAX = 2_000;
+    /** The accounts read per call on the main loop's thread. At this rate, 100,000 take less than a minute. */
+    private static final int SCANNED_MAX = 2_000;
 
     private final Gateway gateway;
     private final AccountWatch watch;
@@ -43,10 +43,10 @@ public final class AccountUpkeep {
         this.watch = gateway.machine().accounts();
     }
 
-    /** Goes on with whatever isn't under way. It never waits. */
+    /** Starts each upkeep task that is not already running. Never blocks. */
     public void look() {
         if (noting.isDone()) {
-            noting = noteUses(watch.takeUsed(LOOKED_AT_MAX));
+            noting = noteUses(watch.takeUsed(SCANNED_MAX));
         }
         if (reviewing.isDone() && watch.needsReview() && gateway.node().leads()) {
             reviewing = gateway.read(here(), this::due)
@@ -58,7 +58,7 @@ public final class AccountUpkeep {
         }
     }
 
-    /** Returns how full the cluster was within the last minute, or nothing just after the start. Any thread. */
+    /** Returns how full the cluster was within the last minute, or empty just after startup. Thread-safe. */
     public Optional<Capacity> capacity() {
         return capacity;
     }
@@ -94,9 +94,9 @@ public final class AccountUpkeep {
                 .toList();
     }
 
-    /** Looks at the next accounts, and begins again after the last one. */
+    /** Returns the accounts of the next batch whose review is due. The scan wraps around after the last account. */
     private List<UserId> due(SeatState state) {
-        List<User> next = state.accounts().after(reviewedTo, LOOKED_AT_MAX);
+        List<User> next = state.accounts().after(reviewedTo, SCANNED_MAX);
         var review = new AccountReview(state, gateway.now());
         List<UserId> due = next.stream()
                 .filter(review::isDue)
@@ -106,7 +106,7 @@ public final class AccountUpkeep {
         if (due.size() == AccountCommand.ACCOUNTS_MAX) {
             reviewedTo = due.getLast();
         } else {
-            reviewedTo = next.size() == LOOKED_AT_MAX ? next.getLast().id() : new UserId(0);
+            reviewedTo = next.size() == SCANNED_MAX ? next.getLast().id() : new UserId(0);
         }
         return due;
     }
@@ -117,7 +117,7 @@ public final class AccountUpkeep {
                 : gateway.propose(Call.bySystem("", TIMEOUT), command, SeatAnswer::outcome);
     }
 
-    /** This node's state is good enough, because the rules decide again. */
+    /** Returns a call that reads this node's local state. Stale data is harmless, because the rules check again. */
     private static Call here() {
         return Call.bySystem("", TIMEOUT).here(0);
     }

@@ -28,7 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/** Accounts of students and staff. Any thread. */
+/** Manages the accounts of students and staff. Thread-safe. */
 public final class Accounts {
 
     private static final Result<Optional<User>> TOO_EARLY =
@@ -38,7 +38,7 @@ public final class Accounts {
     private static final String STUDENT = "student:";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
-    /** Long enough for somebody at the desk and for a mail. */
+    /** The lifetime of a one-time code: long enough to hand the code out at the desk or to send it by email. */
     private static final int CODE_DAYS = 3;
 
     private final Gateway gateway;
@@ -60,16 +60,16 @@ public final class Accounts {
     }
 
     /**
-     * Finds the user with a student ID; empty if there is none. While the first accounts are being made, the answer for
-     * an unknown ID is {@link #TOO_EARLY}, because its account may follow.
+     * Finds the user with a student ID, or returns empty. While the initial accounts are being created, an unknown ID
+     * fails with {@link #TOO_EARLY}, because its account may be created soon.
      */
     CompletableFuture<Result<Optional<User>>> byStudentId(Call call, String studentId) {
-        boolean early = gateway.readiness().makesAccounts(); // before the look: or they may be made after it
+        boolean early = gateway.readiness().makesAccounts(); // check first: creation may finish after the read
         return gateway.read(call, state -> state.userByStudentId(studentId))
                 .thenApply(result -> result.flatMap(user -> early && user.isEmpty() ? TOO_EARLY : Result.ok(user)));
     }
 
-    /** Whether accounts can be linked to people at the university: an older node would lose the link. */
+    /** Returns whether accounts can be linked to university identities. Nodes below level 2 would lose the link. */
     boolean canLink() {
         return gateway.machine().level().compareTo(Level.TWO) >= 0;
     }
@@ -79,7 +79,7 @@ public final class Accounts {
         return gateway.read(call, state -> state.userByIdentity(identity));
     }
 
-    /** Finds, links or makes the account of a person whom the university has confirmed. */
+    /** Finds, links or creates the account of a person whom the university has authenticated. */
     CompletableFuture<Result<User>> link(Call call, SeatCommand.LinkPerson command) {
         return gateway.change(Call.bySystem("", call.timeout()), command, User.class)
                 .thenCompose(done -> gateway.readAfter(
@@ -87,9 +87,9 @@ public final class Accounts {
     }
 
     /**
-     * Finds the account that a caller names.
+     * Resolves a caller's reference to an account.
      *
-     * @param reference {@code me}, or empty; an account's number; {@code student:ID}
+     * @param reference {@code me} or empty for the caller, an account number, or {@code student:ID}
      */
     public CompletableFuture<Result<UserId>> resolve(Call call, String reference) {
         if (reference.isEmpty() || reference.equals(ME)) {
@@ -104,7 +104,7 @@ public final class Accounts {
             return CompletableFuture.completedFuture(
                     bad("user is 'me', the number of an account, or 'student:' and a student ID"));
         }
-        // Others than staff don't learn whether somebody else has an account.
+        // Only staff may learn whether another person has an account.
         return gateway.read(
                         call,
                         state -> state.userByStudentId(reference.substring(STUDENT.length()))
@@ -145,10 +145,10 @@ public final class Accounts {
     }
 
     /**
-     * Accounts by number.
+     * Returns the matching accounts, ordered by number.
      *
-     * @param query parts of a student id, a card number or a name, in whatever case; empty: all
-     * @param after only accounts with higher numbers
+     * @param query parts of a student ID, card number or name, in any case; an empty query matches all accounts
+     * @param after only accounts with a higher number are returned
      */
     public CompletableFuture<Result<List<User>>> find(Call call, String query, UserId after, int max) {
         return gateway.read(call, state -> List.copyOf(state.users()))
@@ -156,12 +156,12 @@ public final class Accounts {
                         gateway.aside(() -> new Result.Ok<>(search.find(users, query, after, max), result.basis()))));
     }
 
-    /** Adds one of the staff. */
+    /** Creates a staff account. */
     public CompletableFuture<Result<User>> addStaff(Call call, Registration registration) {
         return add(call, registration, Role.STAFF);
     }
 
-    /** Makes an account without a password, or changes the one that there is. */
+    /** Creates an account without a password, or updates the account if it exists. */
     CompletableFuture<Result<User>> put(Call call, String studentId, UserChange change) {
         var command = new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow(studentId, change, "")), CODE_DAYS);
         return gateway.propose(call, command, Outcome.Imported.class, done -> done)
@@ -181,7 +181,7 @@ public final class Accounts {
         return gateway.node().clock();
     }
 
-    /** Whether it can be right at all; before anything costly is done. */
+    /** Validates a registration, before any expensive work is done. */
     Result<Inputs.Fine> check(Call call, Registration registration) {
         return Inputs.check(
                 Inputs.text(TextRule.REQUEST_ID, call.requestId()),
@@ -190,7 +190,7 @@ public final class Accounts {
                 Inputs.required(TextRule.PASSWORD, registration.password()));
     }
 
-    /** Hashes the password, which is costly, and makes the account. */
+    /** Hashes the password, which is expensive, and creates the account. */
     CompletableFuture<Result<User>> add(Call call, Registration registration, Role role) {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
@@ -200,11 +200,10 @@ public final class Accounts {
                     var command = new SeatCommand.Register(registration.studentId(), registration.name(), hash, role);
                     Call rest = call.within(deadline.left(clock));
                     return gateway.propose(rest, command, Outcome.Registered.class, Outcome.Registered::user)
-                            .thenApply(registered -> registered.flatMap(user -> same(user, hash)));
+                            .thenApply(registered -> registered.flatMap(user -> requireSamePassword(user, hash)));
                 }));
     }
 
-    /** Changes an account. */
     public CompletableFuture<Result<User>> change(Call call, UserId user, UserChange change) {
         return Inputs.check(
                         change.name().flatMap(name -> Inputs.required(TextRule.NAME, name)),
@@ -213,18 +212,22 @@ public final class Accounts {
                 .then(fine -> gateway.change(call, new SeatCommand.ChangeUser(user, change), User.class));
     }
 
-    /** Nobody can tell any more who it was. */
+    /** Erases an account, so that its user can no longer be identified. */
     public CompletableFuture<Result<User>> erase(Call call, UserId user) {
         return gateway.change(call, new SeatCommand.EraseUser(user), User.class);
     }
 
-    /** On all devices: their tokens are no longer good. */
+    /** Signs a user out on all devices by invalidating the user's tokens. */
     public CompletableFuture<Result<User>> signOut(Call call, UserId user) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .then(fine -> gateway.change(call, new SeatCommand.SignOut(user), User.class));
     }
 
-    /** A code with which somebody can set a password. @param until then it is good */
+    /**
+     * A one-time code for setting a password.
+     *
+     * @param until when the code expires
+     */
     public record OneTime(String code, Instant until) {
 
         @Override
@@ -233,7 +236,7 @@ public final class Accounts {
         }
     }
 
-    /** Makes a code for somebody who has forgotten the password, or never had one. */
+    /** Creates a one-time code for a user who has forgotten their password or never had one. */
     public CompletableFuture<Result<OneTime>> createCode(Call call, UserId id) {
         String request = call.requestId().isEmpty() ? UUID.randomUUID().toString() : call.requestId();
         return get(call, id)
@@ -242,12 +245,12 @@ public final class Accounts {
                     String hash = codes().hash(code, user.studentId());
                     return gateway.change(call, new SeatCommand.SetCode(id, hash, CODE_DAYS), User.class)
                             .thenCompose(set -> gateway.readAfter(
-                                    call, set, (state, changed) -> new OneTime(code, goodUntil(state, id, hash))));
+                                    call, set, (state, changed) -> new OneTime(code, validUntil(state, id, hash))));
                 }));
     }
 
-    /** A repeated request's code may have been used or replaced since: then it was good until now. */
-    private Instant goodUntil(SeatState state, UserId id, String hash) {
+    /** Returns when a code expires, or the current time if a retried request's code was used or replaced since. */
+    private Instant validUntil(SeatState state, UserId id, String hash) {
         return state.user(id)
                 .flatMap(user -> user.standing().code())
                 .filter(known -> known.hash().equals(hash))
@@ -255,7 +258,7 @@ public final class Accounts {
                 .orElseGet(gateway::now);
     }
 
-    /** Whether that is the user's code, and still good. */
+    /** Returns whether the code is the user's one-time code and has not expired. */
     boolean isCode(User user, String code) {
         return user.standing()
                 .code()
@@ -268,7 +271,7 @@ public final class Accounts {
         return new OneTimeCodes(gateway.machine().cluster().orElseThrow().tokenSecret());
     }
 
-    /** One's own password, or anybody's for staff. */
+    /** Sets a password. Users may set their own password, and staff may set anybody's. */
     CompletableFuture<Result<User>> setPassword(Call call, UserId user, String password) {
         Clock clock = gateway.node().clock();
         Deadline deadline = call.deadline(clock);
@@ -279,10 +282,10 @@ public final class Accounts {
     }
 
     /**
-     * Whether this very request has set the password that is there. Who repeats it, because its answer was lost, can no
-     * longer show what was good before.
+     * Returns whether an earlier attempt of this request set the current password. A caller who retries after a lost
+     * response can no longer present a valid old password or code.
      *
-     * @param user absent: nobody, which takes as long to find out
+     * @param user empty for an unknown user; the check takes just as long
      */
     CompletableFuture<Result<Boolean>> isSetBy(Call call, Optional<User> user, String password) {
         if (call.requestId().isEmpty()) {
@@ -295,9 +298,9 @@ public final class Accounts {
                         user.filter(each -> each.passwordHash().equals(hash)).isPresent()));
     }
 
-    // A repeated request is answered with the first one's account. Who repeats it with another password is somebody
-    // else, or has forgotten it; either way the account is not theirs to have.
-    private static Result<User> same(User user, String hash) {
+    // Refuses a retried registration whose password differs from the first attempt's. A retry returns the account that
+    // the first attempt created, and a caller without its password must not get access to it.
+    private static Result<User> requireSamePassword(User user, String hash) {
         return user.passwordHash().equals(hash)
                 ? Result.ok(user)
                 : Result.failed(new Failure.Rejected(Refusal.REQUEST_ID_REUSED.rejected()));
@@ -319,11 +322,11 @@ public final class Accounts {
         return salt(call, "account:" + user.value());
     }
 
-    // So that the hash of a repeated request is the same, if its password is.
-    private Optional<byte[]> salt(Call call, String whose) {
+    // Derives the salt from the request id, so that a retry with the same password produces the same hash.
+    private Optional<byte[]> salt(Call call, String owner) {
         return gateway.machine()
                 .cluster()
                 .filter(cluster -> !call.requestId().isEmpty())
-                .map(cluster -> Passwords.salt(cluster.tokenSecret(), whose, call.requestId()));
+                .map(cluster -> Passwords.salt(cluster.tokenSecret(), owner, call.requestId()));
     }
 }

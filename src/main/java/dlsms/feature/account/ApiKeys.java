@@ -16,12 +16,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tokens for programs. Each program has an account, so it has rights like a person, stands in the log by its name, and
- * is signed out like one. Any thread.
+ * Creates API keys for programs. Each program has an account, so it has rights, appears by name in the audit log and
+ * can be signed out, just like a person. Thread-safe.
  */
 public final class ApiKeys {
 
-    private static final int DAYS_USUAL = 365;
+    private static final int DAYS_DEFAULT = 365;
     private static final int DAYS_MAX = 1_000;
 
     private final Accounts accounts;
@@ -33,7 +33,7 @@ public final class ApiKeys {
         this.tokens = access.tokens();
     }
 
-    /** Nobody can look it up later. */
+    /** A newly created API key. Its token cannot be retrieved later. */
     public record ApiKey(User user, String token, Instant until) {
 
         @Override
@@ -42,7 +42,7 @@ public final class ApiKeys {
         }
     }
 
-    /** @param days for which it is good; 0: a year */
+    /** @param days the key's lifetime in days; 0 for one year */
     public CompletableFuture<Result<ApiKey>> create(Call call, String name, Role role, int days) {
         return account(call, name, Optional.of(role), days)
                 .thenApply(result -> result.flatMap(user -> tokens.issue(user, lifetime(days))
@@ -50,12 +50,16 @@ public final class ApiKeys {
                         .orElseGet(() -> Result.failed(Failure.NO_TOKEN_SECRET))));
     }
 
-    /** @param days 0: a year */
+    /** @param days the lifetime in days; 0 for one year */
     public static Duration lifetime(int days) {
-        return Duration.ofDays(days == 0 ? DAYS_USUAL : days);
+        return Duration.ofDays(days == 0 ? DAYS_DEFAULT : days);
     }
 
-    /** Finds or makes the account of a program that gets a key for so many days. @param role absent: it stays */
+    /**
+     * Finds or creates the account of a program that gets a key for the given number of days.
+     *
+     * @param role the account's role; empty to leave it unchanged
+     */
     public CompletableFuture<Result<User>> account(Call call, String name, Optional<Role> role, int days) {
         var change = UserChange.described(Optional.of(name), role, Optional.empty());
         return Inputs.check(

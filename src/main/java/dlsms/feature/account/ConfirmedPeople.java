@@ -18,13 +18,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accounts for people whom the university has confirmed, by its account service or its directory. The university knows
- * a person only by an ID, which may by chance be that of somebody else's account here. So it opens no account with
- * staff's rights that has a password, and gives no rights to an account whose password somebody may know. Any thread.
+ * Finds or creates the accounts of people whom the university's account service or directory has authenticated. The
+ * university identifies a person only by an ID, which may coincide with that of somebody else's account here. So a
+ * university sign-in never opens a staff account that has a password, and never grants rights to an account whose
+ * password somebody may know. Thread-safe.
  */
 final class ConfirmedPeople {
 
-    /** Why an account keeps its role, whatever the university says. */
+    /** The logged reasons why an account keeps its role although the university reports another. */
     static final String HAS_PASSWORD =
             "has a password, which somebody else may know: an administrator can give the rights";
 
@@ -40,12 +41,15 @@ final class ConfirmedPeople {
         this.linked = new LinkedPeople(accounts);
     }
 
-    /** The person's account. It is made at the first time, and then follows what the university says. */
+    /** Returns the person's account. It is created at the first sign-in and then updated from the university's data. */
     CompletableFuture<Result<User>> account(Call call, CallOrigin from, Person person) {
         return account(call, from, person, LinkedPeople.Proof.NONE);
     }
 
-    /** @param proof that an account with the person's ID is theirs, which some need before they are linked */
+    /**
+     * @param proof checks that the person owns the existing account with their ID; some accounts require this before
+     *     they are linked
+     */
     CompletableFuture<Result<User>> account(Call call, CallOrigin from, Person person, LinkedPeople.Proof proof) {
         return Inputs.check(
                         Inputs.required(TextRule.STUDENT_ID, person.studentId()),
@@ -53,7 +57,7 @@ final class ConfirmedPeople {
                         person.group().flatMap(group -> Inputs.text(TextRule.GROUP, group)),
                         person.identity().flatMap(each -> Inputs.required(TextRule.ISSUER, each.issuer())),
                         person.identity().flatMap(each -> Inputs.required(TextRule.SUBJECT, each.subject())))
-                .then(fine -> closed(person, Optional.empty())
+                .then(fine -> refusalReason(person, Optional.empty())
                         .map(why -> refused(why, from))
                         .orElseGet(() -> person.identity()
                                 .filter(any -> accounts.canLink())
@@ -61,20 +65,20 @@ final class ConfirmedPeople {
                                 .orElseGet(() -> unlinked(call, from, person))));
     }
 
-    /** The account with the person's ID: below level 2, and where the university has no permanent names for people. */
+    /** Finds the account by student ID. Used below level 2, and if the university has no permanent identities. */
     private CompletableFuture<Result<User>> unlinked(Call call, CallOrigin from, Person person) {
         return accounts.byStudentId(call, person.studentId())
-                .thenCompose(result -> result.then(known -> closed(person, known)
+                .thenCompose(result -> result.then(known -> refusalReason(person, known)
                         .map(why -> refused(why, from))
-                        .orElseGet(() -> followed(call, person, known))))
-                // The account may have got its rights or its password meanwhile.
-                .thenCompose(result -> result.then(user -> closed(person, Optional.of(user))
+                        .orElseGet(() -> updated(call, person, known))))
+                // Check again, because the account may have been given rights or a password in the meantime.
+                .thenCompose(result -> result.then(user -> refusalReason(person, Optional.of(user))
                         .map(why -> refused(why, from))
                         .orElseGet(() -> CompletableFuture.completedFuture(Result.ok(user)))));
     }
 
-    /** Why the university's word doesn't open the account; empty: it does. */
-    private static Optional<String> closed(Person person, Optional<User> known) {
+    /** Returns why a university sign-in must not open the account, or empty if it may. */
+    private static Optional<String> refusalReason(Person person, Optional<User> known) {
         if (OwnIds.isProgram(person.studentId()) || OwnIds.isScreen(person.studentId())) {
             return Optional.of("the account " + person.studentId() + " belongs to a program or a screen");
         }
@@ -96,14 +100,14 @@ final class ConfirmedPeople {
         return CompletableFuture.completedFuture(Result.failed(new Failure.LibraryAccount()));
     }
 
-    private CompletableFuture<Result<User>> followed(Call call, Person person, Optional<User> known) {
-        // Below level 2 accounts have no address.
+    private CompletableFuture<Result<User>> updated(Call call, Person person, Optional<User> known) {
+        // Below level 2, accounts have no email address.
         Optional<String> email = newEmail(person, known).filter(any -> accounts.canLink());
         return role(call, person, known)
                 .thenCompose(result -> result.then(role -> {
-                    // Names that the library has set stay as they are.
+                    // Keep the name of an existing account, because the library may have set it.
                     var name = Optional.of(person.name()).filter(any -> known.isEmpty());
-                    boolean isAsTold = known.filter(user ->
+                    boolean isUpToDate = known.filter(user ->
                                     role.filter(next -> next != user.role()).isEmpty()
                                             && person.group()
                                                     .filter(group -> !group.equals(
@@ -111,7 +115,7 @@ final class ConfirmedPeople {
                                                     .isEmpty()
                                             && email.isEmpty())
                             .isPresent();
-                    return isAsTold
+                    return isUpToDate
                             ? CompletableFuture.completedFuture(Result.ok(known.orElseThrow()))
                             : put(
                                             call,
@@ -119,13 +123,13 @@ final class ConfirmedPeople {
                                             UserChange.described(name, role, person.group())
                                                     .with(ProfileField.EMAIL, email))
                                     .thenCompose(done -> done.then(after -> role.isPresent()
-                                            ? checked(
+                                            ? revertedIfUnsafe(
                                                     call, known.map(User::role).orElse(Role.STUDENT), after)
                                             : CompletableFuture.completedFuture(done)));
                 }));
     }
 
-    /** The address that the university tells, if the account has none. People may have set another one. */
+    /** Returns the email address that the university reports, unless the account already has an address. */
     static Optional<String> newEmail(Person person, Optional<User> known) {
         return person.email()
                 .filter(any -> known.filter(user -> !user.standing()
@@ -140,10 +144,10 @@ final class ConfirmedPeople {
     }
 
     /**
-     * Takes a new role back that is no longer right: the account has got a password meanwhile, or the other
-     * administrator has lost the role at the same time.
+     * Reverts a role change if, concurrently, the account was given a password or the only other administrator lost
+     * that role.
      */
-    private CompletableFuture<Result<User>> checked(Call call, Role before, User after) {
+    private CompletableFuture<Result<User>> revertedIfUnsafe(Call call, Role before, User after) {
         var fine = CompletableFuture.completedFuture(Result.ok(after));
         if (after.role() == before) {
             return fine;
@@ -158,21 +162,21 @@ final class ConfirmedPeople {
                         .thenCompose(result -> result.then(last -> last ? put(call, after.studentId(), back) : fine));
     }
 
-    /** The new role of the account. Empty: it keeps its role. */
+    /** Returns the account's new role, or empty if it keeps its role. */
     private CompletableFuture<Result<Optional<Role>>> role(Call call, Person person, Optional<User> known) {
-        var told = CompletableFuture.completedFuture(Result.ok(person.role()));
+        var reported = CompletableFuture.completedFuture(Result.ok(person.role()));
         Optional<Role> before = known.map(User::role);
         if (person.role().isEmpty() || person.role().equals(before)) {
-            return told;
+            return reported;
         }
         if (known.filter(user -> !user.passwordHash().isEmpty()).isPresent()) {
             return kept(known.get(), HAS_PASSWORD);
         }
         if (!before.equals(Optional.of(Role.STAFF))) {
-            return told;
+            return reported;
         }
         return accounts.isLastAdministrator(call, known.get())
-                .thenCompose(result -> result.then(last -> last ? kept(known.get(), LAST_ADMINISTRATOR) : told));
+                .thenCompose(result -> result.then(last -> last ? kept(known.get(), LAST_ADMINISTRATOR) : reported));
     }
 
     private static CompletableFuture<Result<Optional<Role>>> kept(User user, String why) {

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Accounts of people whom the university knows by a permanent identity. Each account is linked to one person, and only
- * this person opens it through the university. The rules decide which account it is. Any thread.
+ * Finds the accounts of people who have a permanent identity at the university. Each account is linked to one person,
+ * and only that person can sign in to it through the university. The rules decide which account to link. Thread-safe.
  */
 final class LinkedPeople {
 
@@ -31,22 +31,25 @@ final class LinkedPeople {
         this.accounts = accounts;
     }
 
-    /** Checks what a person has typed to show that an account is theirs. */
+    /** Checks the password or code that a person entered to prove that they own an account. */
     interface Proof {
 
-        /** Nothing was typed. */
+        /** The proof of a person who entered no password or code. */
         Proof NONE = account -> CompletableFuture.completedFuture(Result.ok(""));
 
-        /** Returns the hash of the account's password or code if that was typed, for {@link SeatCommand.LinkPerson}. */
+        /**
+         * Returns the hash of the account's password or code if the person entered it, for {@link
+         * SeatCommand.LinkPerson}.
+         */
         CompletableFuture<Result<String>> hash(User account);
     }
 
-    /** Finds, links or makes the person's account. */
+    /** Finds, links or creates the person's account. */
     CompletableFuture<Result<User>> account(
             Call call, CallOrigin from, Person person, ExternalIdentity identity, Proof proof) {
         return accounts.byIdentity(call, identity)
                 .thenCompose(result -> result.then(linked -> linked.isPresent()
-                        ? followed(call, person, identity, linked.get())
+                        ? updated(call, person, identity, linked.get())
                         : link(call, person, identity, proof)))
                 .whenComplete((result, error) -> {
                     if (result instanceof Result.Failed<User>(Failure.Rejected(var why), var basis)) {
@@ -55,18 +58,18 @@ final class LinkedPeople {
                 });
     }
 
-    /** Most sign-ins change nothing, so they need no entry in the log. */
-    private CompletableFuture<Result<User>> followed(Call call, Person person, ExternalIdentity identity, User user) {
-        boolean isAsTold = TypedText.same(user.studentId(), person.studentId())
+    /** Updates the account only if the university's data differs, so most sign-ins write no log entry. */
+    private CompletableFuture<Result<User>> updated(Call call, Person person, ExternalIdentity identity, User user) {
+        boolean isUpToDate = TypedText.same(user.studentId(), person.studentId())
                 && person.role().filter(role -> role != user.role()).isEmpty()
                 && person.group()
                         .filter(group -> !group.equals(user.standing().group()))
                         .isEmpty()
                 && ConfirmedPeople.newEmail(person, Optional.of(user)).isEmpty();
-        return isAsTold
+        return isUpToDate
                 ? CompletableFuture.completedFuture(Result.ok(user))
                 : accounts.link(call, command(person, identity, Optional.of(user), ""))
-                        .thenApply(result -> result.map(after -> told(person, after)));
+                        .thenApply(result -> result.map(after -> logDifferences(person, after)));
     }
 
     private CompletableFuture<Result<User>> link(Call call, Person person, ExternalIdentity identity, Proof proof) {
@@ -81,19 +84,19 @@ final class LinkedPeople {
                             user.number(),
                             user.studentId(),
                             identity.issuer());
-                    return told(person, user);
+                    return logDifferences(person, user);
                 }));
     }
 
     private static SeatCommand.LinkPerson command(
             Person person, ExternalIdentity identity, Optional<User> known, String proof) {
-        var told = UserChange.described(Optional.empty(), person.role(), person.group())
+        var reported = UserChange.described(Optional.empty(), person.role(), person.group())
                 .with(ProfileField.EMAIL, ConfirmedPeople.newEmail(person, known));
-        return new SeatCommand.LinkPerson(identity, person.studentId(), person.name(), told, proof);
+        return new SeatCommand.LinkPerson(identity, person.studentId(), person.name(), reported, proof);
     }
 
-    /** Logs where the account differs from what the university says. */
-    private static User told(Person person, User user) {
+    /** Logs a warning if the account's role or student ID differs from what the university reports. */
+    private static User logDifferences(Person person, User user) {
         if (person.role().filter(role -> role != user.role()).isPresent()) {
             ConfirmedPeople.roleKept(
                     user,
@@ -109,7 +112,7 @@ final class LinkedPeople {
         return user;
     }
 
-    /** What an administrator can do. */
+    /** Returns a log text that explains the refusal and how an administrator can resolve it. */
     private static String hint(Person person, ExternalIdentity identity, Refusal why) {
         String account = "the account " + person.studentId();
         return switch (why) {

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tokens for people: who logs in or registers gets one. Slows down who tries many passwords. Any thread. */
+/** Issues tokens to people who sign in or register, and throttles password guessing. Thread-safe. */
 public final class LogIns {
 
     private static final Logger LOG = LoggerFactory.getLogger(LogIns.class);
@@ -51,23 +51,28 @@ public final class LogIns {
         this.tokens = tokens;
     }
 
-    /** Somebody, and the token that says so. */
+    /** A signed-in user and their token. */
     public record LoggedIn(User user, String token) {}
 
-    /** Somebody who is who they say. @param byUniversity its word was enough */
-    private record Known(User user, boolean byUniversity) {}
+    /**
+     * An authenticated user.
+     *
+     * @param byUniversity whether the university authenticated the user
+     */
+    private record Authenticated(User user, boolean byUniversity) {}
 
-    /** How people sign in here. */
+    /** Returns the configured sign-in methods. */
     public Access.SignIn ways() {
         return signIn;
     }
 
     /**
-     * Signs in a person whom the university has confirmed. The first sign-in creates the account, or links the one that
-     * has the person's ID.
+     * Signs in a person whom the university has authenticated. The first sign-in creates the account, or links the
+     * account that has the person's ID.
      *
-     * @param idToken of the university's account service, or a statement of {@code ConfirmationTokens}
-     * @param typed the password of that account or a code from staff, which some accounts need to be linked; else empty
+     * @param idToken an ID token from the university's account service, or a token from {@code ConfirmationTokens}
+     * @param typed the account's password or a code from staff, which some accounts require for linking; otherwise
+     *     empty
      */
     public CompletableFuture<Result<LoggedIn>> logInAtUniversity(
             Call call, CallOrigin from, String idToken, String typed) {
@@ -77,23 +82,23 @@ public final class LogIns {
                 .orElseGet(() -> confirmed(from, idToken))
                 .thenCompose(result -> result.then(
                         person -> people.account(call, from, person, account -> proof(call, from, account, typed))))
-                .thenApply(result -> result.flatMap(user -> loggedIn(new Known(user, true))));
+                .thenApply(result -> result.flatMap(user -> loggedIn(new Authenticated(user, true))));
     }
 
     /**
-     * Asks the university's directory about a person whom a service knows only by name, as Kerberos does. Without a
-     * permanent identity they couldn't use an account that is linked to theirs in the directory.
+     * Looks up a person in the university's directory if the sign-in service supplied only a name, as Kerberos does.
+     * The person needs the permanent identity from the directory to use an account that is linked to it.
      */
     private CompletableFuture<Result<Person>> described(CallOrigin from, Person person) {
-        var asTold = CompletableFuture.completedFuture(Result.ok(person));
+        var unchanged = CompletableFuture.completedFuture(Result.ok(person));
         if (person.identity().isPresent() || signIn.directory().isEmpty()) {
-            return asTold;
+            return unchanged;
         }
         return signIn.directory()
                 .get()
                 .find(person.studentId())
                 .thenCompose(answer -> answer instanceof DirectoryAnswer.Wrong
-                        ? asTold
+                        ? unchanged
                         : CompletableFuture.completedFuture(
                                 confirmed(answer, from).map(person::with)));
     }
@@ -106,7 +111,7 @@ public final class LogIns {
                         Failure.Flaw.BAD_VALUE, "id_token", "there is no account service of the university here"))));
     }
 
-    /** Checks a password or a code as slowly as at the log-in. Returns its hash. */
+    /** Checks a password or code and returns its hash. Attempts are throttled like sign-ins. */
     private CompletableFuture<Result<String>> proof(Call call, CallOrigin from, User account, String typed) {
         if (typed.isEmpty()) {
             return LinkedPeople.Proof.NONE.hash(account);
@@ -125,7 +130,11 @@ public final class LogIns {
         };
     }
 
-    /** Says in the log why the university's account service let somebody not in. @param why in anybody's words */
+    /**
+     * Logs why a sign-in through the university was refused.
+     *
+     * @param why the reason, as free text from any source
+     */
     public static void refused(String why, CallOrigin from) {
         LOG.info("event=login-refused why=\"{}\" {}", String.valueOf(why).replace('"', '\''), from);
     }
@@ -135,7 +144,10 @@ public final class LogIns {
         return Result.failed(new Failure.Unauthenticated(Failure.Credentials.ID_TOKEN_INVALID));
     }
 
-    /** Asked when the password was right: nobody else learns whose account it is. */
+    /**
+     * Checks that the user may sign in by password. Call only after authentication, so that strangers learn nothing
+     * about the account.
+     */
     private Result<User> mayUsePassword(User user) {
         boolean may = OwnIds.isScreen(user.studentId())
                 || switch (signIn.passwords()) {
@@ -154,10 +166,10 @@ public final class LogIns {
             case AttemptLimiter.Try attempt -> {
                 Deadline deadline = call.deadline(clock);
                 yield accounts.byStudentId(call, studentId)
-                        .thenCompose(result -> result.then(user -> (keepsPassword(user)
+                        .thenCompose(result -> result.then(user -> (isCheckedLocally(user)
                                         ? checked(user, password, attempt, deadline)
-                                                .thenApply(right -> right.map(each -> new Known(each, false)))
-                                        : inDirectory(call, from, new Typed(studentId, password), attempt))
+                                                .thenApply(right -> right.map(each -> new Authenticated(each, false)))
+                                        : inDirectory(call, from, new EnteredCredentials(studentId, password), attempt))
                                 .whenComplete((checked, error) -> log(user, checked, from))))
                         .whenComplete((result, error) -> attempt.close())
                         .thenCompose(result -> answered(attempt, result))
@@ -169,10 +181,10 @@ public final class LogIns {
         };
     }
 
-    /** Makes a student's account, and logs in. Screens in the hall always may: they can only read. */
+    /** Creates a student account and signs it in. Screens may always register, because they can only read. */
     public CompletableFuture<Result<LoggedIn>> register(
             Call call, CallOrigin from, Accounts.Registration registration) {
-        if (OwnIds.isProgram(registration.studentId())) { // whoever made it would have the program's rights later
+        if (OwnIds.isProgram(registration.studentId())) { // the registrant would later get the program's rights
             return CompletableFuture.completedFuture(Result.failed(Failure.Invalid.of(
                     Failure.Flaw.BAD_VALUE,
                     "student_id",
@@ -188,12 +200,12 @@ public final class LogIns {
                         .whenComplete((result, error) -> attempt.close())
                         .thenApply(result -> result.flatMap(user -> {
                             attempts.uses(user.studentId(), from.address());
-                            return loggedIn(new Known(user, false));
+                            return loggedIn(new Authenticated(user, false));
                         }));
         });
     }
 
-    /** Sets a password with a code from the staff, and logs in. Guessing is as slow as at the log-in. */
+    /** Sets a password with a code from staff and signs the user in. Attempts are throttled like sign-ins. */
     public CompletableFuture<Result<LoggedIn>> redeem(
             Call call, CallOrigin from, String studentId, String code, String password) {
         return Inputs.check(Inputs.required(TextRule.PASSWORD, password)).then(fine -> switch (attempts.logIn(
@@ -212,11 +224,14 @@ public final class LogIns {
                         .thenApply(result -> result.flatMap(this::mayUsePassword))
                         .thenCompose(
                                 result -> result.then(user -> accounts.setPassword(call.by(user), user.id(), password)))
-                        .thenApply(result -> result.flatMap(user -> loggedIn(new Known(user, false))));
+                        .thenApply(result -> result.flatMap(user -> loggedIn(new Authenticated(user, false))));
         });
     }
 
-    /** Sets a password. Who is not of the staff has to know the old one, and guessing is as slow as at the log-in. */
+    /**
+     * Sets a password. The old password is required unless staff set another user's. Attempts are throttled like
+     * sign-ins.
+     */
     public CompletableFuture<Result<User>> setPassword(
             Call call, CallOrigin from, UserId user, String oldPassword, String password) {
         if (call.actor().staff() && !call.actor().user().equals(user)) {
@@ -232,19 +247,19 @@ public final class LogIns {
                 .thenCompose(result -> result.then(known -> accounts.setPassword(call, user, password)));
     }
 
-    /** The owner of the token; absent if the token isn't valid. */
+    /** Returns the token's owner and expiry, or empty if the token is not valid. */
     public Optional<TokenStatus.Valid> verify(String token) {
         return tokens.verify(token) instanceof TokenStatus.Valid valid ? Optional.of(valid) : Optional.empty();
     }
 
-    /** Whether it is the library that knows the password, or nobody does. */
-    private boolean keepsPassword(Optional<User> user) {
+    /** Returns whether the password is checked locally rather than by the university's directory. */
+    private boolean isCheckedLocally(Optional<User> user) {
         return signIn.directory().isEmpty()
                 || user.filter(known -> !known.passwordHash().isEmpty()).isPresent();
     }
 
-    /** What somebody has typed to sign in. */
-    private record Typed(String studentId, String password) {
+    /** The credentials entered for a sign-in. */
+    private record EnteredCredentials(String studentId, String password) {
 
         @Override
         public String toString() {
@@ -253,8 +268,8 @@ public final class LogIns {
     }
 
     /** Signs in through the university's directory. The first sign-in creates the account. */
-    private CompletableFuture<Result<Known>> inDirectory(
-            Call call, CallOrigin from, Typed typed, AttemptLimiter.Try attempt) {
+    private CompletableFuture<Result<Authenticated>> inDirectory(
+            Call call, CallOrigin from, EnteredCredentials typed, AttemptLimiter.Try attempt) {
         if (!attempt.look()) {
             return CompletableFuture.completedFuture(Result.failed(Failure.PASSWORDS_WAIT));
         }
@@ -263,7 +278,7 @@ public final class LogIns {
                 .ask(new UniversityDirectory.Attempt(typed.studentId(), typed.password(), attempt.isFirst()))
                 .thenApply(answer -> confirmed(answer, from))
                 .thenCompose(result -> result.then(person -> people.account(call, from, person)))
-                .thenApply(result -> result.map(user -> new Known(user, true)));
+                .thenApply(result -> result.map(user -> new Authenticated(user, true)));
     }
 
     private static Result<Person> confirmed(DirectoryAnswer answer, CallOrigin from) {
@@ -324,7 +339,7 @@ public final class LogIns {
                 .completeOnTimeout(result, AttemptLimiter.LATE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    // What somebody typed for their id may be their password, so only the ids of users are shown.
+    // Logs a failed sign-in by account number only, because the entered ID may be a password in the wrong field.
     private static void log(Optional<User> user, Result<?> checked, CallOrigin from) {
         if (isWrong(checked)) {
             int id = user.map(each -> each.id().value()).orElse(0);
@@ -340,7 +355,7 @@ public final class LogIns {
         return Result.failed(new Failure.Busy(refused.limit().text(), refused.retryMillis()));
     }
 
-    private Result<LoggedIn> loggedIn(Known known) {
+    private Result<LoggedIn> loggedIn(Authenticated known) {
         User user = known.user();
         accounts.noteUse(user);
         return (known.byUniversity() ? tokens.issueByUniversity(user) : tokens.issue(user))
