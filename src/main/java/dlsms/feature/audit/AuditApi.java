@@ -25,14 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** dlsms.v1.AuditService. */
+/** Implements the gRPC service dlsms.v1.AuditService. */
 public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
 
-    private static final int PAGE_USUAL = 100;
+    private static final int PAGE_DEFAULT = 100;
     private static final int PAGE_MAX = 1_000;
 
-    /** To look through years takes PostgreSQL long: whoever wants that says so. */
-    private static final Duration TIME_USUAL = Duration.ofDays(7);
+    /** The default search period. It is short because PostgreSQL takes a long time to search years of entries. */
+    private static final Duration PERIOD_DEFAULT = Duration.ofDays(7);
 
     private final AuditLog log;
     private final SeatStays stays;
@@ -50,7 +50,7 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
     public void listAuditEntries(ListAuditEntriesRequest request, StreamObserver<ListAuditEntriesResponse> to) {
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
                         .then(page -> user(request.getUser(), reference -> accounts.resolve(incoming.read(), reference))
                                 .thenCompose(result -> result.then(user -> query(request, page, user)
                                         .then(query -> log.search(incoming.read(), query))
@@ -78,7 +78,7 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
                         .thenApply(result -> result.map(UserId::value).map(Optional::of));
     }
 
-    /** One row more than the page has: it says whether there is a next page. */
+    /** Builds a query for one row more than the page size. The extra row shows whether there is a next page. */
     private Result<AuditQuery> query(ListAuditEntriesRequest request, Page page, Optional<Integer> user) {
         List<String> words = Stream.of(request.getQuery().strip().split("\\s+")).toList();
         Optional<LogPosition> before = LogPosition.parse(page.after());
@@ -88,12 +88,12 @@ public final class AuditApi extends AuditServiceGrpc.AuditServiceImplBase {
         }
         return moment("end_time", request.hasEndTime(), request.getEndTime(), now.get())
                 .flatMap(until -> moment(
-                                "start_time", request.hasStartTime(), request.getStartTime(), until.minus(TIME_USUAL))
+                                "start_time", request.hasStartTime(), request.getStartTime(), until.minus(PERIOD_DEFAULT))
                         .map(from -> new AuditQuery(from, until, user, seat, words, before, page.size() + 1)));
     }
 
-    private static Result<Instant> moment(String field, boolean isGiven, Timestamp time, Instant usual) {
-        return isGiven ? Convert.instant(field, time) : Result.ok(usual);
+    private static Result<Instant> moment(String field, boolean isGiven, Timestamp time, Instant fallback) {
+        return isGiven ? Convert.instant(field, time) : Result.ok(fallback);
     }
 
     private static ListAuditEntriesResponse answer(Page page, AuditLog.Found found) {

@@ -27,7 +27,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells what happened, from PostgreSQL or else from the node's outbox, with the present names. Any thread. */
+/**
+ * Searches the audit log in PostgreSQL or, without a database, in the node's outbox, and adds the current names of
+ * people and seats. Thread-safe.
+ */
 public final class AuditLog {
 
     private final Gateway gateway;
@@ -41,9 +44,9 @@ public final class AuditLog {
     }
 
     /**
-     * The entries that were found, with the people, seats, places and allocations that they name, by number.
+     * The matching entries, with the people, seats, places and allocations that they refer to, keyed by number.
      *
-     * @param keptSince present if older events were dropped
+     * @param keptSince the start of the retained history, if older events were dropped
      */
     public record Found(
             List<AuditEntry> entries,
@@ -56,7 +59,7 @@ public final class AuditLog {
         static final Found NOTHING = new Found(List.of(), Map.of(), Map.of(), Map.of(), Map.of(), Optional.empty());
     }
 
-    /** The names come from this node's state, so the search works without a majority too. */
+    /** Searches the audit log. Names come from this node's local state, so the search works without a majority. */
     public CompletableFuture<Result<Found>> search(Call call, AuditQuery query) {
         Call here = call.here(0);
         return gateway.read(here, this::erased)
@@ -64,7 +67,7 @@ public final class AuditLog {
                 .thenCompose(result -> result.then(entries -> named(here, entries)));
     }
 
-    /** Most erased accounts have left the table. */
+    /** Returns a test for erased accounts. Most of them have already been removed from the user table. */
     private Predicate<Integer> erased(SeatState state) {
         Set<Integer> inTable =
                 state.users().stream().filter(User::isErased).map(User::number).collect(Collectors.toSet());
@@ -72,10 +75,13 @@ public final class AuditLog {
                 inTable.contains(number) || gateway.machine().accounts().isRemoved(new UserId(number));
     }
 
-    /** @param isInPostgres if not, the rows come from the node's outbox */
+    /** @param isInPostgres true if the rows come from PostgreSQL, false if they come from the node's outbox */
     public record PersonalRows(boolean isInPostgres, PersonalAudit.Rows found) {}
 
-    /** Returns the rows about a person. People get the rest of their data also while PostgreSQL is away. */
+    /**
+     * Returns the audit rows about a person. If PostgreSQL is unavailable, returns no rows instead of failing, so that
+     * the person still gets the rest of their data.
+     */
     public CompletableFuture<PersonalRows> of(UserId user, int entriesMax, int rowsMax) {
         if (!projections.hasDatabase()) {
             return gateway.aside(
@@ -94,14 +100,16 @@ public final class AuditLog {
         if (!projections.hasDatabase()) {
             return gateway.aside(() -> Result.ok(outbox.find(query, gateway.appliedIndex(), erased)));
         }
-        // PostgreSQL may not have heard of an erasure yet.
+        // Hide erased people here, because PostgreSQL may not have received the erasure yet.
         return projections
                 .audit(query)
                 .thenApply(result -> result.map(
                         rows -> rows.stream().map(row -> row.without(erased)).toList()));
     }
 
-    /** Lists the records that the entries name. Their JSON is read before the loop's thread is asked. */
+    /**
+     * The records that audit entries refer to. Collected in advance to keep JSON parsing off the main loop's thread.
+     */
     private record Mentioned(
             List<UserId> users,
             List<SeatId> seats,

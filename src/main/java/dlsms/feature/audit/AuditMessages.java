@@ -13,7 +13,7 @@ import dlsms.wire.v1.NamedSeat;
 import dlsms.wire.v1.SeatBreak;
 import dlsms.wire.v1.SeatStay;
 
-/** Converts entries of the audit log and stays at a seat to messages. */
+/** Converts audit log entries and stays at a seat to API messages. */
 final class AuditMessages {
 
     private AuditMessages() {}

@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Tells who sat at a seat. The reservations say who came and when; the audit log adds breaks and how each stay ended,
- * as far as it has them. Any thread.
+ * Reports who sat at a seat. The reservations show who came and when; the audit log, if it still has the entries, adds
+ * the breaks and how each stay ended. Thread-safe.
  */
 public final class SeatStays {
 
@@ -43,7 +43,7 @@ public final class SeatStays {
         this.log = log;
     }
 
-    /** How a stay ended. The names stand in the API. */
+    /** How a stay ended. The constants' names are part of the API. */
     public enum Ending {
         STILL_THERE,
         TIME_OVER,
@@ -53,7 +53,7 @@ public final class SeatStays {
         UNKNOWN
     }
 
-    /** @param time ends at the latest possible moment where the real one is not known */
+    /** @param time the period of the stay; if its actual end is unknown, the latest possible end is used */
     public record Stay(
             Reservations.Detail reservation,
             Slot time,
@@ -62,7 +62,10 @@ public final class SeatStays {
             Optional<Seat> nextSeat,
             List<Slot> breaks) {}
 
-    /** @param stays in order of arrival @param isIncomplete a limit was reached, so some may be missing */
+    /**
+     * @param stays the stays in order of arrival
+     * @param isIncomplete whether a limit was reached, so that stays may be missing
+     */
     public record Stays(List<Stay> stays, boolean isIncomplete) {}
 
     public CompletableFuture<Result<Stays>> of(Call call, SeatId seat, Slot period) {
@@ -72,7 +75,9 @@ public final class SeatStays {
                                 new Stays(stays(found.reservations(), history, period), found.isIncomplete())))));
     }
 
-    /** The reservations alone still say who was there, so a failure of PostgreSQL is no failure here. */
+    /**
+     * Returns the seat's audit entries, or none if PostgreSQL fails: the reservations alone still show who was there.
+     */
     private CompletableFuture<AuditLog.Found> history(Call call, SeatId seat, List<Reservations.Detail> all) {
         if (all.isEmpty()) {
             return CompletableFuture.completedFuture(AuditLog.Found.NOTHING);
@@ -110,7 +115,10 @@ public final class SeatStays {
                 .toList();
     }
 
-    /** @param events of records with the reservation's number, oldest first @param next when the next person came */
+    /**
+     * @param events the audit entries with the reservation's number, oldest first
+     * @param next when the next person arrived
+     */
     private static Stay stay(
             Reservations.Detail detail, List<AuditEntry> events, AuditLog.Found history, Instant next) {
         Reservation reservation = detail.reservation();
@@ -135,7 +143,7 @@ public final class SeatStays {
                 breaks(events, end));
     }
 
-    /** A cancelled reservation keeps its whole slot, so it doesn't say when the person left. */
+    /** Derives the ending from the status. A cancelled reservation keeps its full slot, so its ending is unknown. */
     private static Ending ending(Reservation.Status status) {
         return switch (status) {
             case CONFIRMED, CHECKED_IN -> Ending.STILL_THERE;

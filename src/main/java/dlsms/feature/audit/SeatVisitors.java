@@ -27,7 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** Finds the reservations of a seat for which somebody has checked in, for staff of its branch. Any thread. */
+/** Finds the reservations of a seat that were checked in. Only staff of the seat's branch may ask. Thread-safe. */
 public final class SeatVisitors {
 
     private static final Duration PERIOD_MAX = Duration.ofDays(7);
@@ -39,11 +39,14 @@ public final class SeatVisitors {
         this.gateway = gateway;
     }
 
-    /** @param reservations in order of arrival @param isIncomplete a limit was reached, so some may be missing */
+    /**
+     * @param reservations the reservations in order of arrival
+     * @param isIncomplete whether a limit was reached, so that reservations may be missing
+     */
     public record Visitors(List<Reservations.Detail> reservations, boolean isIncomplete) {}
 
     /** @param newest the number of the library's newest reservation */
-    private record Known(SeatSchedule schedule, int newest) {}
+    private record SeatData(SeatSchedule schedule, int newest) {}
 
     private record Search(List<Reservation> found, boolean isIncomplete) {}
 
@@ -63,17 +66,17 @@ public final class SeatVisitors {
                 : Optional.empty();
     }
 
-    private static Result<Known> known(SeatState state, Actor actor, SeatId seat) {
+    private static Result<SeatData> known(SeatState state, Actor actor, SeatId seat) {
         List<String> own =
                 state.user(actor.user()).map(user -> user.standing().branches()).orElse(List.of());
         return Result.of(state.schedule(seat), Refusal.SEAT_UNKNOWN)
                 .flatMap(schedule ->
                         actor.staff() || own.contains(schedule.seat().branch())
-                                ? Result.ok(new Known(schedule, state.lastIds().reservation()))
+                                ? Result.ok(new SeatData(schedule, state.lastIds().reservation()))
                                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())));
     }
 
-    private Search search(Known known, Slot period) {
+    private Search search(SeatData known, Slot period) {
         var found = new TreeMap<ReservationId, Reservation>();
         Consumer<Reservation> add = each -> {
             if (each.seat().equals(known.schedule().seat().id()) && mayHaveSat(each, period)) {
@@ -83,7 +86,7 @@ public final class SeatVisitors {
         known.schedule().after(period.start(), Integer.MAX_VALUE).forEach(add);
         var piecesCreated = new ArrayList<Instant>();
         var searched = new AtomicLong();
-        // Imported reservations are old but have new numbers, so an old one is no reason to stop.
+        // Don't stop at the first old reservation: imported reservations are old but have high numbers.
         PastReservations.show(gateway.machine(), known.newest(), ReservationList.PAST_SEARCHED_MAX, past -> {
             past.forEach(add);
             searched.addAndGet(past.size());
