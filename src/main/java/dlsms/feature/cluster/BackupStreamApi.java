@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams a backup to a caller. It reads only as fast as the caller receives, so that at most a few pieces are in
- * memory. It reads on a thread of its own, because handlers of the port must not wait for a disk.
+ * Streams a backup to a caller. It reads only as fast as the caller receives, so that only a few chunks are in memory.
+ * It reads on its own thread, because gRPC handlers must not block on the disk.
  */
 public final class BackupStreamApi<M> {
 
@@ -26,23 +26,23 @@ public final class BackupStreamApi<M> {
 
     private final ServerCallStreamObserver<M> to;
     private final Function<ByteString, M> message;
-    private final CallContext asked;
+    private final CallContext context;
     private final ExecutorService thread =
             Executors.newSingleThreadExecutor(Thread.ofVirtual().name("backup").factory());
-    // Confined to the thread.
+    // The open backup. Accessed only by this stream's thread.
     private Optional<Backups.Source> source = Optional.empty();
     private long bytes;
 
-    private BackupStreamApi(ServerCallStreamObserver<M> to, Function<ByteString, M> message, CallContext asked) {
+    private BackupStreamApi(ServerCallStreamObserver<M> to, Function<ByteString, M> message, CallContext context) {
         this.to = to;
         this.message = message;
-        this.asked = asked;
+        this.context = context;
     }
 
     /**
-     * Sends a backup. Call this in the call's handler, because gRPC accepts the callbacks only there.
+     * Sends a backup. Must be called from the gRPC handler, because gRPC accepts callbacks only there.
      *
-     * @param message converts a piece of the backup to a message
+     * @param message converts a chunk of the backup to a gRPC message
      */
     public static <M> void send(StreamObserver<M> observer, Function<ByteString, M> message, Backups backups) {
         var to = (ServerCallStreamObserver<M>) observer;
@@ -52,7 +52,7 @@ public final class BackupStreamApi<M> {
         backups.open().whenComplete((result, error) -> stream.opened(result, Optional.ofNullable(error)));
     }
 
-    // If the caller has left in the meantime, the thread has ended, and this method must close the backup.
+    // Starts streaming, or closes the backup if the caller has already cancelled and the thread has ended.
     private void opened(Result<Backups.Source> result, Optional<Throwable> error) {
         if (!run(() -> begin(result, error)) && result instanceof Result.Ok<Backups.Source>(var opened, var ignored)) {
             opened.close();
@@ -99,14 +99,14 @@ public final class BackupStreamApi<M> {
                     LOG.info(
                             "event=backup-sent bytes={} user={} by=\"{}\" {}",
                             bytes,
-                            asked.actor().user().value(),
-                            asked.actor().name(),
-                            asked.origin());
+                            context.actor().user().value(),
+                            context.actor().name(),
+                            context.origin());
                     end();
                     return;
                 }
                 bytes += piece.get().length;
-                // The array isn't changed any more, so it need not be copied.
+                // The array is never modified again, so it need not be copied.
                 ByteString data = UnsafeByteOperations.unsafeWrap(piece.get());
                 to.onNext(message.apply(data));
             }

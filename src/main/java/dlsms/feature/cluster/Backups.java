@@ -11,44 +11,44 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** This node's whole state, for a file. It needs no leader. Any thread. */
+/** Opens backups of this node's whole state. Works without a leader. Thread-safe. */
 public final class Backups implements AutoCloseable {
 
-    /** At one time on one node: each keeps the state of its moment on the disk. */
+    /** The maximum number of concurrent backups per node. Each backup pins a snapshot of the state on disk. */
     public static final int UNDER_WAY_MAX = 2;
 
     private final Gateway gateway;
     private final Supplier<Source> states;
     private final Semaphore free = new Semaphore(UNDER_WAY_MAX);
-    private final Set<Open> open = ConcurrentHashMap.newKeySet();
+    private final Set<OpenBackup> open = ConcurrentHashMap.newKeySet();
 
-    /** @param states opens the state as it is at that moment; it may wait for the disk */
+    /** @param states opens a snapshot of the current state; may block on the disk */
     public Backups(Gateway gateway, Supplier<Source> states) {
         this.gateway = gateway;
         this.states = states;
     }
 
-    /** The bytes of the file, piece by piece. One thread at a time, which may have to wait for the disk. */
+    /** The bytes of a backup file, read in chunks. Not thread-safe. Reads may block on the disk. */
     public interface Source extends AutoCloseable {
 
-        /** The next piece; empty: that was all. */
+        /** Returns the next chunk, or empty at the end of the backup. */
         Optional<byte[]> next();
 
-        /** Lets go of the moment. */
+        /** Releases the snapshot of the state. */
         @Override
         void close();
     }
 
-    /** The state as it is now, to be closed; Busy where {@link #UNDER_WAY_MAX} are open. */
+    /** Opens a backup, which the caller must close. Fails with Busy if {@link #UNDER_WAY_MAX} backups are open. */
     public CompletableFuture<Result<Source>> open() {
         return gateway.aside(this::opened);
     }
 
-    /** Breaks off those that are open, so that the disk may be closed. */
+    /** Aborts all open backups, so that the storage can be closed. */
     @Override
     public void close() {
         free.drainPermits();
-        List.copyOf(open).forEach(Open::close);
+        List.copyOf(open).forEach(OpenBackup::close);
     }
 
     private Result<Source> opened() {
@@ -56,7 +56,7 @@ public final class Backups implements AutoCloseable {
             return Result.failed(new Failure.Busy("backupsMax"));
         }
         try {
-            var opened = new Open(states.get());
+            var opened = new OpenBackup(states.get());
             open.add(opened);
             return new Result.Ok<>(opened, gateway.appliedIndex());
         } catch (RuntimeException e) {
@@ -65,13 +65,13 @@ public final class Backups implements AutoCloseable {
         }
     }
 
-    /** One under way. It may be closed by another thread than reads it, and twice. */
-    private final class Open implements Source {
+    /** An open backup. Any thread may close it, even more than once. */
+    private final class OpenBackup implements Source {
 
         private final Source state;
         private boolean closed;
 
-        Open(Source state) {
+        OpenBackup(Source state) {
             this.state = state;
         }
 

@@ -33,8 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Initializes a cluster: its id and secret, sample data if it is empty, and the first staff account. Each command has
- * its own request id, so the leader may change meanwhile. A follower adds what the leader's options don't ask for. Has
- * one thread.
+ * its own request id, so a leader change is harmless. A follower proposes the data that its own options request and the
+ * leader's do not. Runs on its own thread.
  */
 public final class Bootstrap implements AutoCloseable {
 
@@ -42,7 +42,7 @@ public final class Bootstrap implements AutoCloseable {
 
     private static final long AFTER_FAILURE_MILLIS = 500;
 
-    /** The leader adds something in this time, if it was asked to. */
+    /** How long a follower waits for the leader to add missing data before the follower proposes the data itself. */
     private static final long FOR_LEADER_MILLIS = 2_000;
 
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
@@ -53,10 +53,10 @@ public final class Bootstrap implements AutoCloseable {
     private final Gateway gateway;
     private final Supplier<InitialData> wants;
     private final boolean isFirstStart;
-    private volatile InitialData wanted = new InitialData(false, Optional.empty()); // until it has started
+    private volatile InitialData wanted = new InitialData(false, Optional.empty()); // replaced at start
 
-    /** How much was missing when this node looked last and did not lead. */
-    private volatile int missedBefore;
+    /** The number of records that were missing at this node's last check as a follower. */
+    private volatile int missingBefore;
 
     /** The names of the records that the rules have refused. They are not proposed again. */
     private final Set<String> refused = ConcurrentHashMap.newKeySet();
@@ -65,7 +65,11 @@ public final class Bootstrap implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("bootstrap").daemon().factory());
 
-    /** Keeps the node unready until the initial data exist. @param wants called once, on this class's thread */
+    /**
+     * Keeps the node unready until the initial data exists.
+     *
+     * @param wants supplies the data to add; called once, on the bootstrap thread
+     */
     public Bootstrap(Gateway gateway, Supplier<InitialData> wants) {
         this.gateway = gateway;
         this.wants = wants;
@@ -73,7 +77,11 @@ public final class Bootstrap implements AutoCloseable {
         gateway.readiness().watch(Readiness.Lack.ACCOUNTS, () -> !done.isDone());
     }
 
-    /** The records that a new cluster gets. @param sampleHash the password hash of the sample's users */
+    /**
+     * The records that a new cluster gets.
+     *
+     * @param sampleHash the password hash of the sample users
+     */
     public record InitialData(boolean sampleData, Optional<FirstStaff> staff, String sampleHash) {
 
         public InitialData(boolean sampleData, Optional<FirstStaff> staff) {
@@ -81,7 +89,7 @@ public final class Bootstrap implements AutoCloseable {
         }
     }
 
-    /** The first account, which can create others. */
+    /** The first staff account, which can create further accounts. */
     public record FirstStaff(String studentId, String name, String passwordHash) {
 
         @Override
@@ -90,12 +98,12 @@ public final class Bootstrap implements AutoCloseable {
         }
     }
 
-    /** Whether this node began without a cluster. */
+    /** Returns whether this node started without an initialized cluster. */
     public boolean isFirstStart() {
         return isFirstStart;
     }
 
-    /** Begins to look whether something is missing, and goes on until nothing is. */
+    /** Starts adding the missing initial data, and retries until all of it exists. */
     public void start() {
         done.thenRunAsync(() -> wanted.staff().ifPresent(this::warnUnlessStaff), thread);
         thread.execute(this::begin);
@@ -104,15 +112,15 @@ public final class Bootstrap implements AutoCloseable {
     private void begin() {
         try {
             wanted = wants.get();
-            gateway.machine().whenChanged(this::lookHere);
-            look();
+            gateway.machine().whenChanged(this::completeIfInitialized);
+            checkMissing();
         } catch (RuntimeException e) {
             LOG.warn("event=bootstrap-cannot-begin", e);
             thread.schedule(this::begin, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    /** Completes when this node's state holds all that is wanted. */
+    /** Returns a future that completes when this node's state contains all the initial data. */
     public CompletableFuture<Void> done() {
         return done.copy();
     }
@@ -123,16 +131,16 @@ public final class Bootstrap implements AutoCloseable {
     }
 
     /** Detects that another node has added the initial data. Runs on the main loop. */
-    private void lookHere() {
+    private void completeIfInitialized() {
         SeatState state = gateway.machine().state();
         if (!done.isDone() && state.cluster().isPresent() && missing(state).isEmpty()) {
             done.complete(null);
         }
     }
 
-    // The read is linearizable, because a new leader may not have applied its predecessor's entries yet.
-    private void look() {
-        CompletableFuture<Void> nextLeader = gateway.node().nextLeader(); // asked for first, so that none is missed
+    // Checks for missing data with a linearizable read, because a new leader may not have applied all entries yet.
+    private void checkMissing() {
+        CompletableFuture<Void> nextLeader = gateway.node().nextLeader(); // before the read, to miss no election
         gateway.read(Call.bySystem("", COMMAND_TIMEOUT), this::missing)
                 .whenComplete((result, error) -> next(error == null ? result : unknown(error), nextLeader));
     }
@@ -142,19 +150,19 @@ public final class Bootstrap implements AutoCloseable {
             case Result.Ok<List<SampleData.Missing>>(var missing, var ignored)
             when missing.isEmpty() -> done.complete(null);
             case Result.Ok<List<SampleData.Missing>>(var missing, var ignored)
-            when gateway.node().leads() || missing.size() == missedBefore -> propose(missing, 0);
-            // The leader's options may ask for less initial data.
+            when gateway.node().leads() || missing.size() == missingBefore -> propose(missing, 0);
+            // Give the leader time to add the data, then check again: its options may request less than ours.
             case Result.Ok<List<SampleData.Missing>>(var missing, var ignored) -> {
-                missedBefore = missing.size();
+                missingBefore = missing.size();
                 nextLeader
                         .completeOnTimeout(null, FOR_LEADER_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenRunAsync(this::look, thread);
+                        .thenRunAsync(this::checkMissing, thread);
             }
-            // Most often there was no leader.
+            // The read usually fails because there is no leader yet.
             case Result.Failed<List<SampleData.Missing>> failed ->
                 nextLeader
                         .completeOnTimeout(null, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS)
-                        .thenRunAsync(this::look, thread);
+                        .thenRunAsync(this::checkMissing, thread);
         }
     }
 
@@ -172,7 +180,7 @@ public final class Bootstrap implements AutoCloseable {
 
     private void propose(List<SampleData.Missing> missing, int number) {
         if (number == missing.size()) {
-            look();
+            checkMissing();
             return;
         }
         SampleData.Missing next = missing.get(number);
@@ -186,13 +194,13 @@ public final class Bootstrap implements AutoCloseable {
                         propose(missing, number + 1);
                     } else {
                         LOG.info("event=not-added-yet what={} result={}", next.name(), result, error);
-                        again();
+                        retryLater();
                     }
                 });
     }
 
-    // The id derives from the cluster's secret, so all nodes agree on it and callers can't guess it. Founding needs no
-    // id, because a repetition changes nothing.
+    // Derives a request id from the cluster's secret, so that all nodes use the same id and callers cannot guess it.
+    // Initializing the cluster needs no id, because that command is idempotent.
     private String requestId(SampleData.Missing missing) {
         return gateway.machine()
                 .cluster()
@@ -223,7 +231,7 @@ public final class Bootstrap implements AutoCloseable {
                 .filter(staff -> state.userByStudentId(staff.studentId()).isEmpty())
                 .map(staff ->
                         new SeatCommand.Register(staff.studentId(), staff.name(), staff.passwordHash(), Role.STAFF))
-                // An account with this ID may have been there, and been erased: then this is another request.
+                // Include the last user number, so that re-creating an erased account counts as a new request.
                 .ifPresent(command -> missing.add(new SampleData.Missing(
                         "staff " + command.studentId() + " " + state.lastIds().user(), command)));
         missing.removeIf(each -> refused.contains(each.name()));
@@ -231,22 +239,22 @@ public final class Bootstrap implements AutoCloseable {
     }
 
     private static Cluster newCluster() {
-        var dice = new SecureRandom();
+        var random = new SecureRandom();
         byte[] id = new byte[CLUSTER_ID_BYTES];
         byte[] secret = new byte[SECRET_BYTES];
-        dice.nextBytes(id);
-        dice.nextBytes(secret);
+        random.nextBytes(id);
+        random.nextBytes(secret);
         return new Cluster(HexFormat.of().formatHex(id), secret);
     }
 
-    private void again() {
+    private void retryLater() {
         if (!thread.isShutdown()) {
-            thread.schedule(this::look, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS);
+            thread.schedule(this::checkMissing, AFTER_FAILURE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     private Result<List<SampleData.Missing>> unknown(Throwable error) {
-        // A closing node fails all reads, which needs no warning.
+        // All reads fail while the node shuts down, so don't warn then.
         if (!thread.isShutdown()) {
             LOG.warn("event=bootstrap-cannot-look", error);
         }

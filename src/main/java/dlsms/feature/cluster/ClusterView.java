@@ -19,16 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/**
- * What operators look at and do on one node. It answers without a leader too, but for the transfer. Any
- * thread.
- */
+/** Gives operators a node's status and log, and transfers leadership. Only transfers need a leader. Thread-safe. */
 public final class ClusterView {
 
-    /** Lines of the log that are shown at once. */
+    /** The maximum number of log entries returned at once. */
     public static final int LINES_MAX = 1_000;
 
-    private static final int LINES_USUAL = 20;
+    private static final int LINES_DEFAULT = 20;
 
     private final Gateway gateway;
     private final LogTail log;
@@ -40,10 +37,17 @@ public final class ClusterView {
         this.projections = projections;
     }
 
-    /** One entry of the log, in words. @param chain rolling hash over it and all before it */
+    /**
+     * A readable description of one log entry.
+     *
+     * @param chain the rolling hash of this entry and all earlier entries
+     */
     public record LogLine(long index, long term, Instant stamp, String text, long chain) {}
 
-    /** @param withHash also hash the whole state, on the loop's thread: some milliseconds for 10,000 reservations */
+    /**
+     * @param withHash whether to hash the whole state, which occupies the main loop for a few milliseconds per 10,000
+     *     reservations
+     */
     public CompletableFuture<Result<NodeStatus>> status(Call call, boolean withHash) {
         return gateway.read(
                         call.here(0),
@@ -57,15 +61,19 @@ public final class ClusterView {
                 .thenApply(result -> result.map(this::status));
     }
 
-    /** The newest lines of this node's log, oldest first. @param count 1 to {@link #LINES_MAX}; 0: the usual number */
+    /**
+     * Returns the newest entries of this node's log, oldest first.
+     *
+     * @param count 1 to {@link #LINES_MAX}, or 0 for the default
+     */
     public CompletableFuture<Result<List<LogLine>>> tail(int count) {
-        return Inputs.check(lines(count)).then(fine -> gateway.aside(() -> newest(count == 0 ? LINES_USUAL : count)));
+        return Inputs.check(lines(count)).then(fine -> gateway.aside(() -> newest(count == 0 ? LINES_DEFAULT : count)));
     }
 
     /**
-     * Hands leadership over, and answers when this node sees the new leader.
+     * Transfers leadership. The result completes when this node sees the new leader.
      *
-     * @param to empty: the other node whose log is the furthest
+     * @param to the new leader; empty for the voter whose log is most up to date
      */
     public CompletableFuture<Result<String>> transfer(Call call, String to) {
         return successor(gateway.node().view(), to).then(successor -> {
@@ -139,7 +147,7 @@ public final class ClusterView {
         }
         long left = deadline.left(gateway.node().clock()).toNanos();
         return gateway.onIo(change.completeOnTimeout(null, left, TimeUnit.NANOSECONDS))
-                .thenCompose(looksAgain -> awaitLeader(wanted, deadline));
+                .thenCompose(ignored -> awaitLeader(wanted, deadline));
     }
 
     private static long cpuMillis() {

@@ -18,19 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that no-shows and ends come to pass, and that history is dropped: on the leader, when something is due by
- * its clock, a command goes the way of all commands; what it does is decided by the stamp it gets, on all nodes alike.
- * A leader that slept may be none any more, so it first has a majority confirm it. One at a time. Has one thread.
+ * Triggers no-shows, the completion of reservations and the deletion of old history. When one of these is due, the
+ * leader proposes an ordinary command, one at a time. The command's timestamp determines its effect, so all nodes get
+ * the same result. A leader that was stalled may have been replaced, so it first confirms its leadership with a
+ * majority. Runs on its own thread.
  */
 public final class ExpiryScheduler implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ExpiryScheduler.class);
 
-    private static final long LOOK_EVERY_MILLIS = 250;
+    private static final long CHECK_INTERVAL_MILLIS = 250;
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(5);
 
     private final Gateway gateway;
-    private final AtomicBoolean underWay = new AtomicBoolean();
+    private final AtomicBoolean inFlight = new AtomicBoolean();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("expiry").daemon().factory());
 
@@ -39,7 +40,7 @@ public final class ExpiryScheduler implements AutoCloseable {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::look, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::look, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -48,14 +49,14 @@ public final class ExpiryScheduler implements AutoCloseable {
     }
 
     void look() {
-        if (gateway.node().leads() && due().isPresent() && underWay.compareAndSet(false, true)) {
+        if (gateway.node().leads() && due().isPresent() && inFlight.compareAndSet(false, true)) {
             gateway.read(Call.bySystem("", COMMAND_TIMEOUT), state -> true)
                     .thenCompose(confirmed -> confirmed.then(yes -> propose()))
                     .whenComplete((result, error) -> {
                         if (error != null && !thread.isShutdown()) {
                             LOG.warn("event=sweep-failed", error);
                         }
-                        underWay.set(false);
+                        inFlight.set(false);
                     });
         }
     }
@@ -66,7 +67,7 @@ public final class ExpiryScheduler implements AutoCloseable {
                 .orElseGet(() -> CompletableFuture.completedFuture(Result.ok(new Outcome.Done())));
     }
 
-    /** The command that is due now, if any. */
+    /** Returns the command that is due now, if any. */
     private Optional<SeatCommand> due() {
         if (isOver(gateway.machine().nextDue())) {
             return Optional.of(new SeatCommand.Tick());

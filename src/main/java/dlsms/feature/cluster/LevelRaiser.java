@@ -19,39 +19,42 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the cluster's level: on the leader, as soon as every member, learners included, is connected and knows a
- * higher one, and no operator holds the upgrade. Any thread.
+ * Raises the cluster's level. The leader does so as soon as every member, including learners, is connected and supports
+ * a higher level, unless an operator has put the upgrade on hold. Thread-safe.
  */
 public final class LevelRaiser implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LevelRaiser.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration LOOK_EVERY_WHEN_NEW = Duration.ofMillis(20);
+    private static final Duration NEW_CHECK_INTERVAL = Duration.ofMillis(20);
 
-    /** An older node may be among the founders. */
-    private static final Duration NEW_MAX = Duration.ofSeconds(5);
+    /** How long a new cluster waits for the newest level, which a founding node of an older release may prevent. */
+    private static final Duration NEW_WAIT_MAX = Duration.ofSeconds(5);
 
     private final Gateway gateway;
     private final Supplier<SortedMap<String, StateReport>> others;
     private Level seen = Level.ZERO;
 
-    /** The level of a new cluster is still to be raised. */
+    /** Whether this node is still waiting for a new cluster's level to be raised. */
     private volatile boolean isAwaited;
 
     private Optional<Long> foundedNanos = Optional.empty();
 
-    /** What an operator said up to here must be known before the level is raised; empty: nothing to raise. */
+    /** The index that all nodes must apply before the level is raised, so no hold is missed; empty if none is due. */
     private Optional<Long> asOf = Optional.empty();
 
-    /** @param others what the other nodes say of their state, by name; who says nothing now is left out */
+    /**
+     * @param others supplies the other nodes' state reports by node name; nodes without a current report are omitted
+     */
     public LevelRaiser(Gateway gateway, Supplier<SortedMap<String, StateReport>> others) {
         this.gateway = gateway;
         this.others = others;
     }
 
     /**
-     * For a node that begins without a cluster. It is not ready before the level is raised, and looks often until then:
-     * all founders run, and people want to use what needs the level.
+     * Raises the level of a new cluster quickly, because all founding nodes are running and users want the features of
+     * the newest level. The node checks frequently and stays unready until then. Call only on a node that starts
+     * without a cluster.
      */
     public void raiseNew() {
         isAwaited = true;
@@ -66,7 +69,7 @@ public final class LevelRaiser implements AutoCloseable {
                 if (!isToBeRaised()) {
                     isAwaited = false;
                 }
-                LockSupport.parkNanos(LOOK_EVERY_WHEN_NEW.toNanos());
+                LockSupport.parkNanos(NEW_CHECK_INTERVAL.toNanos());
             }
         });
     }
@@ -78,7 +81,7 @@ public final class LevelRaiser implements AutoCloseable {
         foundedNanos = foundedNanos.or(() -> Optional.of(System.nanoTime()));
         return gateway.machine().level() != Level.NEWEST
                 && !gateway.machine().upgradeHold().held()
-                && System.nanoTime() - foundedNanos.get() < NEW_MAX.toNanos();
+                && System.nanoTime() - foundedNanos.get() < NEW_WAIT_MAX.toNanos();
     }
 
     @Override
@@ -86,9 +89,9 @@ public final class LevelRaiser implements AutoCloseable {
         isAwaited = false;
     }
 
-    /** To be called again and again. */
+    /** Raises the level if that is possible now. Must be called periodically. */
     public synchronized void look() {
-        note(gateway.machine().level());
+        logIfChanged(gateway.machine().level());
         SortedMap<String, StateReport> reports = others.get();
         Level known = knownToAll(reports);
         boolean higher = known.compareTo(gateway.machine().level()) > 0;
@@ -102,7 +105,7 @@ public final class LevelRaiser implements AutoCloseable {
         }
     }
 
-    private void note(Level now) {
+    private void logIfChanged(Level now) {
         if (now != seen) {
             seen = now;
             LOG.info("event=level node={} level={}", gateway.node().view().self(), now.number());
@@ -119,7 +122,10 @@ public final class LevelRaiser implements AutoCloseable {
         return Level.of(lowest).orElse(Level.ZERO);
     }
 
-    /** Here or nowhere: another leader looks for itself. Where it fails the next look tries again. */
+    /**
+     * Proposes the new level without forwarding it, because another leader checks for itself. If the proposal fails,
+     * the next check retries.
+     */
     private void raise(Level level, long upTo) {
         if (gateway.machine().upgradeHold().held()) {
             return;

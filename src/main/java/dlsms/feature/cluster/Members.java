@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 
-/** The members of the cluster, and their changes, one at a time. Any thread. */
+/** Lists the members of the cluster and changes them, one at a time. Thread-safe. */
 public final class Members {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_-]{1,32}");
@@ -30,40 +30,44 @@ public final class Members {
     }
 
     /**
-     * As this node's log has it.
+     * The cluster's membership according to this node's log.
      *
-     * @param leader as far as this node knows; empty: none
-     * @param committed false: a change is under way
+     * @param leader the leader as far as this node knows; empty if none
+     * @param committed false while a membership change is in progress
      */
     public record View(List<Member> members, String leader, boolean committed) {}
 
     /**
-     * One of them.
+     * A member of the cluster.
      *
-     * @param address of its peer port, HOST:PORT; empty: not known
+     * @param address the HOST:PORT of its peer port; empty if unknown
      * @param role voter, learner or returning
-     * @param disk the number of its data folder; 0: not known yet
+     * @param disk the id of its data folder; 0 if not yet known
      */
     public record Member(String id, String address, String role, long disk) {}
 
-    /** By name. It answers without a leader too. */
+    /** Lists the members, ordered by name. Works without a leader. */
     public CompletableFuture<Result<View>> list() {
         return CompletableFuture.completedFuture(Result.ok(view()));
     }
 
-    /** A new node, as a learner. @param address of its peer port, HOST:PORT */
+    /**
+     * Adds a new node as a learner.
+     *
+     * @param address the HOST:PORT of its peer port
+     */
     public CompletableFuture<Result<View>> add(Call call, String name, String address) {
         return Inputs.check(name(name), address(address))
                 .then(fine -> change(call, (node, deadline) -> node.addMember(name, address, deadline)));
     }
 
-    /** A learner that has caught up votes from now on. */
+    /** Promotes a learner that has caught up to a voter. */
     public CompletableFuture<Result<View>> promote(Call call, String name) {
         return Inputs.check(name(name))
                 .then(fine -> change(call, (node, deadline) -> node.promoteMember(name, deadline)));
     }
 
-    /** A node takes part no more; it may be the leader. */
+    /** Removes a node from the cluster. The node may be the leader. */
     public CompletableFuture<Result<View>> remove(Call call, String name) {
         return Inputs.check(name(name))
                 .then(fine -> change(call, (node, deadline) -> node.removeMember(name, deadline)));
@@ -99,7 +103,7 @@ public final class Members {
         return view(0);
     }
 
-    // Applied entries are committed, even if the node's view is slightly older.
+    // Returns the membership. A change up to {@code appliedIndex} counts as committed even if the node's view lags.
     private View view(long appliedIndex) {
         NodeView node = gateway.node().view();
         boolean committed = node.members().committed() || node.members().index() <= appliedIndex;

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a node stands, for operators.
+ * A node's status, for operators.
  *
- * @param clusterId empty: not founded yet
- * @param peers what the leader knows of the others; empty on any other node
- * @param members as this node's log has them
- * @param clock of its machine
- * @param projection absent: the node knows of no PostgreSQL
+ * @param clusterId empty if the cluster is not yet initialized
+ * @param peers the leader's view of the other nodes; empty on any other node
+ * @param members the members according to this node's log
+ * @param clock the status of the server's clock
+ * @param projection empty if the node runs without PostgreSQL
  */
 public record NodeStatus(
         String id,
@@ -33,16 +33,16 @@ public record NodeStatus(
         Optional<ProjectionStatus> projection) {
 
     /**
-     * @param hash rolling, over all entries up to the last
-     * @param baseIndex of the last entry that the log no longer has; 0: it has all
-     * @param bytes of the entries that it has, about
+     * @param hash the rolling hash of all entries
+     * @param baseIndex the index of the last entry removed from the log; 0 if the log is complete
+     * @param bytes the approximate size of the remaining entries
      */
     public record Log(long term, long lastIndex, long commitIndex, long hash, long baseIndex, long bytes) {}
 
     /**
-     * @param hash of the whole state, where it was asked for; equal on all nodes at one {@code appliedIndex}
-     * @param retentionDays how long history is kept; 0: for ever
-     * @param aheadMillis how far its time lies in the future, which a wrong clock once made it do; 0: it doesn't
+     * @param hash the hash of the whole state, if requested; equal on all nodes at the same {@code appliedIndex}
+     * @param retentionDays how long history is kept; 0 for ever
+     * @param aheadMillis how far a wrong clock has moved the state's time into the future; normally 0
      */
     public record State(
             long appliedIndex,
@@ -53,29 +53,38 @@ public record NodeStatus(
             long aheadMillis) {}
 
     /**
-     * @param cluster what the log may hold
-     * @param known the highest that this release knows
-     * @param held an operator keeps the cluster at its level
+     * @param cluster the cluster's level, which limits what the log may contain
+     * @param known the highest level that this release supports
+     * @param held whether an operator has put upgrades on hold
      */
     public record Levels(int cluster, int known, boolean held) {}
 
     /**
-     * @param health good, full or sick
-     * @param snapshotSent index of the newest snapshot that another node took from here; 0: none since the start
-     * @param snapshotInstalled the same of the newest one that this node took
+     * @param health "good", "full" or "sick"
+     * @param snapshotSent the index of the newest snapshot sent to another node; 0 if none since startup
+     * @param snapshotInstalled the index of the newest snapshot installed on this node; 0 if none since startup
      */
     public record Disk(String health, long snapshotSent, long snapshotInstalled) {}
 
     /**
-     * @param agreed yes, unheard (too few clocks of others) or apart (no majority agrees)
-     * @param offMillis ahead of what they agree on
+     * @param agreed "yes", "unheard" (too few nodes have reported their clocks) or "apart" (no majority agrees)
+     * @param offMillis how far this clock is ahead of the agreed time
      */
     public record Clock(String agreed, long offMillis) {}
 
-    /** Counters of the process since it started. @param syncs of the log @param cpuMillis of all its threads */
+    /**
+     * Counters of the process since it started.
+     *
+     * @param syncs the number of log syncs
+     * @param cpuMillis the CPU time of all threads
+     */
     public record Work(long syncs, long entriesSynced, long cpuMillis) {}
 
-    /** One of the others. @param active it answered within the last election timeout */
+    /**
+     * The leader's view of another node.
+     *
+     * @param active whether the node responded within the last election timeout
+     */
     public record Peer(String id, long matchIndex, long nextIndex, boolean active, String state) {}
 
     static NodeStatus of(

@@ -13,7 +13,7 @@ import dlsms.service.Result;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The operator's probe: a text that goes the way of every write and changes nothing. Any thread. */
+/** The operator's probe: sends a text through the whole write path without changing any record. Thread-safe. */
 public final class Operations {
 
     private static final String NOTHING = "noop";
@@ -24,18 +24,22 @@ public final class Operations {
         this.gateway = gateway;
     }
 
-    /** A text that stands in the log. @param leader the node that leads now, as far as this one knows; empty: none */
+    /**
+     * A probe text that was committed to the log.
+     *
+     * @param leader the current leader as far as this node knows; empty if none
+     */
     public record Executed(String text, long index, long term, String leader) {}
 
     /**
-     * What became of a text, in words.
+     * The result of a probe, as readable text.
      *
-     * @param leader empty: none is known
-     * @param problem what another use case would have failed with; absent: it was done
+     * @param leader empty if no leader is known
+     * @param problem the error with which an ordinary write would have failed; empty on success
      */
     public record Answer(String result, String leader, Optional<Problem> problem) {}
 
-    /** Puts the text into the log. That no leader took it is an answer here, not a failure. */
+    /** Writes the text to the log. An unavailable leader is reported in the answer, not as a failure. */
     public CompletableFuture<Result<Answer>> probe(Call call, String text, String sourceId) {
         return submit(call, text, sourceId).thenApply(this::answer);
     }

@@ -36,7 +36,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** dlsms.v1.OperatorService. */
+/** Implements the gRPC service dlsms.v1.OperatorService. */
 public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBase {
 
     private static final String RETENTION_DAYS = "retention_days";
@@ -171,7 +171,7 @@ public final class OperatorApi extends OperatorServiceGrpc.OperatorServiceImplBa
                 OperatorApi::settings);
     }
 
-    // Only the first command can have the request id. It does no harm if the others are repeated.
+    // Updates each field with its own command. Only the first carries the request id; the rest are idempotent.
     private CompletableFuture<Result<Integer>> update(Call call, List<String> fields, Settings settings) {
         CompletableFuture<Result<Integer>> first = fields.getFirst().equals(RETENTION_DAYS)
                 ? upkeep.retentions().set(call, settings.getRetentionDays())

@@ -12,7 +12,7 @@ import dlsms.wire.v1.Node;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** What operators look at, as messages. */
+/** Converts node status, members and log entries to API messages. */
 final class OperatorMessages {
 
     private OperatorMessages() {}

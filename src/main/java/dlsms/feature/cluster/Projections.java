@@ -21,36 +21,36 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What operators look at and do about PostgreSQL. Any thread. */
+/** Inspects, verifies and rebuilds the PostgreSQL projection, and queries its audit log. Thread-safe. */
 public final class Projections {
 
-    /** At one time on one node: each reads all rows. */
+    /** The maximum number of concurrent verifications per node. Each verification reads all rows. */
     public static final int VERIFICATIONS_MAX = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(Projections.class);
 
-    /** For PostgreSQL and the state to come equally far. */
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    /** How long a verification waits for PostgreSQL and the state to reach the same log index. */
+    private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Gateway gateway;
     private final Optional<Projection> projection;
     private final Semaphore verifications = new Semaphore(VERIFICATIONS_MAX);
 
-    /** @param projection absent: the node knows of no PostgreSQL */
+    /** @param projection empty if the node runs without PostgreSQL */
     public Projections(Gateway gateway, Optional<Projection> projection) {
         this.gateway = gateway;
         this.projection = projection;
     }
 
-    /** Absent: the node knows of no PostgreSQL. */
+    /** Returns the projection's status, or empty if the node runs without PostgreSQL. */
     Optional<ProjectionStatus> status() {
         return projection.map(known -> known.status(gateway::now));
     }
 
     /**
-     * Has all rows written anew, by whichever node leads.
+     * Asks the current leader to rewrite all rows.
      *
-     * @param adopt also where the database holds another cluster's rows
+     * @param adopt whether to rebuild even if the database holds another cluster's rows
      */
     public CompletableFuture<Result<Inputs.Fine>> rebuild(boolean adopt) {
         return with(known -> {
@@ -59,12 +59,12 @@ public final class Projections {
         });
     }
 
-    /** Whether the node was started with PostgreSQL. */
+    /** Returns whether the node was started with PostgreSQL. */
     public boolean hasDatabase() {
         return projection.isPresent();
     }
 
-    /** Entries of the audit log. */
+    /** Returns the audit log entries that match the query. */
     public CompletableFuture<Result<List<AuditEntry>>> audit(AuditQuery query) {
         return with(known -> known.audit(query));
     }
@@ -74,15 +74,16 @@ public final class Projections {
     }
 
     /**
-     * Compares PostgreSQL with this node's state, row by row; Busy where {@link #VERIFICATIONS_MAX} are under way.
+     * Compares PostgreSQL with this node's state, row by row. Fails with Busy if {@link #VERIFICATIONS_MAX}
+     * verifications are running.
      *
-     * @param wholeHistory looks whether somebody has changed the audit log in all of it, not in its newest rows
+     * @param wholeHistory whether to check the whole audit log for tampering, rather than only its newest rows
      */
     public CompletableFuture<Result<VerificationReport>> verify(boolean wholeHistory) {
         if (!verifications.tryAcquire()) {
             return CompletableFuture.completedFuture(Result.failed(new Failure.Busy("verificationsMax")));
         }
-        return with(known -> known.verify(PATIENCE, wholeHistory))
+        return with(known -> known.verify(CATCH_UP_TIMEOUT, wholeHistory))
                 .whenComplete((result, error) -> verifications.release());
     }
 
@@ -90,11 +91,11 @@ public final class Projections {
         return projection
                 .map(Result::ok)
                 .orElseGet(() -> Result.failed(new Failure.NotNow("this node was started without --postgres")))
-                .then(known -> gateway.aside(() -> tried(() -> work.apply(known))));
+                .then(known -> gateway.aside(() -> catchingErrors(() -> work.apply(known))));
     }
 
-    // PostgreSQL's trouble is nothing that is wrong with the node.
-    private <R> Result<R> tried(Supplier<R> work) {
+    // Runs the work, and reports a PostgreSQL error as a temporary failure rather than as a fault of the node.
+    private <R> Result<R> catchingErrors(Supplier<R> work) {
         try {
             return new Result.Ok<>(work.get(), gateway.appliedIndex());
         } catch (IllegalStateException | IllegalArgumentException e) {

@@ -13,10 +13,10 @@ import dlsms.service.Result;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** How long the cluster keeps history that is over. Any thread. */
+/** Reads and sets how long the cluster keeps history and names. Thread-safe. */
 public final class Retentions {
 
-    /** Longest that can be set, but for ever. */
+    /** The longest finite retention period that can be set. */
     public static final int DAYS_MAX = 36_500;
 
     private final Gateway gateway;
@@ -25,12 +25,12 @@ public final class Retentions {
         this.gateway = gateway;
     }
 
-    /** Days; 0: for ever. */
+    /** Returns the retention period in days, or 0 if history is kept for ever. */
     public CompletableFuture<Result<Integer>> get(Call call) {
         return gateway.read(call, state -> state.retention().days());
     }
 
-    /** @param days 1 to {@link #DAYS_MAX}; 0: for ever */
+    /** @param days 1 to {@link #DAYS_MAX}, or 0 to keep history for ever */
     public CompletableFuture<Result<Integer>> set(Call call, int days) {
         return Inputs.check(days("days", days))
                 .then(fine -> gateway.propose(
@@ -40,12 +40,16 @@ public final class Retentions {
                         Outcome.RetentionSet::days));
     }
 
-    /** Returns both settings. */
+    /** Returns the retention periods of both history and names. */
     public CompletableFuture<Result<Retention>> all(Call call) {
         return gateway.read(call, SeatState::retention);
     }
 
-    /** Sets {@code keep_names_days}. @param days 1 to {@link #DAYS_MAX}, or 0 for ever */
+    /**
+     * Sets how long names are kept ({@code keep_names_days}).
+     *
+     * @param days 1 to {@link #DAYS_MAX}, or 0 to keep them for ever
+     */
     public CompletableFuture<Result<Integer>> keepNames(Call call, int days) {
         return Inputs.check(days("keep_names_days", days))
                 .then(fine -> gateway.propose(

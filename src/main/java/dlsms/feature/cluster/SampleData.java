@@ -11,10 +11,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Ten users and fifty seats to try things with. */
+/** Sample data for trying out the system: ten users and fifty seats. */
 final class SampleData {
 
-    // password123
+    // The bcrypt hash of "password123".
     static final String PASSWORD_HASH = "$2b$12$Kxv4aDbP0mAEQqMM3VQxJem80gIxp1Xg9kN99lU2Gk73qdbR16TSi";
 
     private static final int FIRST_NUMBER = 2_021_001;
@@ -46,7 +46,7 @@ final class SampleData {
 
     private record Area(String branch, String area, int seats, int withPower, int withMonitor) {
 
-        /** The first ones have what not all of them have. */
+        /** Returns the commands that add the area's seats. The first seats get the power sockets and monitors. */
         Stream<SeatCommand.AddSeat> commands() {
             return Stream.iterate(0, number -> number < seats, number -> number + 1)
                     .map(number ->
@@ -58,15 +58,19 @@ final class SampleData {
         return AREAS.stream().map(Area::branch).collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** A command that is still to be applied. @param name the same for it each time */
+    /**
+     * A command that has yet to be applied.
+     *
+     * @param name a stable name that identifies the command across retries
+     */
     record Missing(String name, SeatCommand command) {}
 
     /**
-     * Lists the records to add, in order: all of them to a cluster that never had a seat or an account, and the rest
-     * where another leader has begun. Records that people delete or change later are not added again.
+     * Lists the sample records to add, in order: all of them if the cluster never had a seat or an account, or the
+     * remaining ones if an earlier leader began. Records that people later delete or change are not added again.
      */
     static List<Missing> missing(SeatState state, String passwordHash) {
-        int accounts = state.lastIds().user(); // erased ones count, too
+        int accounts = state.lastIds().user(); // includes erased accounts
         if (accounts >= NAMES.size() || !isBegunOrEmpty(state, passwordHash)) {
             return List.of();
         }
@@ -75,7 +79,7 @@ final class SampleData {
         for (int number = state.seats().size(); number < seats.size(); number++) {
             missing.add(new Missing("sample-seat-" + (number + 1), seats.get(number)));
         }
-        // The first of the staff may have been added meanwhile.
+        // Count only students, because the first staff account may have been added in the meantime.
         int students =
                 (int) state.users().stream().filter(user -> !user.staff()).count();
         for (int number = students; number < NAMES.size(); number++) {
@@ -102,7 +106,7 @@ final class SampleData {
         return AREAS.stream().flatMap(Area::commands).toList();
     }
 
-    /** Whether the first seats are those of the sample, as many as there are. */
+    /** Returns whether the existing seats match the sample seats, up to the length of the shorter list. */
     static boolean hasOnlySampleSeats(SeatState state) {
         List<Seat> there = List.copyOf(state.seats());
         List<SeatCommand.AddSeat> sample = seats();

@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Labels for the sample seats, and plans on which they stand at tables: three on each side. */
+/** Labels for the sample seats, and floor plans that place them at tables with three seats on each side. */
 final class SamplePlaces {
 
     private static final int AT_A_SIDE = 3;
     private static final int IN_A_ROW = 2 * AT_A_SIDE;
 
-    // In ten-thousandths of a plan.
+    // Distances in ten-thousandths of the floor plan's size.
     private static final int MARGIN = 900;
     private static final int APART = 1_300;
     private static final int AISLE = 700;
@@ -28,7 +28,7 @@ final class SamplePlaces {
 
     private SamplePlaces() {}
 
-    /** Empty: staff have said something of a place or a seat already. */
+    /** Returns the commands that add labels and plans, or none if any place or seat has such details already. */
     static List<SeatCommand> missing(SeatState state) {
         boolean isUntouched = state.places().details().all().isEmpty()
                 && state.seats().stream()
@@ -76,7 +76,7 @@ final class SamplePlaces {
         return MARGIN + place * APART + (place < AT_A_SIDE ? 0 : AISLE);
     }
 
-    /** Two rows sit at one table. */
+    /** Returns the y coordinate of a row of seats. Each table has two rows. */
     private static int top(int row) {
         return MARGIN + row / 2 * (2 * APART + TABLE_HEIGHT + AISLE) + row % 2 * (APART + TABLE_HEIGHT);
     }

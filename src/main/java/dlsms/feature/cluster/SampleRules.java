@@ -21,9 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Rules for booking, labels and plans to try things with: they come with the sample data, as soon as the new cluster's
- * level allows them.
- * A cluster that had its sample data before, and was upgraded, gets none. One thread looks.
+ * Adds sample booking rules, labels and floor plans to the sample data, as soon as a new cluster's level allows them. A
+ * cluster that got its sample data before an upgrade gets none. Only one thread may call {@link #look}.
  */
 public final class SampleRules {
 
@@ -38,8 +37,8 @@ public final class SampleRules {
             BookingRule.AWAY_MINUTES, 30,
             BookingRule.OFFER_MINUTES, 10);
 
-    /** In the sample libraries clients of the original system find what they know. */
-    private static final Map<BookingRule, Integer> AS_EVER = Map.of(
+    /** The rules of the sample branches, which keep the behaviour that clients of the original system expect. */
+    private static final Map<BookingRule, Integer> ORIGINAL_RULES = Map.of(
             BookingRule.MINUTES_MIN,
             0,
             BookingRule.OPEN_RESERVATIONS_MAX,
@@ -49,7 +48,7 @@ public final class SampleRules {
             BookingRule.CHECK_IN_LATE_MINUTES,
             0);
 
-    /** Where the sample university lies: its days have 23 to 25 hours. */
+    /** The sample university's time zone. It has daylight saving time, so days last 23 to 25 hours. */
     private static final String ZONE = "Europe/Berlin";
 
     private final Gateway gateway;
@@ -59,16 +58,16 @@ public final class SampleRules {
         this.gateway = gateway;
     }
 
-    /** To be called again and again. */
+    /** Proposes the missing sample rules, if this node leads. Must be called periodically. */
     public void look() {
         if (done || !gateway.node().leads() || gateway.machine().level() == Level.ZERO) {
             return;
         }
         gateway.read(Call.bySystem("", TIMEOUT), this::missing).thenAccept(result -> {
-            // Absent: the sample data are still being made.
+            // The Optional is empty while the sample data is still being created.
             if (result instanceof Result.Ok<Optional<List<SeatCommand>>>(Optional<List<SeatCommand>> missing, var any)
                     && missing.isPresent()) {
-                done = missing.get().isEmpty(); // once: who takes them back is left alone
+                done = missing.get().isEmpty(); // only once: rules that staff remove later stay removed
                 missing.get()
                         .forEach(command -> gateway.propose(
                                 Call.bySystem("", TIMEOUT), command, Outcome.class, outcome -> outcome));
@@ -83,15 +82,19 @@ public final class SampleRules {
                         : List.of());
     }
 
-    /** The time zone comes last, and stays. What staff have changed since then is left alone, as are other seats. */
+    /**
+     * Returns whether to add nothing more: the time zone, which is added last, is set, or the seats are not the
+     * sample's.
+     */
     private static boolean isDone(SeatState state) {
         return state.calendars().get(Scope.ALL).isPresent() || !SampleData.hasOnlySampleSeats(state);
     }
 
     private List<SeatCommand> missingRules(SeatState state) {
-        var wanted = new TreeMap<String, Map<BookingRule, Integer>>(Comparator.reverseOrder()); // the wider place last
+        // library-wide rules last
+        var wanted = new TreeMap<String, Map<BookingRule, Integer>>(Comparator.reverseOrder());
         wanted.put("", EVERYWHERE);
-        SampleData.branches().stream().filter(state.places()::hasBranch).forEach(branch -> wanted.put(branch, AS_EVER));
+        SampleData.branches().stream().filter(state.places()::hasBranch).forEach(branch -> wanted.put(branch, ORIGINAL_RULES));
         state.rules().all().forEach(set -> wanted.remove(set.scope().branch()));
         List<SeatCommand> missing = new ArrayList<>(SamplePlaces.missing(state));
         wanted.forEach((branch, rules) ->

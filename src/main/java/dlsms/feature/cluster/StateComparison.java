@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares this node with what the others say of themselves. Where a majority has another state, or the cluster is
- * beyond this release, this node can't go on. One thread looks.
+ * Compares this node's state with the other nodes' reports. The node must stop if a majority has a different state, or
+ * if the cluster's level is too high for this release. Only one thread may call {@link #look}.
  */
 public final class StateComparison {
 
@@ -29,8 +29,8 @@ public final class StateComparison {
     private Optional<Disagreement> told = Optional.empty();
 
     /**
-     * @param others what they say of their state, by name; who says nothing now is left out
-     * @param unfit completed exceptionally where this node must stop
+     * @param others supplies the other nodes' state reports by node name; nodes without a current report are omitted
+     * @param unfit completed exceptionally if this node must stop
      */
     public StateComparison(
             Gateway gateway, Supplier<SortedMap<String, StateReport>> others, CompletableFuture<Void> unfit) {
@@ -39,7 +39,7 @@ public final class StateComparison {
         this.unfit = unfit;
     }
 
-    /** To be called again and again. */
+    /** Compares the states once. Must be called periodically. */
     public void look() {
         SortedMap<String, StateReport> reports = others.get();
         reports.values().stream()
@@ -53,10 +53,10 @@ public final class StateComparison {
                 .toList();
         List<StateReport> told =
                 voters.stream().map(reports::get).filter(Objects::nonNull).toList();
-        tell(Disagreement.find(gateway.machine().report().hashes(), told, voters.size()));
+        handleDisagreement(Disagreement.find(gateway.machine().report().hashes(), told, voters.size()));
     }
 
-    private void tell(Optional<Disagreement> found) {
+    private void handleDisagreement(Optional<Disagreement> found) {
         if (!found.equals(told)) {
             told = found;
             found.ifPresent(each -> LOG.error(

@@ -1,11 +1,11 @@
 package dlsms.feature.cluster;
 
-/** This node has come to another state than a majority of the cluster: it must stop and be brought up to date. */
+/** Thrown when this node's state differs from the majority's. The node must stop and be rebuilt. */
 public final class StateDiffersException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    /** @param index of the first entry known at which it differs */
+    /** @param index the first log index at which the state is known to differ */
     public StateDiffersException(long index) {
         super("the state of this node differs from the other nodes' at entry " + index
                 + ": run bin/dlsms rebuild, and the cluster brings it up to date");

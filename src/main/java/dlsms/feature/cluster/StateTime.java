@@ -11,8 +11,8 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The way back for a state whose time lies in the future, where a wrong clock has moved it: until then it would stand
- * still, and seats for now be refused. Any thread.
+ * Resets the state's time after a wrong clock has moved it into the future. Otherwise the state's time would stand
+ * still until real time caught up, and reservations for the present would be refused. Thread-safe.
  */
 public final class StateTime {
 
@@ -22,10 +22,10 @@ public final class StateTime {
         this.gateway = gateway;
     }
 
-    /** The state's time is {@code now}, and it was ahead of it by so much; nothing: it was not. */
+    /** The result of a reset: the new time, and how far ahead the state's time was (zero if it was not ahead). */
     public record SetBack(Instant now, Duration ahead) {}
 
-    /** To what a majority's clocks agree on. */
+    /** Sets the state's time back to the time on which a majority of the clocks agree. */
     public CompletableFuture<Result<SetBack>> setBack(Call call) {
         return gateway.read(call, state -> gateway.aheadMillis())
                 .thenCompose(result -> result.then(ahead -> {

@@ -5,7 +5,7 @@ import dlsms.integration.projection.Projection;
 import dlsms.service.Gateway;
 import java.util.Optional;
 
-/** All that operators can do with a cluster, for the edges. Its methods are checked as those of the use cases are. */
+/** Bundles the operators' use cases for the APIs. */
 public record Upkeep(
         Operations operations,
         ClusterView cluster,
@@ -14,7 +14,7 @@ public record Upkeep(
         Projections projections,
         StateTime time) {
 
-    /** @param projection to PostgreSQL, where there is one */
+    /** @param projection the PostgreSQL projection, if the node has one */
     public static Upkeep of(Gateway gateway, LogTail log, Optional<Projection> projection) {
         var projections = new Projections(gateway, projection);
         return new Upkeep(
