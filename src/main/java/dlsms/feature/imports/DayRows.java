@@ -6,10 +6,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The rows of a table for one day. A row for few days is an exception to one for more. One thread. */
+/**
+ * The spreadsheet rows that apply to one day. A row that covers fewer days overrides one that covers more. Not
+ * thread-safe.
+ */
 final class DayRows {
 
-    /** @param days for which the row is @param isSaid false: its cells for times are empty */
+    /**
+     * @param days the number of days that the row covers
+     * @param isSaid false if the row's time cells are empty
+     */
     record Row(int number, int days, List<OpenSpan> open, boolean isSaid, String reason) {}
 
     private final List<Row> rows = new ArrayList<>();
@@ -19,12 +25,12 @@ final class DayRows {
         rows.sort(Comparator.comparing(Row::days).reversed());
     }
 
-    /** Whether a time or a word says when it is open, and not only empty cells. */
+    /** Returns whether any row gives explicit opening times or a word such as "closed", rather than empty cells. */
     boolean isSaid() {
         return rows.stream().anyMatch(Row::isSaid);
     }
 
-    /** Two rows of which one closes the day and the other opens it. Empty: they agree. */
+    /** Returns an error text if one row closes the day and an equally specific row opens it, or empty if they agree. */
     Optional<String> contradiction() {
         Row last = rows.getLast();
         return rows.stream()
@@ -34,7 +40,7 @@ final class DayRows {
                 .map(row -> "row " + Math.min(row.number(), last.number()) + " says otherwise for the same day");
     }
 
-    /** In the order of the day. Empty: it is closed. */
+    /** Returns the day's opening periods in chronological order, or an empty list if the day is closed. */
     List<OpenSpan> open() {
         List<OpenSpan> open = new ArrayList<>();
         int days = Integer.MAX_VALUE;
@@ -54,7 +60,7 @@ final class DayRows {
         return open.stream().anyMatch(each -> each.from() < span.until() && span.from() < each.until());
     }
 
-    /** That of the row for the fewest days, if it has one. */
+    /** Returns the reason from the most specific row that has one, or an empty string. */
     String reason() {
         return rows.reversed().stream()
                 .map(Row::reason)

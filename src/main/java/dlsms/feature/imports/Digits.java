@@ -9,24 +9,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds IDs and card numbers that a spreadsheet has taken for numbers or dates, and changed. */
+/** Detects IDs and card numbers that a spreadsheet has corrupted by treating them as numbers or dates. */
 final class Digits {
 
-    /** As a program writes it that keeps IDs as fractions. */
+    /** Matches an ID that a program stored as a decimal number, such as 1234567.0. */
     private static final Pattern FRACTION = Pattern.compile("([0-9]{4,})[.,]0+");
 
-    /** It has all its digits where as many follow the point as the exponent says. */
+    /** Matches scientific notation. No digit is lost if the number of decimals equals the exponent. */
     private static final Pattern EXPONENT =
             Pattern.compile("([1-9])[.,]([0-9]+)E\\+?0*([0-9]{1,2})", Pattern.CASE_INSENSITIVE);
 
-    /** A small whole number, such as 6.0 or 6E+00. */
+    /** Matches a small whole number, such as 6.0 or 6E+00. */
     private static final Pattern ZERO_PLACES = Pattern.compile("[0-9]{1,3}(?:[.,]0+)?(?:E\\+?0+)?");
 
     private static final Pattern GROUPED = Pattern.compile("[1-9][0-9]{0,2}(?:[,'’ ][0-9]{3})+");
     private static final Pattern DOTTED = Pattern.compile("[1-9][0-9]{0,2}(?:\\.[0-9]{3})+");
     private static final Pattern NO_DIGIT = Pattern.compile("[^0-9]");
 
-    /** IDs such as 21E1841 are none of these. */
+    /** Matches a number rounded to scientific notation, but not an ID such as 21E1841. */
     private static final Pattern ROUNDED =
             Pattern.compile("[0-9](?:[.,][0-9]+E\\+?|E\\+)[0-9]{1,3}", Pattern.CASE_INSENSITIVE);
 
@@ -41,12 +41,12 @@ final class Digits {
     private static final String ROUNDED_TEXT =
             "was rounded by a spreadsheet: make the column a text there, and fill it once more";
 
-    /** A spreadsheet keeps so many digits of a number, and writes zeros for the others. */
-    private static final int KEPT = 15;
+    /** The number of digits that a spreadsheet keeps of a number. It replaces further digits with zeros. */
+    private static final int DIGITS_KEPT = 15;
 
     private static final Pattern LONG = Pattern.compile("[1-9][0-9]{15,}");
 
-    /** That so many digits of right numbers are all zeros is a chance of one in a thousand. */
+    /** The number of zeros that indicates truncation. Three digits of correct numbers are all zero once in 1,000. */
     private static final int ZEROS_MIN = 3;
 
     private static final Pattern ZEROS = Pattern.compile("^0+(?=.)");
@@ -54,7 +54,7 @@ final class Digits {
     private final Set<String> known;
     private final Map<String, String> withZeros;
 
-    /** @param known keys of those that there are */
+    /** @param known the normalized IDs that already exist */
     Digits(Stream<String> known) {
         this.known = known.collect(Collectors.toSet());
         this.withZeros = this.known.stream()
@@ -62,7 +62,7 @@ final class Digits {
                 .collect(Collectors.toMap(id -> ZEROS.matcher(id).replaceFirst(""), id -> id, (one, other) -> one));
     }
 
-    /** Takes off what a spreadsheet or program has added for certain, such as the point in 1234567.0. */
+    /** Removes formatting that a spreadsheet or program has certainly added, such as the ".0" in 1234567.0. */
     static String repaired(String id) {
         var fraction = FRACTION.matcher(id);
         if (fraction.matches()) {
@@ -75,17 +75,17 @@ final class Digits {
         return GROUPED.matcher(id).matches() ? NO_DIGIT.matcher(id).replaceAll("") : id;
     }
 
-    /** The same of a number, such as how many people have room. */
+    /** Removes spreadsheet formatting from an ordinary number, such as a room's capacity. */
     static String repairedNumber(String typed) {
         String number = TypedText.clean(typed);
         return ZERO_PLACES.matcher(number).matches() ? number.replaceAll("[.,E].*", "") : repaired(number);
     }
 
-    /** Whether all long numbers of a column end in zeros where a spreadsheet loses digits. */
+    /** Returns whether all long numbers of a column have only zeros after the digits that a spreadsheet keeps. */
     static boolean areCut(List<String> ids) {
         List<String> lost = ids.stream()
                 .filter(id -> LONG.matcher(id).matches())
-                .map(id -> id.substring(KEPT))
+                .map(id -> id.substring(DIGITS_KEPT))
                 .toList();
         return lost.stream().mapToInt(String::length).sum() >= ZEROS_MIN
                 && lost.stream().allMatch(digits -> digits.chars().allMatch(digit -> digit == '0'));
@@ -95,7 +95,11 @@ final class Digits {
         return known.contains(key);
     }
 
-    /** The problem of a new ID, as a text that follows the ID. @param areCut long ones have lost digits */
+    /**
+     * Returns what is wrong with a new ID, as a phrase to append to the ID, or empty if nothing is.
+     *
+     * @param areCut whether the column's long numbers have lost digits
+     */
     Optional<String> problem(String id, boolean areCut) {
         if (areCut && LONG.matcher(id).matches()) {
             return Optional.of(ROUNDED_TEXT);
@@ -105,7 +109,7 @@ final class Digits {
                 : problem(id);
     }
 
-    /** The same of a label, which may have dots. */
+    /** Returns what is wrong with a new label or ID, or empty if nothing is. Dots are allowed. */
     Optional<String> problem(String id) {
         String zeros = withZeros.get(TypedText.key(id));
         if (zeros != null) {

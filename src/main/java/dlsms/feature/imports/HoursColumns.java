@@ -2,7 +2,7 @@ package dlsms.feature.imports;
 
 import dlsms.integration.sheet.Column;
 
-/** Columns of a table of opening hours, with the titles that libraries give them. */
+/** The columns of an opening hours spreadsheet, with the titles that libraries commonly use for them. */
 final class HoursColumns {
 
     static final Column DATE = column(

@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** Tables of opening hours and closures: looked at as a whole, and then set, place by place. Any thread. */
+/**
+ * Imports and exports opening hours and closures. An import validates the whole spreadsheet, and then sets the hours
+ * place by place. Thread-safe.
+ */
 public final class HoursImports {
 
     private final Gateway gateway;
@@ -33,11 +36,12 @@ public final class HoursImports {
     }
 
     /**
-     * What to do with a table.
+     * The options of an import.
      *
-     * @param onlyLook nothing is set
-     * @param cancelReservations of times that would be closed; else they are in the way
-     * @param columns names of columns by their titles in this table, where somebody has said it
+     * @param onlyLook whether to validate only, without changing anything
+     * @param cancelReservations whether to cancel reservations at times that would be closed; otherwise such
+     *     reservations block the import
+     * @param columns the caller's mapping from titles in this spreadsheet to column names
      */
     public record How(boolean onlyLook, boolean cancelReservations, Map<String, String> columns) {
 
@@ -46,7 +50,7 @@ public final class HoursImports {
         }
     }
 
-    /** Sets what the file says, where nothing in it is wrong. */
+    /** Imports the file, unless it contains any error. */
     public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, How how) {
         SheetReader reader = HoursTable.READER.with(how.columns());
         return Inputs.check(unknown(how.columns().values(), reader.names()))
@@ -57,8 +61,8 @@ public final class HoursImports {
                                         result.map(report -> report.with(ImportReport.Columns.of(read, reader))))));
     }
 
-    private static Optional<Failure> unknown(Collection<String> said, List<String> names) {
-        return said.stream()
+    private static Optional<Failure> unknown(Collection<String> chosen, List<String> names) {
+        return chosen.stream()
                 .filter(name -> !name.isEmpty() && !names.contains(name))
                 .findFirst()
                 .map(name -> Failure.Invalid.of(
@@ -78,20 +82,24 @@ public final class HoursImports {
     private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile.Table table, How how) {
         var cells = new TableRows(Calendars.NONE);
         List<PlaceHours> places = HoursTable.places(table, cells);
-        var understood = new Understood(table, places, cells.problems());
-        return gateway.read(call, state -> look(call, state, understood, how))
-                .thenCompose(result -> result.then(looked -> {
-                    ImportReport report = looked.report(table);
+        var parsed = new ParsedTable(table, places, cells.problems());
+        return gateway.read(call, state -> preview(call, state, parsed, how))
+                .thenCompose(result -> result.then(previewed -> {
+                    ImportReport report = previewed.report(table);
                     return how.onlyLook() || report.counts().problems() > 0
                             ? CompletableFuture.completedFuture(new Result.Ok<>(report, result.basis()))
-                            : set(call, looked.commands()).thenApply(done -> done.map(all -> report.done(List.of())));
+                            : set(call, previewed.commands()).thenApply(done -> done.map(all -> report.done(List.of())));
                 }));
     }
 
-    private record Understood(SheetFile.Table table, List<PlaceHours> places, List<ImportReport.Problem> problems) {}
+    private record ParsedTable(SheetFile.Table table, List<PlaceHours> places, List<ImportReport.Problem> problems) {}
 
-    /** What would come of it. @param commands of places that would be another way */
-    private record Looked(
+    /**
+     * The preview of an import.
+     *
+     * @param commands the commands for the places whose hours would change
+     */
+    private record Preview(
             List<SeatCommand.SetOpeningHours> commands,
             List<ImportReport.Change> changes,
             int unchanged,
@@ -114,7 +122,7 @@ public final class HoursImports {
         }
     }
 
-    private Looked look(Call call, SeatState state, Understood table, How how) {
+    private Preview preview(Call call, SeatState state, ParsedTable table, How how) {
         var rules = new SeatRules(gateway.machine().policy());
         List<SeatCommand.SetOpeningHours> commands = new ArrayList<>();
         List<ImportReport.Change> changes = new ArrayList<>();
@@ -147,7 +155,7 @@ public final class HoursImports {
             }
         }
         int refused = problems.size() - before;
-        return new Looked(commands, changes, table.places().size() - commands.size() - refused, problems);
+        return new Preview(commands, changes, table.places().size() - commands.size() - refused, problems);
     }
 
     private static String title(PlaceHours place) {
@@ -157,7 +165,7 @@ public final class HoursImports {
                 : place.scope().branch() + (area.isEmpty() ? "" : ", " + area);
     }
 
-    /** One after the other. What a failure leaves undone is done when the same file comes again. */
+    /** Proposes the commands one after the other. After a failure, importing the same file again applies the rest. */
     private CompletableFuture<Result<Integer>> set(Call call, List<SeatCommand.SetOpeningHours> commands) {
         if (commands.isEmpty()) {
             return CompletableFuture.completedFuture(Result.ok(0));
@@ -171,7 +179,11 @@ public final class HoursImports {
                 .thenCompose(result -> result.then(set -> set(call, commands.subList(1, commands.size()))));
     }
 
-    /** All that is set, for a spreadsheet. @param excel else CSV */
+    /**
+     * Exports all opening hours as a spreadsheet.
+     *
+     * @param excel true for an Excel workbook, false for CSV
+     */
     public CompletableFuture<Result<byte[]>> export(Call call, boolean excel) {
         return gateway.read(call, state -> List.copyOf(state.calendars().all()))
                 .thenCompose(result -> result.then(all -> gateway.aside(

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A table of opening hours: each row is a time on a weekday or on a date. */
+/** A spreadsheet of opening hours. Each row is an opening period on a weekday or on a date. */
 final class HoursTable {
 
     static final SheetReader READER = new SheetReader(
@@ -50,14 +50,14 @@ final class HoursTable {
     private static final Pattern MAYBE_TIME =
             Pattern.compile("[0-9]|\\b(?:open|offen|geöffnet)\\b|开放|开馆", Pattern.CASE_INSENSITIVE);
 
-    /** Days of one row. */
+    /** The maximum number of days that one row may cover. */
     private static final int PERIOD_DAYS_MAX = 366;
 
     private final SheetFile.Table table;
     private final TableRows cells;
     private final DateCells.Order order;
     private final SortedMap<Scope, PlaceHours> places = new TreeMap<>();
-    private final Map<Integer, PlaceHours> before = new HashMap<>(); // that of the row above a place's first one
+    private final Map<Integer, PlaceHours> before = new HashMap<>(); // by a place's first row: the place above it
     private Optional<PlaceHours> above = Optional.empty();
 
     private HoursTable(SheetFile.Table table, TableRows cells) {
@@ -68,7 +68,7 @@ final class HoursTable {
                 .toList());
     }
 
-    /** By place. What is wrong is said to {@code cells}. */
+    /** Returns the opening hours of each place in the table. Problems are reported to {@code cells}. */
     static List<PlaceHours> places(SheetFile.Table table, TableRows cells) {
         var read = new HoursTable(table, cells);
         Optional<String> noTimes = read.noTimes();
@@ -77,7 +77,7 @@ final class HoursTable {
             return List.of();
         }
         table.lines().forEach(read::take);
-        read.goesOn()
+        read.continuedRows()
                 .ifPresent(place -> cells.problem(
                         new SheetFile.Line(place.row(), Map.of(), Map.of()),
                         SeatTable.BRANCH,
@@ -86,8 +86,8 @@ final class HoursTable {
         return List.copyOf(read.places.values());
     }
 
-    /** Rows without a library that go on with the week of the row above, as those of merged cells do. */
-    private Optional<PlaceHours> goesOn() {
+    /** Detects rows without a branch that seem to continue the week of the row above, as happens with merged cells. */
+    private Optional<PlaceHours> continuedRows() {
         return Optional.ofNullable(places.get(Scope.ALL))
                 .filter(all -> !all.week().isEmpty())
                 .filter(all -> before.containsKey(all.row()))
@@ -101,7 +101,10 @@ final class HoursTable {
         return table.columns().contains(OPENS.name()) || table.columns().contains(CLOSES.name());
     }
 
-    /** Without times all days would be closed: that is meant where there are only dates, with reasons. */
+    /**
+     * Returns an error text if the time columns are missing. A table of only dates and reasons needs none: it lists
+     * closures.
+     */
     private Optional<String> noTimes() {
         if (hasTimes()) {
             return Optional.empty();
@@ -118,7 +121,7 @@ final class HoursTable {
                         + unknown.map(title -> ". What is '" + title + "'?").orElse(""));
     }
 
-    /** Of its dates. Empty: it has none. */
+    /** Returns the row's cells that hold dates rather than weekdays. */
     private static List<String> days(SheetFile.Line line) {
         return Stream.of(DATE, DAY, WEEKDAY)
                 .map(line::cell)
@@ -126,7 +129,7 @@ final class HoursTable {
                 .toList();
     }
 
-    /** A place that stands in a column that nobody knows: the row would be taken for a wider place. */
+    /** Reports a branch or area in an unrecognized column, because the row would then apply to too many seats. */
     static Optional<ImportReport.Problem> untitledPlace(SheetFile.Table table, SeatState state) {
         Set<String> areas = table.columns().contains(SeatTable.AREA.name())
                 ? Set.of()
@@ -190,7 +193,7 @@ final class HoursTable {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Empty: the row is for weekdays, or something is wrong. */
+    /** Returns the row's date range, or empty if the row is for weekdays or is invalid. */
     private Optional<DateCells.Period> period(SheetFile.Line line) {
         List<String> typed = days(line);
         if (typed.isEmpty()) {
@@ -237,7 +240,7 @@ final class HoursTable {
                 .toList();
     }
 
-    /** Empty: something is wrong. */
+    /** Returns the row's opening times, or reports a problem and returns empty. */
     private Optional<OpenCells.Open> open(SheetFile.Line line) {
         return switch (OpenCells.read(line.cell(OPENS), line.cell(CLOSES))) {
             case OpenCells.Unclear(boolean isEnd, String why) -> {
@@ -252,7 +255,7 @@ final class HoursTable {
         };
     }
 
-    /** All that is set, as rows that can be imported again. */
+    /** Returns all opening hours as rows that can be imported again. */
     static List<List<String>> rows(List<OpeningHours> all) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(

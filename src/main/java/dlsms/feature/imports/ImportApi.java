@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** dlsms.v1.ImportService. */
+/** Implements the gRPC service dlsms.v1.ImportService. */
 public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
 
     private static final String EXCEL = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
@@ -100,7 +100,7 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
         Replies.send(to, incoming -> imports.export(incoming.read(), kind, excel), file -> file(file, excel));
     }
 
-    /** A table for a spreadsheet. */
+    /** Wraps a spreadsheet file in an HTTP body with the matching content type. */
     public static HttpBody file(byte[] table, boolean excel) {
         return HttpBody.newBuilder()
                 .setContentType(excel ? EXCEL : CSV)
@@ -108,9 +108,9 @@ public final class ImportApi extends ImportServiceGrpc.ImportServiceImplBase {
                 .build();
     }
 
-    private static Map<String, String> columns(List<TableColumn> said) {
+    private static Map<String, String> columns(List<TableColumn> chosen) {
         var columns = new LinkedHashMap<String, String>();
-        said.forEach(each -> columns.put(each.getTitle(), each.getName()));
+        chosen.forEach(each -> columns.put(each.getTitle(), each.getName()));
         return columns;
     }
 

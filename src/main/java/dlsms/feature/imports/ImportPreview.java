@@ -20,13 +20,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The changes that a table would make. Immutable.
+ * The changes that importing a table would make. Immutable.
  *
- * @param rows without those that are wrong by themselves
- * @param lines of these rows, in their order
- * @param known what there was when it was looked at
- * @param calendars say which time zone a place has
- * @param changed keys of all that is new or becomes another
+ * @param rows the parsed rows, without the invalid ones
+ * @param lines the spreadsheet lines of these rows, in the same order
+ * @param known the records that existed when the preview was made
+ * @param calendars the source of each place's time zone
+ * @param changed the keys of all records that would be added or changed
  */
 record ImportPreview<W, R extends StateRecord>(
         ImportTable<W, R> table,
@@ -65,12 +65,12 @@ record ImportPreview<W, R extends StateRecord>(
         return new ImportPreview<>(table, calendars, rows, lines, cells.problems(), List.of(), Set.of(), report);
     }
 
-    /** Whether it can be carried out. */
+    /** Returns whether the import has no problems and can be carried out. */
     boolean isRight() {
         return report.counts().problems() == 0;
     }
 
-    /** Only of rows that change something. */
+    /** Prepares the rows for the log, leaving out those that change nothing. */
     ImportTable.Prepared<W> prepare(OneTimeCodes codes, String request) {
         ImportTable.Prepared<W> prepared = table.prepare(rows, known, codes, request);
         return new ImportTable.Prepared<>(
@@ -80,14 +80,17 @@ record ImportPreview<W, R extends StateRecord>(
                 prepared.codes());
     }
 
-    /** @param decisions about the rows, piece after piece; not carried out @param max how many there can be */
+    /**
+     * @param decisions the rules' decisions on each batch of rows, which have not been applied
+     * @param max the maximum number of records
+     */
     ImportPreview<W, R> with(List<R> all, List<Decision> decisions, int max) {
         var cells = new TableRows(calendars);
         table.compare(lines, all, cells);
         List<SeatEvent.Changed> events = decisions.stream()
                 .flatMap(decision -> decision.events().stream())
                 .flatMap(event -> event.changed().stream())
-                .filter(event -> table.type().isInstance(event.record())) // not what follows for others
+                .filter(event -> table.type().isInstance(event.record())) // skip side effects on other records
                 .toList();
         List<ImportReport.Change> changes = changes(events, table.remarks(all));
         List<ImportReport.Change> missing = missing(all);

@@ -9,13 +9,13 @@ import java.util.SequencedMap;
 /**
  * The result of an import by staff.
  *
- * @param format how the file was read
- * @param ignored titles of columns that nobody knows
- * @param changes the first {@link #SHOWN_MAX}
- * @param problems the first {@link #SHOWN_MAX}; where there is one, nothing is done
- * @param done false: it was only looked at
- * @param codes of new accounts, with which their users set a password
- * @param columns what each was taken for
+ * @param format a description of how the file was read
+ * @param ignored the titles of unrecognized columns
+ * @param changes the first {@link #SHOWN_MAX} changes
+ * @param problems the first {@link #SHOWN_MAX} problems; if there is any, nothing is imported
+ * @param done false if the file was only validated
+ * @param codes the one-time codes with which the users of new accounts set a password
+ * @param columns how each column was interpreted
  */
 public record ImportReport(
         String format,
@@ -30,8 +30,8 @@ public record ImportReport(
     /**
      * The columns of a table.
      *
-     * @param titles with the name of the column that each was taken for, or an empty text
-     * @param known names of all columns that such a table can have
+     * @param titles maps each title to the name of the column that it was recognized as, or to an empty string
+     * @param known the names of all columns that this kind of table can have
      */
     public record Columns(SequencedMap<String, String> titles, List<String> known) {
 
@@ -51,27 +51,33 @@ public record ImportReport(
         }
     }
 
-    /** Nobody reads more. */
+    /** The maximum number of changes or problems listed in a report. */
     static final int SHOWN_MAX = 1_000;
 
-    /** What would come of a row. */
+    /** The effect that importing has on a record. */
     public enum Kind {
         ADDED,
         CHANGED,
-        /** It is there, and the file lacks it. It stays as it is. */
+        /** The record exists but is not in the file. It is left unchanged. */
         MISSING
     }
 
-    /** @param row as a spreadsheet counts it; 0: the file lacks it @param what in words, such as {@code name: A → B} */
+    /**
+     * @param row the spreadsheet's row number; 0 if the record is not in the file
+     * @param what a description of the change, such as {@code name: A → B}
+     */
     public record Change(int row, Kind kind, String key, String what) {}
 
-    /** How many, shown or not. */
+    /** The total counts, including changes and problems that the report does not list. */
     public record Counts(int added, int changed, int unchanged, int missing, int problems) {}
 
-    /** @param row as a spreadsheet counts it; 0: the file as a whole @param column empty: the row as a whole */
+    /**
+     * @param row the spreadsheet's row number; 0 for the whole file
+     * @param column the column's name; empty for the whole row
+     */
     public record Problem(int row, String column, String text) {}
 
-    /** For one new account. */
+    /** The one-time code of a new account. */
     public record Code(String studentId, String name, String code) {
 
         @Override

@@ -16,22 +16,22 @@ import java.util.function.Predicate;
 /**
  * A kind of table that staff import and export.
  *
- * @param <W> what a row wants to be so
- * @param <R> the record that comes of it
+ * @param <W> the type of a parsed row
+ * @param <R> the type of the resulting record
  */
 interface ImportTable<W, R extends StateRecord> {
 
     SheetReader reader();
 
-    /** Why nobody should import the table before it is clear what a column means. Empty: it is clear. */
+    /** Returns an error text if an ambiguous column prevents the import, or empty otherwise. */
     default Optional<String> unclear(SheetFile.Table table) {
         return Optional.empty();
     }
 
-    /** Whether the line is about the table, such as a total, and none of its rows. */
+    /** Returns whether the line is a remark, such as a total, rather than a data row. */
     boolean isNote(SheetFile.Line line);
 
-    /** Without what spreadsheets have surely changed. */
+    /** Returns the line without the changes that a spreadsheet program has certainly made to its values. */
     default SheetFile.Line repaired(SheetFile.Line line) {
         return line;
     }
@@ -44,48 +44,59 @@ interface ImportTable<W, R extends StateRecord> {
 
     SeatCommand command(List<W> rows);
 
-    /** One is equal where a row speaks of a record. */
+    /** Returns the keys of a row. A row refers to a record if they share a key. */
     List<String> keysOf(W row);
 
-    /** The same of a record. */
+    /** Returns the keys of a record, for matching with {@link #keysOf}. */
     List<String> keys(R record);
 
-    /** Whether people should know that the table lacks it. */
+    /** Returns whether the record should be reported if the file does not contain it. */
     boolean isMissing(R record);
 
-    /** Of which records the rows would speak, if they were complete. */
+    /** Returns a test for the records that these rows would cover if the file were complete. */
     default Predicate<R> speaksOf(List<W> rows) {
         return record -> true;
     }
 
-    /** What people should look at twice where a record is new. @param all that there are */
+    /**
+     * Returns a function that gives warnings about a new record, for staff to double-check.
+     *
+     * @param all the existing records
+     */
     default Function<R, String> remarks(List<R> all) {
         return added -> "";
     }
 
-    /** To be called on the loop's thread. */
+    /** Returns all existing records. Must be called on the main loop's thread. */
     List<R> all(SeatState state);
 
-    /** Whether the record counts towards {@link #max}. */
+    /** Returns whether the record counts towards {@link #max}. */
     boolean counts(R record);
 
-    /** How many there can be. */
+    /** Returns the maximum number of records. */
     int max(Policy policy);
 
     Class<R> type();
 
-    /** As people call it. */
+    /** Returns the record's name as shown to people. */
     String title(R record);
 
-    /** Name and text of each column, as they are exported. @param calendars say which time zone a place has */
+    /**
+     * Returns the name and text of each column, as they are exported.
+     *
+     * @param calendars the source of each place's time zone
+     */
     List<Cell> cells(R record, Calendars calendars);
 
     record Cell(String column, String text) {}
 
-    /** What goes to the log, and what only the caller is told. */
+    /** The rows to write to the log, and the one-time codes that only the caller receives. */
     record Prepared<W>(List<W> rows, List<ImportReport.Code> codes) {}
 
-    /** @param known and new ones @param request for which codes are made, the same ones again if it is repeated */
+    /**
+     * @param known the existing records
+     * @param request the request id from which codes are derived, so that a retry gets the same codes
+     */
     default Prepared<W> prepare(List<W> rows, List<R> known, OneTimeCodes codes, String request) {
         return new Prepared<>(rows, List.of());
     }

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Tables of people and seats, as staff have them in spreadsheets: looked at as a whole, and then done. Any thread. */
+/** Imports and exports spreadsheets of people and seats. An import validates the whole file first. Thread-safe. */
 public final class Imports {
 
     /** The number of rows in one log entry. */
@@ -51,18 +51,22 @@ public final class Imports {
         }
     }
 
-    /** A file with a table. @param encoding of a text; empty: it is found out */
+    /**
+     * An uploaded spreadsheet.
+     *
+     * @param encoding the character encoding of a text file; empty to detect it
+     */
     public record Upload(Kind kind, byte[] file, String encoding) {}
 
-    /** @param onlyLook nothing is done */
-    public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, boolean onlyLook) {
-        return onlyLook ? read(call, upload, true) : recent.answer(call, upload, () -> read(call, upload, false));
+    /** @param validateOnly whether to validate only, without changing anything */
+    public CompletableFuture<Result<ImportReport>> take(Call call, Upload upload, boolean validateOnly) {
+        return validateOnly ? read(call, upload, true) : recent.answer(call, upload, () -> read(call, upload, false));
     }
 
-    private CompletableFuture<Result<ImportReport>> read(Call call, Upload upload, boolean onlyLook) {
+    private CompletableFuture<Result<ImportReport>> read(Call call, Upload upload, boolean validateOnly) {
         return encoding(upload.encoding())
                 .then(encoding -> gateway.aside(() -> read(upload.kind().table, upload.file(), encoding))
-                        .thenCompose(read -> take(call, upload.kind().table, read, onlyLook)));
+                        .thenCompose(read -> take(call, upload.kind().table, read, validateOnly)));
     }
 
     static Result<Optional<Charset>> encoding(String name) {
@@ -74,7 +78,7 @@ public final class Imports {
         }
     }
 
-    /** Reads the table of a file, without lines that are no rows, such as totals. */
+    /** Reads the table in a file, skipping remark lines such as totals. */
     static SheetFile read(ImportTable<?, ?> table, byte[] file, Optional<Charset> encoding) {
         return switch (table.reader().read(file, encoding)) {
             case SheetFile.Unreadable why -> why;
@@ -86,7 +90,7 @@ public final class Imports {
     }
 
     private <W, R extends StateRecord> CompletableFuture<Result<ImportReport>> take(
-            Call call, ImportTable<W, R> table, SheetFile read, boolean onlyLook) {
+            Call call, ImportTable<W, R> table, SheetFile read, boolean validateOnly) {
         return switch (read) {
             case SheetFile.Unreadable(String why, List<String> titles) ->
                 CompletableFuture.completedFuture(Result.ok(ImportReport.unreadable(why)));
@@ -94,15 +98,15 @@ public final class Imports {
                 gateway.read(call, SeatState::calendars)
                         .thenCompose(result ->
                                 result.then(calendars -> gateway.aside(() -> ImportPreview.of(table, found, calendars))
-                                        .thenCompose(preview -> look(call, preview))))
-                        .thenCompose(looked -> looked.then(preview -> onlyLook || !preview.isRight()
-                                ? CompletableFuture.completedFuture(new Result.Ok<>(preview.report(), looked.basis()))
+                                        .thenCompose(preview -> dryRun(call, preview))))
+                        .thenCompose(previewed -> previewed.then(preview -> validateOnly || !preview.isRight()
+                                ? CompletableFuture.completedFuture(new Result.Ok<>(preview.report(), previewed.basis()))
                                 : change(call, preview)));
         };
     }
 
-    /** What would come of it now. */
-    private <W, R extends StateRecord> CompletableFuture<Result<ImportPreview<W, R>>> look(
+    /** Computes what the import would change in the current state. */
+    private <W, R extends StateRecord> CompletableFuture<Result<ImportPreview<W, R>>> dryRun(
             Call call, ImportPreview<W, R> preview) {
         return gateway.read(call, preview.table()::all)
                 .thenCompose(known -> known.then(all -> decide(call, preview, List.of())
@@ -114,7 +118,11 @@ public final class Imports {
                                 known.basis()))))));
     }
 
-    /** In pieces, for reservations must not wait for a long list. @param before what was said to the first pieces */
+    /**
+     * Runs the rules on one batch of rows at a time, so that a long list does not delay reservations.
+     *
+     * @param before the decisions on the earlier batches
+     */
     private <W, R extends StateRecord> CompletableFuture<Result<List<Decision>>> decide(
             Call call, ImportPreview<W, R> preview, List<Decision> before) {
         List<List<W>> pieces = pieces(preview.rows());
@@ -145,7 +153,7 @@ public final class Imports {
                         .thenApply(result -> result.map(done -> preview.report().done(prepared.codes()))));
     }
 
-    /** One piece after the other. What a failure leaves undone is done when the same file comes again. */
+    /** Writes the batches one after the other. After a failure, importing the same file again applies the rest. */
     private <W, R extends StateRecord> CompletableFuture<Result<Outcome.Imported>> write(
             Call call, String request, ImportTable<W, R> table, List<List<W>> pieces) {
         if (pieces.isEmpty()) {
@@ -160,23 +168,27 @@ public final class Imports {
                         : write(call, request, table, pieces.subList(1, pieces.size()))));
     }
 
-    /** Exports all records as a file for a spreadsheet. @param excel whether it is a workbook, else CSV */
+    /**
+     * Exports all records as a spreadsheet.
+     *
+     * @param excel true for an Excel workbook, false for CSV
+     */
     public CompletableFuture<Result<byte[]>> export(Call call, Kind kind, boolean excel) {
         return export(call, kind.table, excel);
     }
 
-    private record Known<R>(List<R> records, Calendars calendars) {}
+    private record ExportData<R>(List<R> records, Calendars calendars) {}
 
     private <W, R extends StateRecord> CompletableFuture<Result<byte[]>> export(
             Call call, ImportTable<W, R> table, boolean excel) {
-        return gateway.read(call, state -> new Known<>(table.all(state), state.calendars()))
+        return gateway.read(call, state -> new ExportData<>(table.all(state), state.calendars()))
                 .thenCompose(result -> result.then(
                         known -> gateway.aside(() -> new Result.Ok<>(file(table, known, excel), result.basis()))));
     }
 
-    private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, Known<R> known, boolean excel) {
+    private static <W, R extends StateRecord> byte[] file(ImportTable<W, R> table, ExportData<R> known, boolean excel) {
         List<List<String>> rows = new ArrayList<>();
-        // An erased account leaves the table soon, and an import of its row would then make a new one.
+        // Skip erased accounts: they are removed soon, and importing their rows would then create new accounts.
         known.records().stream()
                 .filter(record -> !(record instanceof User user && user.isNobody()))
                 .forEach(record -> {

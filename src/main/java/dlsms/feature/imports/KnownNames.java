@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the existing person and the existing seat that a row names, or reports why it can't. One thread. */
+/** Finds the existing user and seat that a row refers to, or reports why it cannot. Not thread-safe. */
 final class KnownNames {
 
     private final Map<String, List<User>> users;
@@ -43,7 +43,9 @@ final class KnownNames {
         return found;
     }
 
-    /** All that the row says of its seat must fit. Branch and area may be missing where the label is enough. */
+    /**
+     * Returns the seat that matches all seat columns of the row. Branch and area are optional if the label is unique.
+     */
     Optional<Seat> seat(SheetFile.Line line) {
         String number = Digits.repairedNumber(line.cell(SeatTable.NUMBER));
         String label = line.cell(SeatTable.LABEL);

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Names of languages, as student systems write them. */
+/** Maps language names, as student information systems write them, to language codes. */
 final class Languages {
 
     private static final Map<String, String> CODES = new HashMap<>();
@@ -19,14 +19,14 @@ final class Languages {
                     .forEach(name -> CODES.put(TypedText.key(name), code));
             CODES.put(TypedText.key(language.getISO3Language()), code);
         }
-        // What libraries call them: their usual codes, and the names of the written language.
+        // Add the bibliographic codes that libraries use, and common Chinese names of languages.
         Map.of("ger", "de", "chi", "zh", "fre", "fr", "dut", "nl", "Mandarin", "zh", "汉语", "zh", "英文", "en", "德文", "de")
                 .forEach((name, code) -> CODES.put(TypedText.key(name), code));
     }
 
     private Languages() {}
 
-    /** The code of a language, such as de for German, deu or de_AT; else the text as it is. */
+    /** Returns a language's code, such as "de" for "German", "deu" or "de_AT". Unknown texts are returned unchanged. */
     static String code(String text) {
         String known = CODES.get(TypedText.key(text));
         return known != null ? known : text.replaceFirst("^([A-Za-z]{2})_.*", "$1");

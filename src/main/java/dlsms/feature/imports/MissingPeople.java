@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Finds the accounts that are missing from a university's list of people. Any thread. */
+/** Finds the accounts that are missing from a university's list of people. Thread-safe. */
 public final class MissingPeople {
 
     private static final PeopleTable TABLE = new PeopleTable();
@@ -25,7 +25,10 @@ public final class MissingPeople {
         this.gateway = gateway;
     }
 
-    /** Returns those that can end, by number, without those that staff have ended already. It changes nothing. */
+    /**
+     * Returns the accounts that are not in the file and can be ended, ordered by number. Accounts that staff have
+     * already ended are left out. Changes nothing.
+     */
     public CompletableFuture<Result<List<User>>> find(Call call, byte[] file, String encoding) {
         return Imports.encoding(encoding)
                 .then(charset -> gateway.read(call, TABLE::all)
@@ -40,7 +43,7 @@ public final class MissingPeople {
         };
     }
 
-    /** A wrong row may be that of a person who would then seem to be missing, so the table must be right. */
+    /** Refuses a table with any invalid row, because that row's person would wrongly appear to be missing. */
     private static Result<List<User>> missing(ImportPreview<SeatCommand.UserRow, User> read, List<User> known) {
         List<ImportReport.Problem> problems =
                 read.with(known, List.of(), Integer.MAX_VALUE).report().problems();

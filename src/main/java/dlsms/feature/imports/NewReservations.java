@@ -20,16 +20,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Compares the rows of a table with each other and with existing reservations. One thread at a time. */
+/** Compares the rows of a table with each other and with existing reservations. Not thread-safe. */
 final class NewReservations {
 
     private final List<Entry> entries;
-    private final Map<SeatId, NavigableMap<Instant, List<Entry>>> bySeat = new HashMap<>(); // then by start
-    private final Set<Integer> known = new HashSet<>(); // rows that are there already
-    private final SortedMap<Integer, String> collisions = new TreeMap<>(); // by row
+    private final Map<SeatId, NavigableMap<Instant, List<Entry>>> bySeat = new HashMap<>(); // by seat, then by start
+    private final Set<Integer> known = new HashSet<>(); // numbers of the rows that already exist
+    private final SortedMap<Integer, String> collisions = new TreeMap<>(); // error texts by row number
 
     NewReservations(List<Entry> read) {
-        // Lists and searches take higher numbers for newer reservations.
+        // Sort by start, because lists and searches assume that newer reservations have higher numbers.
         entries = read.stream()
                 .sorted(Comparator.comparing(entry -> entry.wanted().slot().start()))
                 .toList();
@@ -80,12 +80,12 @@ final class NewReservations {
         return entries.stream().findFirst().map(entry -> entry.wanted().slot().start());
     }
 
-    /** Returns the rows that are not there yet, by start. */
+    /** Returns the rows that have yet to be imported, ordered by start. */
     Stream<Entry> missing() {
         return entries.stream().filter(entry -> !known.contains(entry.row()) && !collisions.containsKey(entry.row()));
     }
 
-    /** Returns the next missing rows. They count as known from now on. */
+    /** Returns the next rows to import, and marks them as existing. */
     List<Row> take(int max) {
         List<Entry> next = missing().limit(max).toList();
         next.forEach(entry -> known.add(entry.row()));

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds rows without times of opening that are open all the same, because another cell says so. */
+/** Detects rows that have no opening times although another cell suggests that the place is open. */
 final class OpenAllTheSame {
 
     private static final Pattern TIME = pattern("[0-9][:.h点][0-9]|[0-9]\\s*(?:uhr|[ap]\\.?m)");
 
-    /** A time of day in a sentence; 24.12. is none. */
+    /** Matches a time of day within a sentence, but not a date such as "24.12.". */
     private static final Pattern CLOCK = pattern("[0-9]:[0-9]{2}|[0-9]\\s*(?:uhr|[ap]\\.?m)\\b|[0-9]点");
 
     private static final Pattern OPEN = pattern("(?<!not |nicht )\\b(?:open|offen|geöffnet)\\b|(?<!不|未)(?:开放|开馆)");
@@ -27,7 +27,7 @@ final class OpenAllTheSame {
         return Pattern.compile(text, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE | Pattern.UNICODE_CHARACTER_CLASS);
     }
 
-    /** The problem of a row whose cells for times are empty. Absent: it is closed. */
+    /** Checks a row whose time cells are empty. Returns an error text, or empty if the row really means "closed". */
     static Optional<String> problem(SheetFile.Line line) {
         String reason = line.cell(HoursColumns.REASON);
         Optional<String> why = Optional.of(reason)

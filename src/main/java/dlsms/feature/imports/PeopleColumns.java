@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.stream.Stream;
 
-/** The columns of a list of people, with the titles that the systems of universities and libraries give them. */
+/** The columns of a list of people, with the titles that university and library systems use for them. */
 final class PeopleColumns {
 
     static final Column ID = Column.of("student_id", titles("""
@@ -25,18 +25,18 @@ final class PeopleColumns {
                     Nutzerkennung, 证号, 账号, 用户名, 用户ID, 编号"""));
 
     static final Column NAME =
-            Column.of("name", owned("Name, Full name, Complete name, 姓名, 姓名全称")).orElse(titles("""
+            Column.of("name", withOwnerPrefixes("Name, Full name, Complete name, 姓名, 姓名全称")).orElse(titles("""
                     Display name, Legal name, Sort name, Last name first name, First name last name,
                     First and last name, Name Vorname, Nachname Vorname, Familienname Vorname, Vorname Nachname,
                     Vorname Name, Vor- und Nachname, Vor- und Zuname, Vollständiger Name, Name des Studierenden,
                     Name der Studierenden, 名字, 全名, 真实姓名, 中文姓名, 中文名"""));
 
-    static final Column FIRST = Column.of("first_name", owned("""
+    static final Column FIRST = Column.of("first_name", withOwnerPrefixes("""
                     First name, First names, Given name, Given names, Forename, Forenames, First name of student,
                     Vorname, Vornamen, Vorname des Studierenden, 名"""))
             .orElse("First", "Given", "Preferred first name", "Preferred name", "Rufname");
 
-    static final Column LAST = Column.of("last_name", owned("""
+    static final Column LAST = Column.of("last_name", withOwnerPrefixes("""
                     Last name, Surname, Family name, Family name of student, Last name of student,
                     Nachname, Familienname, Zuname, Familien- oder Nachname, Nachname des Studierenden,
                     Last, 姓, 姓氏"""));
@@ -46,7 +46,7 @@ final class PeopleColumns {
                     Gruppe, Benutzergruppe, Nutzergruppe, Benutzertyp, Benutzerkategorie,
                     组, 用户组, 类别, 用户类别, 用户类型, 读者类别, 读者类型"""));
 
-    /** Some lists say with it who may still study, others who is a Bachelor. */
+    /** Some lists use the status column for enrolment ("withdrawn"), others for a group ("Bachelor"). */
     static final Column STATUS = Column.of("status", titles("""
                     Student status, Enrolment status, Enrollment status, Registration status, Academic status,
                     User status, Patron status, Account status,
@@ -99,7 +99,7 @@ final class PeopleColumns {
         };
     }
 
-    /** The text of a field as it was before people and spreadsheets changed it. */
+    /** Returns a field's text without the formatting that people and spreadsheets have added. */
     static String repaired(ProfileField field, String text) {
         return switch (field) {
             case GROUP, MESSAGES -> text;
@@ -109,7 +109,7 @@ final class PeopleColumns {
         };
     }
 
-    /** Mail programs write names around an address, and lists write "none" or "-" where there is none. */
+    /** Extracts the address from a cell such as "Name (address)". Placeholders such as "none" or "-" become empty. */
     private static String address(String text) {
         List<String> found = ProfileField.EMAIL
                 .form()
@@ -124,8 +124,8 @@ final class PeopleColumns {
         return list.split(",\\s*");
     }
 
-    /** Many titles say whose name it is. */
-    private static String[] owned(String list) {
+    /** Returns the titles with and without prefixes such as "student" or "patron". */
+    private static String[] withOwnerPrefixes(String list) {
         return Stream.of("", "student ", "student's ", "patron ", "borrower ", "person ", "spriden ", "学生", "读者", "學生")
                 .flatMap(owner -> Stream.of(titles(list)).map(title -> owner + title))
                 .toArray(String[]::new);

@@ -39,12 +39,12 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     private static final SheetReader READER = new SheetReader(PeopleColumns.ALL, ID);
 
-    /** For which codes of new accounts are good: a letter takes its time. */
+    /** The lifetime of new accounts' one-time codes. It is long because codes may be sent by post. */
     private static final int CODE_DAYS = 120;
 
     private static final Pattern CHINESE = Pattern.compile("\\p{IsHan}{2,}");
 
-    /** In a title of a column that has no names of people. */
+    /** Matches the titles of columns that hold names of other things than people, such as courses. */
     private static final Pattern OTHER_NAMES = Pattern.compile(
             "user|login|course|program|faculty|department|school|college|class|file"
                     + "|benutzer|kurs|fach|studien|fakult|用户|课|专业|学院|班|院系",
@@ -52,7 +52,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
 
     private static final Pattern NAMES = Pattern.compile("name|姓名|名字", Pattern.CASE_INSENSITIVE);
 
-    /** Two words: no ID has a blank in the middle of its letters. */
+    /** Matches a cell with several words, which cannot be an ID. */
     private static final Pattern WORDS = Pattern.compile(".*\\p{L}{2,}[:.,]? .*");
 
     private static final Pattern COLON = Pattern.compile("[:：=]");
@@ -62,7 +62,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         return READER;
     }
 
-    /** Without names, people would be called by their numbers. */
+    /** Refuses a table whose name column was not recognized, because users would get their IDs as names. */
     @Override
     public Optional<String> unclear(SheetFile.Table table) {
         return table.ignored().stream()
@@ -78,15 +78,15 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
     @Override
     public boolean isNote(SheetFile.Line line) {
         return RemarkLines.isOne(line, ID)
-                || (WORDS.matcher(line.cell(ID)).matches() || line.cell(ID).isEmpty() && saysMore(line))
+                || (WORDS.matcher(line.cell(ID)).matches() || line.cell(ID).isEmpty() && hasColonInName(line))
                         && Stream.concat(line.cells().values().stream(), line.others().values().stream())
                                         .filter(text -> !text.isEmpty())
                                         .count()
                                 == 1;
     }
 
-    /** No name has a colon, as in "Students: 2". */
-    private static boolean saysMore(SheetFile.Line line) {
+    /** Returns whether a name cell contains a colon, as in "Students: 2", which marks the line as a remark. */
+    private static boolean hasColonInName(SheetFile.Line line) {
         return Stream.of(NAME, FIRST, LAST)
                 .anyMatch(column -> COLON.matcher(line.cell(column)).find());
     }
@@ -134,7 +134,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
                 .or(() -> last);
     }
 
-    /** In Chinese the family name comes first, without a blank. */
+    /** Joins first and last name. In Chinese, the family name comes first, without a space. */
     private static String joined(String first, String last) {
         return CHINESE.matcher(last + first).matches() ? last + first : (first + " " + last).strip();
     }
@@ -161,7 +161,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         }
     }
 
-    /** Looks for IDs that a spreadsheet has changed. Those of known people are right, whatever they look like. */
+    /** Reports IDs that a spreadsheet has corrupted. IDs of existing users are always accepted. */
     private static void compare(List<SheetFile.Line> lines, Column column, Stream<String> known, TableRows rows) {
         var digits = new Digits(known.filter(text -> !text.isEmpty()).map(TypedText::key));
         List<SheetFile.Line> unknown = lines.stream()
@@ -198,7 +198,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         return List.copyOf(state.users());
     }
 
-    /** New people get a code. When a request is repeated they get the same one again: its answer may have been lost. */
+    /** Gives each new user a one-time code. A retry gets the same codes, because the first response may be lost. */
     @Override
     public Prepared<SeatCommand.UserRow> prepare(
             List<SeatCommand.UserRow> rows, List<User> known, OneTimeCodes codes, String request) {
@@ -221,7 +221,7 @@ final class PeopleTable implements ImportTable<SeatCommand.UserRow, User> {
         return new Prepared<>(coded, made);
     }
 
-    /** Staff stand in other lists. */
+    /** Staff and blocked users are not reported as missing; staff are usually in separate lists. */
     @Override
     public boolean isMissing(User user) {
         return !user.staff() && !user.standing().blocked();

@@ -18,10 +18,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The opening hours of one place in a table. @param row its first one @param week empty: it stays as it is */
+/**
+ * The opening hours of one place in a table.
+ *
+ * @param row the number of the place's first row
+ * @param week the rows for each weekday; empty to leave the weekly hours unchanged
+ */
 record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, SortedMap<LocalDate, DayRows> special) {
 
-    /** Of one place, in a report. */
+    /** The maximum number of days that a report lists for one place. */
     private static final int DAYS_SHOWN_MAX = 20;
 
     SeatCommand.SetOpeningHours command(Optional<OpeningHours> before, boolean cancelReservations) {
@@ -37,7 +42,9 @@ record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, Sort
                 cancelReservations);
     }
 
-    /** Days that are absent are closed, but without any the week would be as in the wider place. */
+    /**
+     * Returns the hours of the open weekdays. If all are closed, keeps them, because an empty week would be inherited.
+     */
     private SortedMap<DayOfWeek, List<OpenSpan>> openDays() {
         var all = new TreeMap<DayOfWeek, List<OpenSpan>>();
         week.forEach((day, rows) -> all.put(day, rows.open()));
@@ -46,7 +53,7 @@ record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, Sort
         return open.isEmpty() ? all : open;
     }
 
-    /** Whether it would be closed on all days of a week only because cells are empty. */
+    /** Returns whether the place would become closed all week merely because its time cells are empty. */
     boolean closesByEmptyCells(Optional<OpeningHours> before) {
         boolean isClosed = before.map(set -> set.hours().week())
                 .filter(days -> !days.isEmpty() && days.values().stream().allMatch(List::isEmpty))
@@ -54,11 +61,11 @@ record PlaceHours(int row, Scope scope, SortedMap<DayOfWeek, DayRows> week, Sort
         return !isClosed && !week.isEmpty() && week.values().stream().noneMatch(DayRows::isSaid);
     }
 
-    /** The hours as they were understood, for staff to check. */
+    /** Returns the hours as they were parsed, for staff to check. */
     String text() {
         List<String> days = new ArrayList<>();
         if (!week.isEmpty()) {
-            for (DayOfWeek day : DayOfWeek.values()) { // those that the table lacks are closed too
+            for (DayOfWeek day : DayOfWeek.values()) { // weekdays without a row are closed
                 List<OpenSpan> open = week.containsKey(day) ? week.get(day).open() : List.of();
                 days.add(day.getDisplayName(TextStyle.SHORT, Locale.ENGLISH) + " " + text(open));
             }

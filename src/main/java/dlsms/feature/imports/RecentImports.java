@@ -10,17 +10,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Gives an import that is sent again the answer of the first one, which may still be at work: the file would change
- * nothing any more, and a new report would say so. Any thread.
+ * Gives a retried import the report of its first attempt, which may still be running. Importing the file again would
+ * change nothing and produce a misleading report. Thread-safe.
  */
 final class RecentImports {
 
-    /** The oldest are forgotten: a report can have the codes of a whole university. */
+    /** The number of reports kept. It is small because one report can hold the codes of a whole university. */
     private static final int MAX = 20;
 
     private final Map<Key, CompletableFuture<Result<ImportReport>>> answers = new LinkedHashMap<>();
 
-    /** @param file its hash */
+    /** @param file the hash of the file */
     private record Key(UserId user, String request, Imports.Kind kind, int file) {}
 
     CompletableFuture<Result<ImportReport>> answer(
@@ -41,7 +41,7 @@ final class RecentImports {
         }
         work.get().whenComplete((result, failure) -> {
             if (!(result instanceof Result.Ok<ImportReport>(ImportReport report, var basis) && report.done())) {
-                forget(key); // the next try may have more luck
+                forget(key); // so that a retry runs the import again
             }
             if (failure == null) {
                 first.complete(result);

@@ -53,7 +53,7 @@ final class ReservationColumns {
     private static final Map<String, Status> STATUSES = new HashMap<>();
 
     static {
-        // A reservation that is over and still "checked in" was used. One that is still "confirmed" leaves it open.
+        // A past reservation that is still "checked in" was used. "Confirmed" is ambiguous, so it is not accepted.
         words(Status.COMPLETED, "completed, complete, used, attended, finished, ended, done, checked in, checked out");
         words(Status.COMPLETED, "abgeschlossen, beendet, genutzt, wahrgenommen, erschienen, eingecheckt, ausgecheckt");
         words(Status.COMPLETED, "已完成, 完成, 已结束, 已使用, 已签到, 已签退, 已履约");
@@ -73,7 +73,7 @@ final class ReservationColumns {
         Stream.of(words.split(", ")).forEach(word -> STATUSES.put(key(word), status));
     }
 
-    /** Empty if the text names no status of a reservation that is over. */
+    /** Returns the final status that the text names, or empty if it names none. */
     static Optional<Status> status(String text) {
         return Optional.ofNullable(STATUSES.get(key(text)));
     }

@@ -35,7 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Imports tables of past reservations: compares them with the history, and then adds them in pieces. Any thread. */
+/** Imports past reservations: compares them with the history, and then adds them in batches. Thread-safe. */
 public final class ReservationImports {
 
     private final Gateway gateway;
@@ -44,8 +44,12 @@ public final class ReservationImports {
         this.gateway = gateway;
     }
 
-    /** Adds what the file has, unless anything in it is wrong. @param onlyLook nothing is added */
-    public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, boolean onlyLook) {
+    /**
+     * Imports the file, unless it contains any error.
+     *
+     * @param validateOnly whether to validate only, without adding anything
+     */
+    public CompletableFuture<Result<ImportReport>> take(Call call, byte[] file, String encoding, boolean validateOnly) {
         return Imports.encoding(encoding)
                 .then(known -> gateway.aside(() -> ReservationColumns.READER.read(file, known))
                         .thenCompose(read -> switch (read) {
@@ -53,7 +57,7 @@ public final class ReservationImports {
                             case SheetFile.Table table ->
                                 ReservationTable.lacking(table)
                                         .map(ReservationImports::unreadable)
-                                        .orElseGet(() -> take(call, table, onlyLook));
+                                        .orElseGet(() -> take(call, table, validateOnly));
                         }));
     }
 
@@ -61,24 +65,28 @@ public final class ReservationImports {
         return CompletableFuture.completedFuture(Result.ok(ImportReport.unreadable(why)));
     }
 
-    private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile.Table table, boolean onlyLook) {
+    private CompletableFuture<Result<ImportReport>> take(Call call, SheetFile.Table table, boolean validateOnly) {
         Instant now = gateway.now();
-        return gateway.read(call, Known::of)
+        return gateway.read(call, ExistingData::of)
                 .thenCompose(result -> result.then(known -> gateway.aside(
-                                () -> look(table.without(ReservationTable::isNote), known, now))
-                        .thenCompose(looked -> onlyLook
-                                        || looked.report().counts().problems() > 0
-                                ? CompletableFuture.completedFuture(new Result.Ok<>(looked.report(), result.basis()))
-                                : write(call, looked.rows(), known.last())
+                                () -> preview(table.without(ReservationTable::isNote), known, now))
+                        .thenCompose(previewed -> validateOnly
+                                        || previewed.report().counts().problems() > 0
+                                ? CompletableFuture.completedFuture(new Result.Ok<>(previewed.report(), result.basis()))
+                                : write(call, previewed.rows(), known.last())
                                         .thenApply(done ->
-                                                done.map(last -> looked.report().done(List.of()))))));
+                                                done.map(last -> previewed.report().done(List.of()))))));
     }
 
-    /** The input of an import from the state. @param last the newest reservation's number */
-    private record Known(List<User> users, Timetable seats, Calendars calendars, Retention retention, int last) {
+    /**
+     * The parts of the state that an import needs.
+     *
+     * @param last the newest reservation's number
+     */
+    private record ExistingData(List<User> users, Timetable seats, Calendars calendars, Retention retention, int last) {
 
-        static Known of(SeatState state) {
-            return new Known(
+        static ExistingData of(SeatState state) {
+            return new ExistingData(
                     List.copyOf(state.users()),
                     state.timetable(),
                     state.calendars(),
@@ -86,16 +94,16 @@ public final class ReservationImports {
                     state.lastIds().reservation());
         }
 
-        /** Whether the reservation would have been deleted by now. */
+        /** Returns whether retention would already have deleted the reservation. */
         boolean isTooOld(Entry entry, Instant now) {
             return !retention.isForEver()
                     && !now.isBefore(retention.dropsAt(entry.wanted().numbered(0)));
         }
     }
 
-    private record Looked(NewReservations rows, ImportReport report) {}
+    private record Preview(NewReservations rows, ImportReport report) {}
 
-    private Looked look(SheetFile.Table table, Known known, Instant now) {
+    private Preview preview(SheetFile.Table table, ExistingData known, Instant now) {
         var cells = new TableRows(known.calendars());
         List<SeatSchedule> seats = known.seats().seats();
         var names = new KnownNames(
@@ -119,13 +127,16 @@ public final class ReservationImports {
         String counted = uncounted.size() == kept.size()
                 ? ""
                 : ", without " + (kept.size() - uncounted.size()) + " rows of days that are in the totals already";
-        return new Looked(rows, report(table, tooOld + counted, rows, cells));
+        return new Preview(rows, report(table, tooOld + counted, rows, cells));
     }
 
     private record AreaDay(Scope area, LocalDate day) {}
 
-    /** Totals name nobody, so a row can't be compared with them. A file that comes twice must not count twice. */
-    private List<Entry> withoutCounted(List<Entry> entries, Known known) {
+    /**
+     * Drops rows of days that already have totals. Totals are anonymous, so such rows cannot be deduplicated, and a
+     * file that is imported twice would count twice.
+     */
+    private List<Entry> withoutCounted(List<Entry> entries, ExistingData known) {
 
         Map<AreaDay, Boolean> hasTotals = new HashMap<>();
         return entries.stream()
@@ -145,7 +156,7 @@ public final class ReservationImports {
     private boolean hasTotals(AreaDay when) {
         List<DayTotals> all = new ArrayList<>();
         gateway.machine().history().totals(when.area().branch(), when.day(), when.day(), all::add);
-        // A stay that began the night before adds minutes to a day, but no reservation.
+        // Require a reservation count, because a stay from the night before adds only minutes to a day.
         return all.stream()
                 .anyMatch(each ->
                         each.area().equals(when.area()) && each.figures().containsKey(Figure.RESERVATIONS));
@@ -172,10 +183,10 @@ public final class ReservationImports {
     }
 
     /**
-     * Proposes one piece after the other. Before each, the rows are compared with what was added meanwhile. So
-     * nothing is added twice, also if the same file is imported at another node at the same time.
+     * Proposes the batches one after the other. Before each batch, the rows are compared with the reservations added in
+     * the meantime, so nothing is added twice even if another node imports the same file concurrently.
      *
-     * @param compared the newest reservation with which the rows were compared
+     * @param compared the number of the newest reservation with which the rows have been compared
      */
     private CompletableFuture<Result<Integer>> write(Call call, NewReservations rows, int compared) {
         return gateway.read(call, state -> Newer.of(state, compared))
@@ -190,7 +201,11 @@ public final class ReservationImports {
         return gateway.propose(call.as(UUID.randomUUID().toString()), piece, Outcome.Imported.class, done -> done);
     }
 
-    /** The reservations after a number. @param past the numbers of those that have left the state */
+    /**
+     * The reservations whose numbers are above a given number.
+     *
+     * @param past the ids of those that are no longer in memory
+     */
     private record Newer(List<Reservation> live, List<ReservationId> past, int last) {
 
         static Newer of(SeatState state, int number) {

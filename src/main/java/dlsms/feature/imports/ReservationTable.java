@@ -30,13 +30,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Reads the rows of a table of past reservations. One thread. */
+/** Reads the rows of a table of past reservations. Not thread-safe. */
 final class ReservationTable {
 
     private static final int NOON_MINUTES = 720;
     private static final Duration LONGEST = Policy.DEFAULT.reservationMax();
 
-    /** Databases write these where a value is missing. */
+    /** Placeholders that database exports use for a missing value. */
     private static final Set<String> NOTHING = Set.of("", "-", "–", "—", "null", "n/a", "na", "none", "\\n");
 
     private final MomentCells moments;
@@ -45,7 +45,11 @@ final class ReservationTable {
     private final Instant now;
     private final TableRows cells;
 
-    /** A row that has no problem of its own. @param row its number as in a spreadsheet */
+    /**
+     * A row that is valid in itself.
+     *
+     * @param row the spreadsheet's row number
+     */
     record Entry(int row, Row wanted, User user, Seat seat, ZoneId zone) {
 
         String title() {
@@ -57,7 +61,7 @@ final class ReservationTable {
                     + wanted.status().name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** Writes a period in the seat's local time. */
+        /** Formats a period in the seat's local time. */
         String text(Slot slot) {
             return (slot.start().atZone(zone).toLocalDateTime() + " to "
                             + slot.end().atZone(zone).toLocalDateTime())
@@ -76,7 +80,7 @@ final class ReservationTable {
         this.cells = cells;
     }
 
-    /** Says which columns the table lacks. Empty if it has all that it needs. */
+    /** Returns an error text that names the missing required columns, or empty if none is missing. */
     static Optional<String> lacking(SheetFile.Table table) {
         Column seat = table.columns().contains(SeatTable.NUMBER.name()) ? SeatTable.NUMBER : SeatTable.LABEL;
         List<String> lacking = Stream.of(PeopleColumns.ID, seat, END, STATUS)
@@ -87,12 +91,12 @@ final class ReservationTable {
                 .filter(any -> !lacking.isEmpty());
     }
 
-    /** Whether the line is about the table, such as a total. */
+    /** Returns whether the line is a remark, such as a total, rather than a data row. */
     static boolean isNote(SheetFile.Line line) {
         return line.cell(END).isEmpty() && RemarkLines.isOne(line, PeopleColumns.ID);
     }
 
-    /** Empty if the row has a problem, which is reported. */
+    /** Parses a row, or reports its problems and returns empty. */
     Optional<Entry> read(SheetFile.Line line) {
         int problems = cells.problems().size();
         Optional<User> user = names.user(line);
@@ -104,7 +108,7 @@ final class ReservationTable {
         if (seat.isEmpty()) {
             return Optional.empty(); // without the seat there is no time zone
         }
-        // The state's table of the zone begins only last year.
+        // Use the JDK's time zone rules, because the offsets in the state go back only to last year.
         ZoneId zone = ZoneId.of(calendars.at(seat.get()).zone().zone());
         return slot(line, zone)
                 .flatMap(slot -> {
@@ -130,7 +134,7 @@ final class ReservationTable {
         if (day.isEmpty() || end.isEmpty()) {
             return Optional.empty();
         }
-        // 22:00 to 02:00 goes through the night, but 9:00 to 5:00 may mean the afternoon.
+        // 22:00 to 02:00 ends on the next day, but 9:00 to 5:00 does not, because it may mean 5 p.m.
         int until = end.get().minutes();
         boolean isNextDay =
                 until < start.get().minutes() && (until == 0 || start.get().minutes() >= NOON_MINUTES);
@@ -166,7 +170,7 @@ final class ReservationTable {
         return day;
     }
 
-    /** Reads an optional moment that can't be after the end. A time of day alone belongs to the day of the start. */
+    /** Reads an optional time that must not be after the slot's end. A time without a date is on the start day. */
     private Optional<Instant> during(SheetFile.Line line, Column column, Slot slot, ZoneId zone) {
         if (NOTHING.contains(line.cell(column).toLowerCase(Locale.ROOT))) {
             return Optional.empty();

@@ -36,7 +36,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A list of seats. */
+/** A spreadsheet of seats. */
 final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
 
     static final Column BRANCH = Column.of(
@@ -126,7 +126,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         }
         rows.once(line, NUMBER, number);
         Optional<Boolean> retired = rows.answer(line, RETIRED);
-        if (!retired.orElse(false)) { // several that are gone may have had one label
+        if (!retired.orElse(false)) { // retired seats may share a label
             rows.once(line, LABEL, label.map(text -> place(branch, area, text)).orElse(""));
         }
         var change = new SeatChange(
@@ -215,7 +215,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         return String.join("\n", TypedText.key(branch), TypedText.key(area), TypedText.key(label));
     }
 
-    /** Seats stay where they stand. */
+    /** Reports corrupted labels, and rows that would move an existing seat to another branch or area. */
     @Override
     public void compare(List<SheetFile.Line> lines, List<Seat> known, TableRows rows) {
         var byNumber = known.stream().collect(Collectors.toMap(seat -> Integer.toString(seat.number()), seat -> seat));
@@ -241,7 +241,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         }
     }
 
-    /** A list of one library says nothing of the others. */
+    /** A file covers only the seats of the branches that it mentions. */
     @Override
     public Predicate<Seat> speaksOf(List<SeatCommand.SeatRow> rows) {
         Set<String> branches =
@@ -249,7 +249,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         return seat -> branches.contains(TypedText.key(seat.branch()));
     }
 
-    /** Asks about new places, because a mistyped name would make one. */
+    /** Warns about new branches and areas, because a mistyped name would create one. */
     @Override
     public Function<Seat, String> remarks(List<Seat> all) {
         Set<String> branches = all.stream().map(Seat::branch).collect(Collectors.toSet());
@@ -270,7 +270,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         List<String> keys =
                 keys(row.seat(), row.branch(), row.area(), row.change().label().orElse(""));
         return row.change().retired().orElse(false)
-                ? Stream.concat(keys.stream(), keys.stream().map(SeatTable::gone))
+                ? Stream.concat(keys.stream(), keys.stream().map(SeatTable::retiredKey))
                         .toList()
                 : keys;
     }
@@ -278,11 +278,11 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
     @Override
     public List<String> keys(Seat seat) {
         List<String> keys = keys(Optional.of(seat.id()), seat.branch(), seat.area(), seat.label());
-        return seat.details().retired() ? keys.stream().map(SeatTable::gone).toList() : keys;
+        return seat.details().retired() ? keys.stream().map(SeatTable::retiredKey).toList() : keys;
     }
 
-    /** Another seat may have the label of one that is gone. */
-    private static String gone(String key) {
+    /** Returns the key of a retired seat. It has a suffix, because another seat may reuse the label. */
+    private static String retiredKey(String key) {
         return DIGITS.matcher(key).matches() ? key : key + "\nretired";
     }
 
@@ -362,7 +362,7 @@ final class SeatTable implements ImportTable<SeatCommand.SeatRow, Seat> {
         return cells;
     }
 
-    /** The features that came with a level. Programs that count columns expect newer ones at the end. */
+    /** Returns the feature columns introduced at a level. New columns go last, for programs that read by position. */
     private static SortedMap<SeatFeature, Column> features(Level since) {
         var some = new TreeMap<>(FEATURES);
         some.keySet().removeIf(feature -> feature.since() != since);

@@ -4,7 +4,7 @@ import dlsms.core.seat.value.TypedText;
 import java.util.List;
 import java.util.Optional;
 
-/** Whether somebody still belongs to the university, as student systems say it. */
+/** Whether a person is still enrolled, with the words that student information systems use for it. */
 enum StudentStatus {
     HERE("""
             active, enrolled, registered, current, eligible, on leave, leave of absence, continuing, yes, y,
@@ -22,7 +22,7 @@ enum StudentStatus {
         this.words = List.of(words.split(",\\s*")).stream().map(TypedText::key).toList();
     }
 
-    /** Empty: the text says something else, such as Bachelor. */
+    /** Returns the status that the text names, or empty for any other text, such as "Bachelor". */
     static Optional<StudentStatus> of(String text) {
         String key = TypedText.key(text.replaceAll("[.!]$", ""));
         return List.of(values()).stream()

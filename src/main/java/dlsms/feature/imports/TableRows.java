@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Reads the cells of a table, and remembers what is wrong with them. One thread. */
+/** Reads the cells of a table and collects their problems. Not thread-safe. */
 final class TableRows {
 
     private static final Set<String> YES = Set.of(
@@ -38,7 +38,7 @@ final class TableRows {
 
     private final Calendars calendars;
 
-    /** @param calendars say which time zone a place has */
+    /** @param calendars the source of each place's time zone */
     TableRows(Calendars calendars) {
         this.calendars = calendars;
     }
@@ -56,18 +56,18 @@ final class TableRows {
         problems.add(new ImportReport.Problem(0, "", text));
     }
 
-    /** Returns empty if the cell is blank. */
+    /** Returns a cell's validated text, or empty if the cell is blank. */
     Optional<String> text(SheetFile.Line line, Column column, TextRule rule) {
         return text(line, column, rule::problem);
     }
 
-    /** @param problemOf why a text can't be taken */
+    /** @param problemOf returns why a text is invalid, or empty if it is valid */
     Optional<String> text(SheetFile.Line line, Column column, Function<String, Optional<String>> problemOf) {
         return Optional.of(checked(line, column, problemOf.apply(line.cell(column))))
                 .filter(cell -> !cell.isEmpty());
     }
 
-    /** Never empty, except where that was found to be a problem. */
+    /** Returns a required cell's text, and reports a problem if the cell is empty or invalid. */
     String required(SheetFile.Line line, Column column, TextRule rule) {
         return checked(line, column, rule.problemIfRequired(line.cell(column)));
     }
@@ -92,13 +92,17 @@ final class TableRows {
         return answer;
     }
 
-    /** Whether a text says yes or no. Absent: neither. */
+    /** Parses a cell as yes or no. Returns empty if it is neither. */
     static Optional<Boolean> answer(String cell) {
         String answer = TypedText.clean(cell).toLowerCase(Locale.ROOT);
         return YES.contains(answer) || NO.contains(answer) ? Optional.of(YES.contains(answer)) : Optional.empty();
     }
 
-    /** A time by the place's clocks. @param isEnd a date alone is the end of that day, not its start */
+    /**
+     * Parses a date and time in the place's time zone.
+     *
+     * @param isEnd whether a date without a time means the end of that day rather than its start
+     */
     Optional<Instant> moment(SheetFile.Line line, Column column, Scope typed, boolean isEnd) {
         String cell = line.cell(column);
         Optional<Instant> moment = TimeCells.dateTime(cell, isEnd).map(zone(typed)::instant);
@@ -120,7 +124,7 @@ final class TableRows {
                 .zone();
     }
 
-    /** Reports a key that an earlier row has too. Empty keys are ignored. */
+    /** Reports a problem if an earlier row has the same key. Empty keys are ignored. */
     void once(SheetFile.Line line, Column column, String key) {
         if (!key.isEmpty()) {
             Integer before = seen.putIfAbsent(column.name() + "\n" + TypedText.key(key), line.row());
