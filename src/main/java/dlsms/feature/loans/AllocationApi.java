@@ -34,7 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** dlsms.v1.AllocationService. */
+/** Implements the gRPC service dlsms.v1.AllocationService. */
 public final class AllocationApi extends AllocationServiceGrpc.AllocationServiceImplBase {
 
     private final Allocations allocations;

@@ -11,7 +11,7 @@ import dlsms.wire.v1.ListApplicationsResponse;
 import dlsms.wire.v1.NumberEntries;
 import java.util.List;
 
-/** Converts allocations, applications and draws to messages of the API. */
+/** Converts allocations, applications and draws to API messages. */
 public final class AllocationMessages {
 
     private AllocationMessages() {}
@@ -71,7 +71,9 @@ public final class AllocationMessages {
         return message.build();
     }
 
-    /** Returns the answer to a withdrawal. An application that has not left by it is deleted. */
+    /**
+     * Returns the response to a withdrawal. An application that was deleted, not marked as left, shows as WITHDRAWN.
+     */
     static Application withdrawn(ApplicationView view) {
         return view.application().hasLeft()
                 ? of(view)

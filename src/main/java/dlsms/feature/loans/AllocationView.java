@@ -11,9 +11,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An allocation as it is at one moment. It is immutable, so any thread may read it.
+ * An immutable view of an allocation at one moment.
  *
- * @param places is empty in lists of allocations
+ * @param places the allocation's places; empty in lists of allocations
  */
 public record AllocationView(
         Allocation allocation,
@@ -23,7 +23,7 @@ public record AllocationView(
         Counts counts,
         String timeZone) {
 
-    /** The constants mean the same as in the API. */
+    /** The stage of an allocation. The constants have the same meaning as in the API. */
     public enum Stage {
         OPEN,
         FROZEN,
@@ -34,7 +34,7 @@ public record AllocationView(
         ARCHIVED
     }
 
-    /** Counts all tickets, and those with each status. */
+    /** The number of tickets, in total and by status. */
     public record Counts(int tickets, int offered, int accepted, int waiting) {}
 
     static AllocationView of(SeatState state, Allocation allocation, Instant now, boolean withPlaces) {

@@ -27,12 +27,12 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The use cases of allocations. Any thread. */
+/** The use cases of allocations. Thread-safe. */
 public final class Allocations {
 
     private static final Logger LOG = LoggerFactory.getLogger(Allocations.class);
 
-    /** The whole answer of drand fits. */
+    /** The maximum length of a pasted number: enough for a complete response of the drand randomness service. */
     private static final int PASTED_CHARS_MAX = 2_000;
 
     private final Gateway gateway;
@@ -43,13 +43,17 @@ public final class Allocations {
         this.gateway = gateway;
     }
 
-    /** Says which applications are listed. @param afterRank is the rank after which the list begins */
+    /**
+     * Selects the applications to list.
+     *
+     * @param afterRank the rank after which the list begins
+     */
     public record Query(int allocation, Optional<Application.Status> status, String typed, int afterRank, int max) {}
 
-    /** Says who has entered the number that counts now. */
+    /** The entries that staff have made of the public number that currently applies. */
     public record Entries(boolean drawn, List<Entry> entries) {}
 
-    /** @param number is empty unless the entry is the caller's own */
+    /** @param number the entered number; empty unless the caller made the entry */
     public record Entry(String name, Instant time, String number) {}
 
     public CompletableFuture<Result<AllocationView>> announce(
@@ -75,7 +79,7 @@ public final class Allocations {
                         call, written, (state, changed) -> AllocationView.of(state, changed, gateway.now(), true)));
     }
 
-    /** Lists the allocations that aren't archived, the newest first. */
+    /** Lists the allocations that are not archived, newest first. */
     public CompletableFuture<Result<List<AllocationView>>> list(Call call) {
         Instant now = gateway.now();
         return gateway.read(
@@ -91,7 +95,7 @@ public final class Allocations {
         return read(call, allocation, (state, found) -> AllocationView.of(state, found, gateway.now(), true));
     }
 
-    /** Returns the public record, which is the same object while nothing changes. */
+    /** Returns the public record of a draw. The same instance is returned until the allocation changes. */
     public CompletableFuture<Result<DrawRecords.Draw>> draw(Call call, int allocation) {
         return read(call, allocation, (state, found) -> draws.of(state, found, gateway.now()));
     }
@@ -129,7 +133,7 @@ public final class Allocations {
                         call, written, (state, changed) -> ApplicationView.of(state, changed, gateway.now())));
     }
 
-    /** Lists a user's applications, the newest first. Others than the user see none before its draw. */
+    /** Lists a user's applications, newest first. Before the draw, only the applicant can see an application. */
     public CompletableFuture<Result<List<ApplicationView>>> of(Call call, UserId user) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))

@@ -14,8 +14,8 @@ import java.util.Optional;
 /**
  * An application as its owner and staff see it.
  *
- * @param status is as the allocation has it, even if the applicant has not been told yet
- * @param owner is absent if the account or the name is gone
+ * @param status the status that follows from the allocation, even if the applicant has not been notified yet
+ * @param owner empty if the account or the name was removed
  */
 public record ApplicationView(
         Application application,
@@ -25,7 +25,10 @@ public record ApplicationView(
         Rank rank,
         Optional<User> owner) {
 
-    /** @param rank counts from 1; it is 0 before the draw @param waitingAhead counts earlier tickets without a place */
+    /**
+     * @param rank the position in the draw, from 1; 0 before the draw
+     * @param waitingAhead the number of earlier tickets that still wait for a place
+     */
     public record Rank(int rank, int waitingAhead) {
 
         static final Rank NONE = new Rank(0, 0);

@@ -15,20 +15,24 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Keeps the public records of the allocations that were asked for last. Thousands of applicants open the same page
- * after a draw, and get the same object until something changes. Confined to the main loop's thread.
+ * Caches the public records of the most recently requested allocations, because thousands of applicants open the same
+ * page after a draw. Confined to the main loop's thread.
  */
 public final class DrawRecords {
 
-    /** The records of up to four allocations are kept. */
+    /** The maximum number of cached records. */
     public static final int KEPT_MAX = 4;
 
-    private final SequencedMap<Integer, Kept> kept = new LinkedHashMap<>();
+    private final SequencedMap<Integer, Cached> kept = new LinkedHashMap<>();
 
-    /** The public record of an allocation. @param tickets are in the order of the draw, or of their codes before it */
+    /**
+     * The public record of an allocation.
+     *
+     * @param tickets the tickets in the order of the draw or, before the draw, ordered by code
+     */
     public record Draw(AllocationView view, List<Application> tickets) {
 
-        /** Returns the frozen list, or an empty text if there is none. That takes too long for the main loop. */
+        /** Returns the frozen ticket list, or an empty string if there is none. Too slow to call on the main loop. */
         public String list() {
             if (view.allocation().draw().freeze().isEmpty() || view.allocation().archived()) {
                 return "";
@@ -41,8 +45,8 @@ public final class DrawRecords {
         }
     }
 
-    /** A snapshot replaces the book, and its versions begin anew. */
-    private record Kept(WeakReference<LoanBook> book, long version, Draw draw) {}
+    /** A cache entry. It names its loan book, because a snapshot replaces the book and restarts its versions. */
+    private record Cached(WeakReference<LoanBook> book, long version, Draw draw) {}
 
     DrawRecords() {}
 
@@ -50,11 +54,11 @@ public final class DrawRecords {
         LoanBook book = state.loans();
         int number = allocation.number();
         var view = AllocationView.of(state, allocation, now, true);
-        Kept current = Optional.ofNullable(kept.remove(number))
+        Cached current = Optional.ofNullable(kept.remove(number))
                 .filter(old -> old.book().refersTo(book)
                         && old.version() == book.version(number)
                         && old.draw().view().equals(view))
-                .orElseGet(() -> new Kept(
+                .orElseGet(() -> new Cached(
                         new WeakReference<>(book), book.version(number), new Draw(view, tickets(state, allocation))));
         kept.put(number, current);
         if (kept.size() > KEPT_MAX) {

@@ -17,13 +17,13 @@ import java.util.stream.Stream;
 /** Reads labels as staff type them, such as {@code 1-120, A01–A20, Window}. */
 final class LabelRanges {
 
-    private static final Pattern BETWEEN = Pattern.compile("[,;，；、\\t\\r\\n]+");
+    private static final Pattern SEPARATOR = Pattern.compile("[,;，；、\\t\\r\\n]+");
 
-    /** Both ends have the same text around their numbers, or the second end is only a number. */
+    /** Matches a range whose ends have the same text around their numbers, or whose second end is only a number. */
     private static final Pattern RANGE =
             Pattern.compile("(.*?)([0-9]{1,6})(\\D*?) ?(?:[\\p{Pd}~]|\\.\\.) ?(?:\\1)?([0-9]{1,6})\\3");
 
-    /** Nobody means one label by {@code A1-B20}. */
+    /** Matches a malformed range such as {@code A1-B20}, which is unlikely to be meant as a single label. */
     private static final Pattern UNEVEN_RANGE = Pattern.compile("\\p{L}+[0-9]+ ?[\\p{Pd}~] ?\\p{L}+[0-9]+");
 
     private static final int TYPED_CHARS_MAX = 50;
@@ -32,7 +32,7 @@ final class LabelRanges {
 
     static Result<List<String>> read(String typed) {
         List<String> labels = new ArrayList<>();
-        for (String part : BETWEEN.split(typed)) {
+        for (String part : SEPARATOR.split(typed)) {
             String clean = TypedText.clean(part);
             Matcher range = RANGE.matcher(clean);
             if (clean.length() <= TYPED_CHARS_MAX && range.matches()) {
@@ -58,7 +58,7 @@ final class LabelRanges {
                 .map(fine -> labels);
     }
 
-    /** The zeros before the first number give the width of all. */
+    /** Expands a range to its labels, padding the numbers with zeros to the width of the first number. */
     private static Stream<String> labels(Matcher range) {
         int width = range.group(2).length();
         return IntStream.rangeClosed(Integer.parseInt(range.group(2)), Integer.parseInt(range.group(4)))

@@ -36,7 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** dlsms.v1.LoanService. */
+/** Implements the gRPC service dlsms.v1.LoanService. */
 public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
 
     static final int PAGE_USUAL = 200;
@@ -109,7 +109,7 @@ public final class LoanApi extends LoanServiceGrpc.LoanServiceImplBase {
     }
 
     private CompletableFuture<Result<LoanCommand.Lend>> command(Call call, CreateLoanRequest request) {
-        // A forgotten user must not mean the member of staff who calls.
+        // Refuse an empty user, which would otherwise resolve to the calling staff member.
         Result<RuleTerms.Days> checked = request.getUser().isEmpty()
                 ? Convert.badValue("user", "user must not be empty")
                 : LoanMessages.days(request.getFirstDay(), request.getLastDay());

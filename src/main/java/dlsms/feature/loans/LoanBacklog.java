@@ -10,14 +10,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Counts once a minute what waits for staff in loans and allocations. One thread calls {@link #look}. */
+/**
+ * Counts, once a minute, the loans and allocations that need action by staff. Only one thread may call {@link #look}.
+ */
 public final class LoanBacklog {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration BETWEEN_COUNTS = Duration.ofMinutes(1);
 
-    /** One look reads this many loans on the loop's thread, so it sees 50,000 in less than a minute. */
-    private static final int LOOKED_AT_MAX = 2_000;
+    /** The loans read per call on the main loop's thread. At this rate, 50,000 take less than a minute. */
+    private static final int SCANNED_MAX = 2_000;
 
     private final Gateway gateway;
     private CompletableFuture<?> counting = CompletableFuture.completedFuture(null);
@@ -25,7 +27,7 @@ public final class LoanBacklog {
     private volatile int overdueKeys;
     private volatile int awaitingNumber;
 
-    // Only the loop's thread touches these two.
+    // The progress of the current count. Accessed only by the main loop's thread.
     private int countedTo;
     private int overdueSoFar;
 
@@ -33,7 +35,7 @@ public final class LoanBacklog {
         this.gateway = gateway;
     }
 
-    /** Counts the next loans if a count is due. It never waits. */
+    /** Counts the next batch of loans if a count is due. Never blocks. */
     public void look() {
         Instant now = gateway.now();
         if (counting.isDone() && Duration.between(countedAt, now).abs().compareTo(BETWEEN_COUNTS) >= 0) {
@@ -41,20 +43,20 @@ public final class LoanBacklog {
         }
     }
 
-    /** Returns how many loans are over while their key is out or their code is unchanged. Any thread. */
+    /** Returns the number of ended loans whose key is not back or whose code is unchanged. Thread-safe. */
     public int overdueKeys() {
         return overdueKeys;
     }
 
-    /** Returns how many allocations have a public number that two people have yet to enter. Any thread. */
+    /** Returns the number of allocations that wait for two people to enter the public number. Thread-safe. */
     public int awaitingNumber() {
         return awaitingNumber;
     }
 
     private boolean count(LoanBook book, Instant now) {
-        List<Loan> next = book.loansAfter(countedTo, LOOKED_AT_MAX);
+        List<Loan> next = book.loansAfter(countedTo, SCANNED_MAX);
         overdueSoFar += (int) next.stream().filter(loan -> loan.isOverdue(now)).count();
-        if (next.size() == LOOKED_AT_MAX) {
+        if (next.size() == SCANNED_MAX) {
             countedTo = next.getLast().number();
             return false;
         }

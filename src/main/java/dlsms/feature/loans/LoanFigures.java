@@ -8,10 +8,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Counts a branch's places of one kind for long loans, at one moment. */
+/** The counts of a branch's loan places of one kind, at one moment. */
 public record LoanFigures(LoanPlace.Kind kind, int places, int lent, int outOfOrder, int overdueKeys) {
 
-    /** Returns the figures of each kind that the branch has. */
+    /** Returns the counts for each kind of loan place that the branch has. */
     public static List<LoanFigures> of(LoanBook book, String branch, Instant now) {
         Map<LoanPlace.Kind, LoanFigures> byKind = new EnumMap<>(LoanPlace.Kind.class);
         book.places().stream()

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Checks the terms of loans and allocations. The rules check what depends on the state. */
+/** Validates the terms of loans and allocations. Checks that depend on the state are left to the rules. */
 final class LoanInputs {
 
     private static final int LAST_YEAR = 9_000;

@@ -12,7 +12,7 @@ import dlsms.wire.v1.Loan;
 import dlsms.wire.v1.LoanPlace;
 import java.util.List;
 
-/** Converts loans and their places to messages of the API. */
+/** Converts loans and their places to API messages. */
 public final class LoanMessages {
 
     private LoanMessages() {}

@@ -28,7 +28,7 @@ import java.util.function.BiFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The use cases of long loans and their places. Any thread. */
+/** The use cases of loans and their places. Thread-safe. */
 public final class Loans {
 
     private static final Logger LOG = LoggerFactory.getLogger(Loans.class);
@@ -39,10 +39,14 @@ public final class Loans {
         this.gateway = gateway;
     }
 
-    /** A place with the loans that aren't over and the allocations that hold it. */
+    /** A loan place with its current and future loans and the allocations that include it. */
     public record PlaceView(LoanPlace place, List<Integer> loans, List<Integer> allocations) {}
 
-    /** A loan as it is at {@code now}. @param holder is absent if the account or the name is gone */
+    /**
+     * A loan as it is at {@code now}.
+     *
+     * @param holder empty if the account or the name was removed
+     */
     public record LoanView(Loan loan, LoanPlace place, Optional<User> holder, Instant now) {
 
         public static LoanView of(SeatState state, Loan loan, Instant now) {
@@ -50,10 +54,14 @@ public final class Loans {
         }
     }
 
-    /** Says which loans are listed. @param after is the number after which the list begins */
+    /**
+     * Selects the loans to list.
+     *
+     * @param after the loan number after which the list begins
+     */
     public record Query(String branch, Filter filter, String typed, int after, int max) {}
 
-    /** The constants mean the same as in the API. */
+    /** A filter for lists of loans. The constants have the same meaning as in the API. */
     public enum Filter {
         OPEN,
         WITHOUT_KEY,
@@ -70,7 +78,7 @@ public final class Loans {
         }
     }
 
-    /** Counts the places that are new, and those that existed already. */
+    /** The number of places that were added, and the number skipped because they already existed. */
     public record Added(int added, int skipped) {}
 
     public CompletableFuture<Result<Added>> addPlaces(
@@ -140,13 +148,13 @@ public final class Loans {
     }
 
     public CompletableFuture<Result<LoanView>> lend(Call call, LoanCommand.Lend command) {
-        // A reason stands at all events of its entry, and those whose reservations end must not read the holder's.
-        boolean tellsOthers =
+        // The reason is attached to every event of the command, so users whose reservations are cancelled would see it.
+        boolean leaksReason =
                 command.cancelReservations() && !call.actor().reason().isEmpty();
         return Inputs.check(
                         LoanInputs.days(command.days(), command.extensionDays()),
                         Inputs.unless(
-                                !tellsOthers,
+                                !leaksReason,
                                 "reason",
                                 "reason must be empty with cancel_reservations, because others would read it"))
                 .then(fine -> write(call, command));
@@ -182,7 +190,7 @@ public final class Loans {
                         gateway.readAfter(call, written, (state, loan) -> LoanView.of(state, loan, gateway.now())));
     }
 
-    /** Lists the loans of a branch by number. */
+    /** Lists the loans of a branch, ordered by number. */
     public CompletableFuture<Result<List<LoanView>>> list(Call call, Query query) {
         Instant now = gateway.now();
         var search = new DeskSearch(query.typed());
@@ -202,7 +210,7 @@ public final class Loans {
                         .toList());
     }
 
-    /** Lists the loans of a user, the newest first. */
+    /** Lists the loans of a user, newest first. */
     public CompletableFuture<Result<List<LoanView>>> of(Call call, UserId user) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))

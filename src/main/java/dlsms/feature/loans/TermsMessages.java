@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Converts the announcement of an allocation from and to its message. */
+/** Converts the terms of an allocation to and from their API message. */
 final class TermsMessages {
 
-    private static final int ANSWER_HOURS_USUAL = 72;
+    private static final int ANSWER_HOURS_DEFAULT = 72;
 
     private TermsMessages() {}
 
@@ -57,7 +57,7 @@ final class TermsMessages {
     private static Result<dlsms.core.seat.AllocationTerms> read(
             AllocationTerms message, List<Integer> places, RuleTerms.Days days, Applicants applicants) {
         String note = message.getNote().replace("\r\n", "\n").strip();
-        int answerHours = message.getAnswerHours() == 0 ? ANSWER_HOURS_USUAL : message.getAnswerHours();
+        int answerHours = message.getAnswerHours() == 0 ? ANSWER_HOURS_DEFAULT : message.getAnswerHours();
         return Convert.instant("apply_until_time", message.getApplyUntilTime())
                 .flatMap(until -> read("number", message.getNumber())
                         .flatMap(number -> read("substitute", message.getSubstitute())
