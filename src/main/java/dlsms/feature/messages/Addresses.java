@@ -7,14 +7,14 @@ import dlsms.core.seat.User;
 import dlsms.core.seat.value.MessageChannel;
 import java.util.List;
 
-/** Where the channels reach people. */
+/** Looks up a user's address in each channel. */
 final class Addresses {
 
     private Addresses() {}
 
     /**
-     * The targets of messages to a person. Each browser gets its own message. The target of a mail is empty, because
-     * the address may change until it is sent.
+     * Returns the targets of a user's messages in a channel. Each subscribed browser is one target. The target of an
+     * email is an empty string, because the address may change before the email is sent.
      */
     static List<String> targets(User user, MessageChannel channel) {
         return switch (channel) {
@@ -28,7 +28,7 @@ final class Addresses {
         };
     }
 
-    /** The mail address, or the target in another channel. */
+    /** Returns the user's email address for an email, or the message's target for any other channel. */
     static String of(User user, QueuedMessage message) {
         return message.channel() == MessageChannel.MAIL ? email(user) : message.target();
     }

@@ -21,17 +21,17 @@ import org.eclipse.angus.mail.imap.IMAPFolder;
 import org.eclipse.angus.mail.imap.IMAPMessage;
 
 /**
- * The mailbox in which reports about failed mails arrive. A report is marked as read when it was dealt with, so the
- * next leader goes on with the unread ones. Other mails stay unread, and nothing is deleted. Not thread-safe.
+ * The IMAP mailbox that receives reports about undeliverable emails. A report is marked as read once it is handled, so
+ * the next leader continues with the unread reports. Other emails stay unread, and nothing is deleted. Not thread-safe.
  */
 public final class BounceMailbox implements AutoCloseable {
 
-    private static final int MAILS_PER_LOOK_MAX = 500;
+    private static final int MAILS_PER_READ_MAX = 500;
 
-    /** Only the beginning of a longer mail is read. */
+    /** The number of bytes read from each email. The rest is ignored. */
     private static final int MAIL_BYTES_MAX = 256 << 10;
 
-    private static final Duration ANSWER_MAX = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final MailSettings.Mailbox mailbox;
     private final Session session;
@@ -39,7 +39,7 @@ public final class BounceMailbox implements AutoCloseable {
     private long uidValidity;
     private long lastUid;
 
-    /** @param trust accepts the server's certificate; empty: as Java does */
+    /** @param trust the socket factory that validates the server's certificate; empty for Java's default */
     public BounceMailbox(MailSettings.Mailbox mailbox, Optional<SSLSocketFactory> trust) {
         this.mailbox = mailbox;
         MailSettings.Security security = mailbox.server().security();
@@ -50,13 +50,13 @@ public final class BounceMailbox implements AutoCloseable {
         properties.put("mail.imap.ssl.protocols", "TLSv1.3 TLSv1.2");
         trust.ifPresent(factory -> properties.put("mail.imap.ssl.socketFactory", factory));
         properties.put("mail.imap.socketFactory.fallback", "false");
-        properties.put("mail.imap.connectiontimeout", "" + ANSWER_MAX.toMillis());
-        properties.put("mail.imap.timeout", "" + ANSWER_MAX.toMillis());
+        properties.put("mail.imap.connectiontimeout", "" + TIMEOUT.toMillis());
+        properties.put("mail.imap.timeout", "" + TIMEOUT.toMillis());
         properties.put("mail.imap.peek", "true");
         this.session = Session.getInstance(properties);
     }
 
-    /** Opens the mailbox without changing it. Returns what is wrong and what to do. */
+    /** Opens the mailbox without changing it. On failure, returns a description of the problem and how to fix it. */
     public Optional<String> test() {
         try {
             open().close(false);
@@ -66,14 +66,16 @@ public final class BounceMailbox implements AutoCloseable {
         }
     }
 
-    /** Passes on the unread reports. If {@code handler} throws, its report comes again at the next call. */
+    /**
+     * Passes each unread report to {@code handler}. If the handler throws, the next call delivers that report again.
+     */
     void read(Consumer<DeliveryReport> handler) throws MessagingException, IOException {
         IMAPFolder inbox = open();
         try {
             int read = 0;
             for (Message mail : arrived(inbox)) {
-                // A range of UIDs without an end includes the newest mail, even if it is older.
-                if (!mail.isExpunged() && inbox.getUID(mail) > lastUid && read < MAILS_PER_LOOK_MAX) {
+                // An open-ended UID range always includes the newest email, even if its UID is below the range.
+                if (!mail.isExpunged() && inbox.getUID(mail) > lastUid && read < MAILS_PER_READ_MAX) {
                     if (!mail.isSet(Flags.Flag.SEEN)) {
                         read((IMAPMessage) mail, handler);
                         read += 1;
@@ -139,7 +141,7 @@ public final class BounceMailbox implements AutoCloseable {
         return "The mailbox at " + mailbox + " can't be read: " + MailFault.words(failure) + ". " + advice;
     }
 
-    /** Closes the connection. The next call opens another one. */
+    /** Closes the connection. The next use of the mailbox reconnects. */
     @Override
     public void close() {
         try {

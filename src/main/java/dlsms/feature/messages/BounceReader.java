@@ -15,23 +15,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Marks the addresses of mails that a server accepted first and returned later. Runs on the leader, with a thread of
- * its own, so that a slow mailbox delays no message.
+ * Marks the addresses of emails that the mail server accepted but that bounced later. Runs on the leader, on its own
+ * thread, so that a slow mailbox delays no message.
  */
 public final class BounceReader implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(BounceReader.class);
 
-    private static final Duration LOOK_EVERY = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration FAILURE_PAUSE = Duration.ofMinutes(1);
 
-    /** The meaning of a delivery report. A metric uses these names as labels. */
+    /** The classification of a delivery report. The names are used as metric labels. */
     public enum Finding {
-        /** The address doesn't exist, and is marked. */
+        /** The address does not exist and has been marked as bounced. */
         UNKNOWN_ADDRESS,
-        /** The mail has failed for another reason, such as a full mailbox. */
+        /** Delivery failed for another reason, such as a full mailbox. */
         OTHER_FAILURE,
-        /** The report is a warning of a delay, is forged or too old, or is about a former address. */
+        /** The report only warns of a delay, is forged or too old, or concerns a former address. */
         IGNORED
     }
 
@@ -63,7 +63,7 @@ public final class BounceReader implements AutoCloseable {
         }
     }
 
-    /** Returns the pause before the next look. */
+    /** Polls the mailbox once, if this node leads. Returns the delay before the next poll. */
     Duration look() {
         try {
             if (gateway.node().leads() && gateway.machine().level().compareTo(Level.TWO) >= 0) {
@@ -71,7 +71,7 @@ public final class BounceReader implements AutoCloseable {
             } else {
                 mailbox.close();
             }
-            return LOOK_EVERY;
+            return POLL_INTERVAL;
         } catch (MessagingException | IOException e) {
             if (!isClosed) {
                 LOG.warn("event=mailbox-failed problem=\"{}\"", mailbox.problem(e));

@@ -14,14 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Signs to whom a mail was sent. Mail servers return a mail's headers with their report, so a report with a valid token
- * comes from somebody who had the mail. Anybody could write a report without one. Thread-safe.
+ * Creates and verifies signed tokens that identify an email's recipient. Mail servers return the original headers with
+ * a delivery report, so a valid token proves that the reporter had the email. Without a token, anybody could forge a
+ * report. Thread-safe.
  */
 public final class BounceTokens {
 
     static final String HEADER = "X-Seats-Recipient";
 
-    /** Mail servers usually give up after five days. */
+    /** How long a token is accepted. Mail servers usually give up on an email after five days. */
     static final int AGE_DAYS_MAX = 14;
 
     private static final int SIGNATURE_BYTES = 16;
@@ -39,14 +40,14 @@ public final class BounceTokens {
         return of(user, address, today());
     }
 
-    /** Returns the user whom the token names. This checks nothing. */
+    /** Returns the user whom the token names, without verifying the signature. */
     static Optional<UserId> user(String token) {
         return Optional.of(FORM.matcher(token))
                 .filter(Matcher::matches)
                 .map(parts -> new UserId(Integer.parseInt(parts.group(1))));
     }
 
-    /** Whether the token is of a recent mail to the address that the user has now. */
+    /** Returns whether the token is from a recent email to the user's current address. */
     boolean isFor(String token, User user) {
         Matcher parts = FORM.matcher(token);
         if (!parts.matches()) {

@@ -35,25 +35,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes messages of what happens to people, on the leader. They wait in the replicated state until {@link Dispatch} has
- * sent them. So this never waits for a mail server, and a new leader goes on where the last one stopped. Has one
- * thread.
+ * Turns notices into messages, on the leader. The messages are queued in the replicated state until {@link Dispatch}
+ * has sent them, so this class never waits for a mail server, and a new leader continues where the previous one
+ * stopped. Runs on its own thread.
  */
 public final class Courier implements AutoCloseable {
 
-    /** While more messages wait, no new ones are made: what happens meanwhile stays in the outbox. */
+    /** The queue size at which no new messages are created. Further events stay in the outbox until there is room. */
     static final int WAITING_MAX = 100_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Courier.class);
 
-    private static final long LOOK_EVERY_MILLIS = 500;
-    private static final long PAUSE_MILLIS = 1; // a round lasts until the next look
+    private static final long ROUND_MILLIS = 500;
+    private static final long PAUSE_MILLIS = 1; // short, because each round waits for its own end
     private static final int MESSAGES_PER_ENTRY_MAX = 500;
 
-    /** The most batches of notices in one round. 20,000 reservations per second make two. */
+    /** The maximum number of notice batches per round. At 20,000 reservations per second, a round has two. */
     private static final int PARTS_MAX = 100;
 
-    /** The position is stored at least this often, so that a new leader has little to read again. */
+    /** The read position is stored after at most this many entries, so that a new leader has little to reread. */
     private static final long ENTRIES_UNSTORED_MAX = 50_000;
 
     private static final Duration REMIND_EVERY = Duration.ofSeconds(15);
@@ -67,12 +67,16 @@ public final class Courier implements AutoCloseable {
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("courier").daemon().factory());
 
-    // Only the thread touches what follows: how far it has looked beyond the stored progress.
-    private NoticeId lookedTo = NoticeId.after(0);
+    // How far notices were read beyond the stored position. This and the next fields are confined to the thread.
+    private NoticeId scannedTo = NoticeId.after(0);
     private Instant remindedTo = Instant.MIN;
     private Optional<Rest> rest = Optional.empty();
 
-    /** Notices that were read but didn't fit into the last part. @param after the last notice of that part */
+    /**
+     * Notices that were read but did not fit into the previous batch.
+     *
+     * @param after the last notice of that batch
+     */
     private record Rest(NoticeId after, PersonalNotices.Batch batch) {}
 
     public Courier(Gateway gateway, PersonalNotices notices, Dispatch dispatch) {
@@ -84,18 +88,18 @@ public final class Courier implements AutoCloseable {
 
     public void start() {
         if (!channels.isEmpty()) {
-            thread.scheduleWithFixedDelay(this::round, LOOK_EVERY_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            thread.scheduleWithFixedDelay(this::round, ROUND_MILLIS, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
     private void round() {
-        long endNanos = System.nanoTime() + Duration.ofMillis(LOOK_EVERY_MILLIS).toNanos();
+        long endNanos = System.nanoTime() + Duration.ofMillis(ROUND_MILLIS).toNanos();
         look();
-        // Senders get the next messages as soon as they have finished with the last ones.
+        // Give the senders more messages as soon as they finish, until the round is over.
         while (leads() && dispatch.awaitsAttempt(endNanos)) {
             attempt(dispatch::look);
         }
-        LockSupport.parkNanos(endNanos - System.nanoTime()); // a follower has not waited yet
+        LockSupport.parkNanos(endNanos - System.nanoTime()); // a follower skips the loop above
     }
 
     void look() {
@@ -109,7 +113,7 @@ public final class Courier implements AutoCloseable {
         return gateway.node().leads() && gateway.machine().level().compareTo(Level.TWO) >= 0;
     }
 
-    /** If no new messages can be made, the others are sent nevertheless. */
+    /** Runs one step and logs any failure, so that queued messages are sent even if creating new ones fails. */
     private void attempt(Runnable part) {
         try {
             part.run();
@@ -123,41 +127,43 @@ public final class Courier implements AutoCloseable {
     private void makeAll() {
         Optional<Position> position = position();
         for (int part = 0; part < PARTS_MAX && position.filter(this::make).isPresent(); part++) {
-            dispatch.look(); // sending begins before the whole backlog is read
+            dispatch.look(); // start sending before the whole backlog is read
             position = position();
         }
-        // After a clock was set back, the last time lies in the future.
+        // Use the absolute difference, because remindedTo is in the future if the clock was set back.
         if (Duration.between(remindedTo, gateway.now()).abs().compareTo(REMIND_EVERY) >= 0) {
             position().ifPresent(this::remind);
         }
     }
 
-    /** @param applied the last entry that this node has applied */
+    /** @param applied the index of the last entry that this node has applied */
     private record Position(MessageProgress progress, long applied) {}
 
-    /** Absent if no messages are to be made now. */
+    /** Returns the position from which to create messages, or empty if none should be created now. */
     private Optional<Position> position() {
-        boolean catchesUp = catchesUp();
+        boolean isCatchingUp = isCatchingUp();
         long applied = gateway.appliedIndex();
-        // A leader that was paused may have been replaced, so a majority confirms this read.
+        // A stalled leader may have been replaced, so this read is confirmed by a majority.
         MessageQueue.Fill fill = read(state -> state.messages().fill());
-        if (fill.progress().isEmpty() && !catchesUp) {
-            // Nobody wants to hear of what happened before messages were switched on.
+        if (fill.progress().isEmpty() && !isCatchingUp) {
+            // Start at the current entry: events from before messages were enabled are not sent.
             propose(Optional.empty(), new MessageProgress(NoticeId.after(applied), gateway.now()));
         }
         return fill.progress().filter(any -> fill.forPeople() < WAITING_MAX).map(known -> new Position(known, applied));
     }
 
-    /** Whether old reservations still have to end, as after a restore. Their owners may have come long ago. */
-    private boolean catchesUp() {
+    /**
+     * Returns whether long-overdue reservations have yet to expire, as after a restore. Their no-shows may be false.
+     */
+    private boolean isCatchingUp() {
         Instant longAgo = gateway.now().minus(OVERDUE);
         return gateway.machine().nextDue().filter(longAgo::isAfter).isPresent();
     }
 
-    /** Makes messages of one part of what has happened. Returns whether there is more. */
+    /** Creates the messages for one batch of notices. Returns whether more notices remain. */
     private boolean make(Position position) {
         MessageProgress stored = position.progress();
-        NoticeId from = later(stored.readTo(), lookedTo, position.applied());
+        NoticeId from = later(stored.readTo(), scannedTo, position.applied());
         PersonalNotices.Batch batch =
                 rest.filter(left -> left.after().equals(from)).map(Rest::batch).orElseGet(() -> noticesFrom(from));
         List<PersonalNotice> next = batch.notices().stream()
@@ -178,10 +184,10 @@ public final class Courier implements AutoCloseable {
             var progress = new MessageProgress(to, stored.remindedTo());
             propose(new MessagingCommand.QueueMessages(
                     Optional.of(stored.readTo()), Optional.of(progress), messages, affected));
-            // Another leader may have been faster. What is stored counts.
-            lookedTo = NoticeId.after(0);
+            // Continue from the stored position, because another leader may have advanced it first.
+            scannedTo = NoticeId.after(0);
         } else {
-            lookedTo = to;
+            scannedTo = to;
         }
         return to.index() <= position.applied();
     }
@@ -195,7 +201,7 @@ public final class Courier implements AutoCloseable {
         return batch;
     }
 
-    /** @param leftOut the number of messages for each webhook whose queue is full */
+    /** @param leftOut the number of skipped messages for each webhook whose queue is full */
     private record Made(List<QueuedMessage> messages, Map<String, Integer> leftOut) {}
 
     private <T> List<QueuedMessage> messages(List<T> sources, BiFunction<MessageMaker, T, Stream<QueuedMessage>> make) {
@@ -224,9 +230,9 @@ public final class Courier implements AutoCloseable {
                 .toList();
     }
 
-    /** Thousands of reservations may begin at the same time, so the reminders are made in parts. */
+    /** Queues the due reminders in batches, because thousands of reservations may start at the same time. */
     private void remind(Position position) {
-        Slot time = reminding(position.progress().remindedTo());
+        Slot time = reminderPeriod(position.progress().remindedTo());
         if (time.length().compareTo(REMIND_EVERY) < 0) {
             return;
         }
@@ -248,17 +254,19 @@ public final class Courier implements AutoCloseable {
         remindedTo = time.end();
     }
 
-    /** What this thread has looked at as leader counts, unless the cluster was restored meanwhile. */
-    private static NoticeId later(NoticeId stored, NoticeId looked, long applied) {
-        return looked.compareTo(stored) > 0 && looked.index() <= applied + 1 ? looked : stored;
+    /**
+     * Returns the later of the stored and the local read position. A local position from before a restore is ignored.
+     */
+    private static NoticeId later(NoticeId stored, NoticeId scanned, long applied) {
+        return scanned.compareTo(stored) > 0 && scanned.index() <= applied + 1 ? scanned : stored;
     }
 
-    /** After a long time without a leader, nobody is reminded of what is over. */
-    private Slot reminding(Instant stored) {
+    /** Returns the period whose reminders are due. It is limited, so that no stale reminders follow a long outage. */
+    private Slot reminderPeriod(Instant stored) {
         Instant now = gateway.now();
         Instant earliest = now.minus(Reminders.BEFORE);
         Instant from = Stream.of(stored, remindedTo, earliest)
-                .filter(moment -> !moment.isAfter(now)) // else the clock was set back
+                .filter(moment -> !moment.isAfter(now)) // ignore times from before a clock reset
                 .max(Instant::compareTo)
                 .orElse(now);
         return new Slot(from, now);

@@ -17,7 +17,7 @@ import java.security.spec.ECPrivateKeySpec;
 import java.security.spec.ECPublicKeySpec;
 import javax.crypto.KeyAgreement;
 
-/** Keys on the curve P-256. Public keys are uncompressed points: a byte 4 and both coordinates. */
+/** Keys on the curve P-256. Public keys are encoded as uncompressed points: the byte 4, then both coordinates. */
 final class CurveKeys {
 
     static final ECParameterSpec CURVE = curve();
@@ -55,14 +55,14 @@ final class CurveKeys {
     }
 
     private static byte[] bytes(BigInteger number) {
-        byte[] digits = number.toByteArray(); // with a leading zero, or shorter
+        byte[] digits = number.toByteArray(); // may have a sign byte, or fewer than 32 bytes
         byte[] bytes = new byte[NUMBER_BYTES];
         int length = Math.min(digits.length, NUMBER_BYTES);
         System.arraycopy(digits, digits.length - length, bytes, NUMBER_BYTES - length, length);
         return bytes;
     }
 
-    /** @throws GeneralSecurityException if the bytes are no public key */
+    /** @throws GeneralSecurityException if the bytes are not a public key */
     static PublicKey decodePublic(byte[] bytes) throws GeneralSecurityException {
         if (bytes.length != PUBLIC_BYTES || bytes[0] != UNCOMPRESSED) {
             throw new GeneralSecurityException("a public key has " + PUBLIC_BYTES + " bytes and begins with 4");
@@ -79,11 +79,11 @@ final class CurveKeys {
         return KeyFactory.getInstance("EC").generatePrivate(new ECPrivateKeySpec(number, CURVE));
     }
 
-    /** Returns the secret that both owners can compute: the first coordinate of the product. */
+    /** Returns the ECDH shared secret, which is the x coordinate of the product of the two keys. */
     static byte[] agree(PrivateKey own, PublicKey other) throws GeneralSecurityException {
         var agreement = KeyAgreement.getInstance("ECDH");
         agreement.init(own);
-        agreement.doPhase(other, true); // refuses a point that is not on the curve
+        agreement.doPhase(other, true); // rejects a point that is not on the curve
         return agreement.generateSecret();
     }
 }

@@ -3,10 +3,10 @@ package dlsms.feature.messages;
 import java.time.Duration;
 import java.util.Optional;
 
-/** What became of an attempt to send a message. */
+/** The result of an attempt to send a message. */
 public sealed interface Delivery {
 
-    /** The problem as a sentence for the operator. Empty if the server has accepted the message. */
+    /** Returns a description of the problem for the operator, or empty if the server accepted the message. */
     default Optional<String> failure() {
         return switch (this) {
             case Sent sent -> Optional.empty();
@@ -15,17 +15,22 @@ public sealed interface Delivery {
         };
     }
 
-    /** The server has accepted the message. */
+    /** The server accepted the message. */
     record Sent() implements Delivery {}
 
-    /** Another attempt may succeed. @param problem a sentence for the operator @param pause the time to wait first */
+    /**
+     * A temporary failure: another attempt may succeed.
+     *
+     * @param problem a description for the operator
+     * @param pause the time to wait before retrying
+     */
     record Later(String problem, Duration pause) implements Delivery {}
 
     /**
-     * The server refuses this message or address for good.
+     * A permanent failure: the server refuses this message or address.
      *
-     * @param problem a sentence for the operator
-     * @param isUnknownAddress whether the mail address doesn't exist, so that later mails would fail too
+     * @param problem a description for the operator
+     * @param isUnknownAddress whether the email address does not exist, so that later emails would fail too
      */
     record Never(String problem, boolean isUnknownAddress) implements Delivery {
 

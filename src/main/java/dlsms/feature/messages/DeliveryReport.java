@@ -17,19 +17,19 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * A delivery status notification (RFC 3464) about one of the library's mails.
+ * A delivery status notification (RFC 3464) about an email that the library sent.
  *
- * @param token see {@link BounceTokens}; it is not checked yet
- * @param failures status and words of the server for each failed recipient; empty if the mail is only delayed
+ * @param token the not yet verified token from {@link BounceTokens}
+ * @param failures the status code and the server's text for each failed recipient; empty if the email is only delayed
  */
 record DeliveryReport(String token, List<String> failures) {
 
-    /** Gateways that add a warning to mails from outside wrap the report into another part. */
+    /** The maximum MIME nesting depth. Gateways that add a warning to external emails wrap the report in a part. */
     private static final int DEPTH_MAX = 4;
 
     private static final Session SESSION = Session.getInstance(new Properties());
 
-    /** Returns nothing for other mails, such as people's answers, out-of-office replies and damaged ones. */
+    /** Parses a delivery report. Returns empty for other emails, such as replies, auto-replies and malformed emails. */
     static Optional<DeliveryReport> read(byte[] mail) {
         try {
             List<Part> parts = parts(new MimeMessage(SESSION, new ByteArrayInputStream(mail)), 0);
@@ -61,7 +61,7 @@ record DeliveryReport(String token, List<String> failures) {
         return parts;
     }
 
-    /** Returns the first part that has one of the types, or an empty text. */
+    /** Returns the content of the first part that has one of the MIME types, or an empty string. */
     private static String text(List<Part> parts, String... types) throws MessagingException, IOException {
         for (Part part : parts) {
             for (String type : types) {
@@ -73,7 +73,9 @@ record DeliveryReport(String token, List<String> failures) {
         return "";
     }
 
-    /** Exim names a reason that it has found itself only in the explanation for people. */
+    /**
+     * Lists the failures. Falls back on the human-readable explanation, where Exim puts the errors it detects itself.
+     */
     private static List<String> failures(String status, String explanation) throws MessagingException {
         List<String> failures = new ArrayList<>();
         for (String recipient : status.split("\r?\n\\s*\n")) {

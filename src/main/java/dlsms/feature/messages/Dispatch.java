@@ -35,9 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the messages that wait in the state, and stores what became of them. If the leader ends between sending and
- * storing, the next one sends the message again, with the same id. Methods are for the courier's thread; the senders
- * run on virtual ones.
+ * Sends the messages that are queued in the state, and stores the results. If the leader fails between sending and
+ * storing, the next leader sends the message again with the same id. Methods must be called on the courier's thread;
+ * senders run on virtual threads.
  */
 public final class Dispatch implements AutoCloseable {
 
@@ -45,7 +45,7 @@ public final class Dispatch implements AutoCloseable {
 
     private static final int EXPIRED_MAX = 100;
 
-    /** The pause before the second attempt. It doubles with each one. */
+    /** The delay before the first retry. It doubles with each further attempt. */
     private static final Duration PAUSE_MIN = Duration.ofMinutes(1);
 
     private static final int DOUBLINGS_MAX = 7;
@@ -59,11 +59,14 @@ public final class Dispatch implements AutoCloseable {
     private final MessageCounts counts;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final BlockingQueue<Attempt> attempts = new LinkedBlockingQueue<>();
-    private final Map<MessageChannel, Set<String>> underWay = new EnumMap<>(MessageChannel.class);
-    private final Map<String, Instant> acceptedAt = new HashMap<>(); // by the names of webhooks
+    private final Map<MessageChannel, Set<String>> inFlight = new EnumMap<>(MessageChannel.class);
+    private final Map<String, Instant> acceptedAt = new HashMap<>(); // last success, by webhook name
     private final Instant began;
 
-    /** @param site address of the pages @param links makes the links of a notice */
+    /**
+     * @param site the base URL of the web pages
+     * @param links creates the links for a notice
+     */
     public Dispatch(
             Gateway gateway,
             Map<MessageChannel, Sender> senders,
@@ -76,7 +79,7 @@ public final class Dispatch implements AutoCloseable {
         this.links = links;
         this.counts = counts;
         this.began = gateway.now();
-        senders.keySet().forEach(channel -> underWay.put(channel, new HashSet<>()));
+        senders.keySet().forEach(channel -> inFlight.put(channel, new HashSet<>()));
     }
 
     private record Attempt(QueuedMessage message, String address, Delivery delivery) {}
@@ -85,25 +88,25 @@ public final class Dispatch implements AutoCloseable {
         return senders.keySet();
     }
 
-    /** Stores the results of finished attempts, and begins the next ones. */
+    /** Stores the results of finished attempts, and starts the next attempts. */
     void look() {
         settle();
         Instant now = gateway.now();
         List<Ready> due = read(state -> Stream.of(MessageChannel.values())
                 .flatMap(channel -> works(channel) ? due(state, channel, now) : expired(state, channel, now))
                 .toList());
-        List<String> useless = new ArrayList<>();
+        List<String> obsolete = new ArrayList<>();
         for (Ready ready : due) {
             if (ready.letter().isEmpty()) {
-                useless.add(ready.message().id());
+                obsolete.add(ready.message().id());
                 counts.dropped(ready.message().channel(), 1);
-            } else if (underWay.get(ready.message().channel())
+            } else if (inFlight.get(ready.message().channel())
                     .add(ready.message().id())) {
                 threads.execute(() -> send(ready.letter().get()));
             }
         }
-        if (!useless.isEmpty()) {
-            propose(new MessagingCommand.SettleMessages(List.of(), useless, List.of()));
+        if (!obsolete.isEmpty()) {
+            propose(new MessagingCommand.SettleMessages(List.of(), obsolete, List.of()));
         }
     }
 
@@ -111,35 +114,35 @@ public final class Dispatch implements AutoCloseable {
         return senders.containsKey(channel) && !senders.get(channel).isAway();
     }
 
-    /** Reports messages that were not made, because the webhook's queue is full. */
+    /** Logs and counts messages that were not created because the webhook's queue is full. */
     void leftOut(String webhook, int messages) {
         LOG.warn("event=webhook-full name={} messages={}", webhook, messages);
         counts.dropped(MessageChannel.WEBHOOK, messages);
     }
 
-    /** @param letter absent if the message is of no use any more */
+    /** @param letter empty if the message is obsolete */
     private record Ready(QueuedMessage message, Optional<Letters.Addressed> letter) {}
 
-    /** On the loop's thread, while the courier's waits. */
+    /** Returns the channel's messages to send now. Runs on the main loop while the courier's thread waits. */
     private Stream<Ready> due(SeatState state, MessageChannel channel, Instant now) {
         var letters = new Letters(state, site, links);
-        Set<String> theirs = underWay.get(channel);
+        Set<String> sending = inFlight.get(channel);
         int max = senders.get(channel).atOnceMax();
-        return state.messages().due(channel, now, max + theirs.size()).stream()
-                .filter(message -> !theirs.contains(message.id()))
-                .limit(Math.max(0, max - theirs.size()))
+        return state.messages().due(channel, now, max + sending.size()).stream()
+                .filter(message -> !sending.contains(message.id()))
+                .limit(Math.max(0, max - sending.size()))
                 .map(message -> new Ready(
                         message, message.usefulUntil().isAfter(now) ? letters.of(message) : Optional.empty()));
     }
 
-    /** Finds the outdated messages of a channel that is switched off or away. */
+    /** Finds the expired messages of a channel that is disabled or whose server is down. */
     private static Stream<Ready> expired(SeatState state, MessageChannel channel, Instant now) {
         return state.messages().due(channel, now, EXPIRED_MAX).stream()
                 .filter(message -> !message.usefulUntil().isAfter(now))
                 .map(message -> new Ready(message, Optional.empty()));
     }
 
-    /** Waits until a sender has finished with a message, but not longer than until {@code endNanos}. */
+    /** Waits until a sender finishes an attempt or {@code endNanos} is reached. Returns whether an attempt finished. */
     boolean awaitsAttempt(long endNanos) {
         try {
             Attempt attempt = attempts.poll(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
@@ -175,7 +178,7 @@ public final class Dispatch implements AutoCloseable {
         List<MessagingCommand.Postponed> postponed = new ArrayList<>();
         for (Attempt attempt : finished) {
             List<String> done = attempt.delivery() instanceof Delivery.Sent ? sent : dropped;
-            again(attempt)
+            retry(attempt)
                     .ifPresentOrElse(
                             postponed::add, () -> done.add(attempt.message().id()));
         }
@@ -183,17 +186,17 @@ public final class Dispatch implements AutoCloseable {
             finished.forEach(this::markIfUnknown);
             propose(new MessagingCommand.SettleMessages(sent, dropped, postponed));
         } catch (RuntimeException e) {
-            attempts.addAll(finished); // they were sent: only this must be tried again
+            attempts.addAll(finished); // retry storing the results, not sending
             throw e;
         }
         finished.forEach(attempt -> {
-            underWay.get(attempt.message().channel()).remove(attempt.message().id());
+            inFlight.get(attempt.message().channel()).remove(attempt.message().id());
             count(attempt, dropped);
         });
         finished.stream()
                 .filter(attempt -> attempt.message().channel() == MessageChannel.WEBHOOK)
                 .forEach(attempt ->
-                        look(attempt, dropped.contains(attempt.message().id())));
+                        disableIfDead(attempt, dropped.contains(attempt.message().id())));
     }
 
     private void count(Attempt attempt, List<String> dropped) {
@@ -211,8 +214,8 @@ public final class Dispatch implements AutoCloseable {
         }
     }
 
-    /** When the message is tried again. Empty if it was sent, was refused for good, or would come too late. */
-    private Optional<MessagingCommand.Postponed> again(Attempt attempt) {
+    /** Schedules a retry. Returns empty if the message was sent, failed permanently, or would arrive too late. */
+    private Optional<MessagingCommand.Postponed> retry(Attempt attempt) {
         QueuedMessage message = attempt.message();
         return switch (attempt.delivery()) {
             case Delivery.Sent sent -> Optional.empty();
@@ -225,7 +228,7 @@ public final class Dispatch implements AutoCloseable {
                 yield Optional.empty();
             }
             case Delivery.Later(String problem, Duration pause) -> {
-                // If the server is at fault, the message must be ready as soon as it works again.
+                // Don't back off if the server is down: the message must be ready as soon as the server recovers.
                 Instant until = gateway.now().plus(works(message.channel()) ? pause(message, pause) : pause);
                 if (until.isAfter(message.usefulUntil())) {
                     LOG.warn("event=message-too-late id={} problem={}", message.id(), problem);
@@ -236,7 +239,7 @@ public final class Dispatch implements AutoCloseable {
         };
     }
 
-    /** Pauses grow, but there is always time for another attempt before the message is useless. */
+    /** Returns an exponential backoff, capped so that another attempt is possible before the message expires. */
     private Duration pause(QueuedMessage message, Duration atLeast) {
         Duration growing = PAUSE_MIN.multipliedBy(1L << Math.min(message.attempts(), DOUBLINGS_MAX));
         Duration half = Duration.between(gateway.now(), message.usefulUntil()).dividedBy(2);
@@ -246,8 +249,10 @@ public final class Dispatch implements AutoCloseable {
                 .orElse(atLeast);
     }
 
-    /** Switches a webhook off that wants no messages, or has accepted none since one that is useless by now. */
-    private void look(Attempt attempt, boolean isOver) {
+    /**
+     * Disables a webhook that refuses messages permanently, or that accepted none during a message's whole lifetime.
+     */
+    private void disableIfDead(Attempt attempt, boolean isOver) {
         QueuedMessage message = attempt.message();
         switch (attempt.delivery()) {
             case Delivery.Sent sent -> acceptedAt.put(message.target(), gateway.now());

@@ -5,13 +5,13 @@ import dlsms.service.Inputs;
 import dlsms.service.Result;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends a code to a mail address that somebody has typed. */
+/** Sends a confirmation code to an email address that a user has entered. */
 public interface EmailCodeSender {
 
     /**
-     * Returns a failure if the mail server refuses the address or doesn't take the mail now.
+     * Sends the code. Fails if the mail server refuses the address or cannot accept the email now.
      *
-     * @param reader whose language the mail has
+     * @param reader the user in whose language the email is written
      */
     CompletableFuture<Result<Inputs.Fine>> send(User reader, String email, String code);
 }

@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how many mails go out in any hour. The last tenth is kept for urgent ones, so that somebody hears of a free
- * seat although thousands are being told of a closed day. Bulk mails leave two more tenths, so that the
- * offers of an allocation pass them. Thread-safe.
+ * Limits the number of emails sent in any hour. The last tenth of the limit is reserved for urgent emails, so that the
+ * offer of a free seat goes out even while thousands are notified of a closure. Bulk emails leave another two tenths
+ * unused, so that an allocation's offers can overtake them. Thread-safe.
  */
 final class HourlyLimit {
 
     private static final long HOUR_NANOS = Duration.ofHours(1).toNanos();
 
     private final LongSupplier nanoClock;
-    // A ring of the times of the last mails: sent % length is the oldest one.
+    // A ring buffer of the most recent send times. The oldest is at index {@code sent % length}.
     private final long[] times;
     private long sent;
 
@@ -23,7 +23,7 @@ final class HourlyLimit {
         this.nanoClock = nanoClock;
     }
 
-    /** Takes the place of one mail and returns zero, or returns how long it takes until there is one. */
+    /** Acquires a permit for one email and returns zero, or returns how long to wait for a permit. */
     synchronized Duration take(MessagePriority priority) {
         long now = nanoClock.getAsLong();
         int kept = times.length

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A message with everything that its text needs, read from the state at the moment of sending.
+ * A message with all the data that its text needs, read from the state at the time of sending.
  *
- * @param id stays the same when the message is sent again, so that receivers can drop the repetition
- * @param place absent if the notice is about no seat
- * @param links the first one becomes the button
- * @param loan is present if the notice is about a loan or an application
+ * @param id stays the same when the message is resent, so that receivers can deduplicate it
+ * @param place empty if the notice is not about a seat
+ * @param links the message's links; the first is shown as a button
+ * @param loan present if the notice is about a loan or an application
  */
 public record Letter(
         String id,
@@ -24,12 +24,12 @@ public record Letter(
         List<Link> links,
         Optional<LoanFacts> loan) {
 
-    /** The names that people know. Empty: there is none. */
+    /** The display names of a seat and its location. A missing name is an empty string. */
     public record SeatLocation(String seat, String area, String floor, String branch) {}
 
-    /** @param address of the pages, such as {@code https://seats.uni.example}; empty: not set */
+    /** @param address the base URL of the web pages, such as {@code https://seats.uni.example}; empty if not set */
     public record Library(String name, String address, ZoneId zone) {}
 
-    /** @param label in the reader's language */
+    /** @param label the link's text, in the reader's language */
     public record Link(String label, URI address) {}
 }

@@ -18,36 +18,41 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Adds to messages what their texts need, as it is at the moment of sending. Reads the state: the loop's thread. */
+/** Adds to messages the current data that their texts need. Reads the state, so it must run on the main loop. */
 final class Letters {
 
     private final SeatState state;
     private final Optional<URI> site;
     private final BiFunction<User, PersonalNotice, List<Letter.Link>> links;
 
-    /** @param site address of the pages @param links makes the links of a notice */
+    /**
+     * @param site the base URL of the web pages
+     * @param links creates the links for a notice
+     */
     Letters(SeatState state, Optional<URI> site, BiFunction<User, PersonalNotice, List<Letter.Link>> links) {
         this.state = state;
         this.site = site;
         this.links = links;
     }
 
-    /** A letter with the address to which it goes. */
+    /** A letter and its recipient's address. */
     record Addressed(QueuedMessage message, Letter letter, String target) {}
 
-    /** Empty if the message is of no use any more: too late, out of date, or the person has no address now. */
+    /**
+     * Builds the letter for a message. Returns empty if the message is outdated or the user no longer has the address.
+     */
     Optional<Addressed> of(QueuedMessage message) {
-        Optional<User> user = state.user(message.notice().user()).filter(whom -> !whom.isErased());
+        Optional<User> user = state.user(message.notice().user()).filter(recipient -> !recipient.isErased());
         if (message.channel() == MessageChannel.WEBHOOK) {
-            return user.map(whom -> addressed(message, whom, message.notice()));
+            return user.map(recipient -> addressed(message, recipient, message.notice()));
         }
         var maker = new MessageMaker(state, Set.of(message.channel()));
-        return user.filter(whom -> Addresses.targets(whom, message.channel()).contains(message.target()))
-                .filter(whom -> !isOvertaken(message.notice()))
-                .flatMap(whom -> maker.now(message.notice()).map(notice -> addressed(message, whom, notice)));
+        return user.filter(recipient -> Addresses.targets(recipient, message.channel()).contains(message.target()))
+                .filter(recipient -> !isOvertaken(message.notice()))
+                .flatMap(recipient -> maker.now(message.notice()).map(notice -> addressed(message, recipient, notice)));
     }
 
-    /** A late mail must not promise a seat that was cancelled or changed since, nor put it back into a calendar. */
+    /** Returns whether the reservation was cancelled or changed since the notice. A late email must not confirm it. */
     private boolean isOvertaken(PersonalNotice notice) {
         return notice.reservation()
                 .filter(then -> then.status().isOpen())
@@ -93,7 +98,7 @@ final class Letters {
         try {
             return ZoneId.of(state.calendars().at(place).zone().zone());
         } catch (DateTimeException e) {
-            return ZoneOffset.UTC; // of newer data than this node has
+            return ZoneOffset.UTC; // the zone is newer than this JDK's time zone data
         }
     }
 }

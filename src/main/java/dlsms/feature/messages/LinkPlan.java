@@ -9,10 +9,18 @@ import dlsms.integration.auth.ActionLink;
 import dlsms.service.Failure;
 import java.util.Optional;
 
-/** The effect that a link in a message has now. @param command absent if there is nothing to do */
+/**
+ * What following a link in a message would do now.
+ *
+ * @param command empty if there is nothing to do
+ */
 record LinkPlan(LinkedActions.Linked linked, Actor actor, Optional<SeatCommand> command) {
 
-    /** Describes a link whose reservation was cancelled or released. @param past absent if it was dropped */
+    /**
+     * Returns the plan for a link whose reservation was cancelled or released.
+     *
+     * @param past the reservation from the history; empty if it was deleted
+     */
     static LinkPlan ofPast(ActionLink link, Optional<Reservation> past) {
         var linked = new LinkedActions.Linked(
                 link.action(), LinkedActions.State.DONE, Optional.empty(), Optional.empty(), Optional.empty());

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds out what a link in a message does now. Reads the state: the loop's thread. */
+/** Determines what a link in a message would do now. Reads the state, so it must run on the main loop. */
 final class LinkPlanner {
 
     private final Gateway gateway;
@@ -49,7 +49,7 @@ final class LinkPlanner {
         this.now = gateway.now();
     }
 
-    /** Empty if the link is about a reservation that is no longer in the state. */
+    /** Returns the link's plan, or empty if its reservation is no longer in the state. */
     Optional<LinkPlan> plan() {
         return switch (link.action()) {
             case TAKE_SEAT -> Optional.of(takeSeat());
@@ -89,7 +89,10 @@ final class LinkPlanner {
                 .findFirst();
     }
 
-    /** The time for which the user waits, or else as long as somebody sits down for. The longest comes first. */
+    /**
+     * Returns the slots to try, longest first: the waitlist entry's own slot, or else stays of up to the default
+     * length.
+     */
     private List<Slot> wanted(WaitlistEntry entry) {
         Instant start = entry.desired().filter(now::isBefore).orElse(now);
         return entry.end()
@@ -108,7 +111,7 @@ final class LinkPlanner {
                 : attempt(linked, List.of(new PartyCommand.AnswerInvitation(reservation.id(), link.user(), accepts)));
     }
 
-    /** An offer that the user has had without taking the seat counts as waiting, too. */
+    /** Plans leaving the waitlist. A user who holds an offer but has not taken the seat is still on the waitlist. */
     private LinkPlan leaveWaitlist() {
         Linked linked = linked(Optional.empty(), Optional.empty());
         return entry().filter(

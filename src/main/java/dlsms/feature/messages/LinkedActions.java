@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Shows and does what a link in a message is for. Callers need nothing but the link, and have a student's rights with
- * it, whoever got it. Any thread.
+ * Previews and performs the actions of links in messages. A link needs no sign-in, and grants only a student's rights,
+ * whatever the role of its recipient. Thread-safe.
  */
 public final class LinkedActions {
 
@@ -32,14 +32,14 @@ public final class LinkedActions {
         this.links = new ActionLinks(gateway::clusterSecret);
     }
 
-    /** Whether the action can be taken. The names stand in the API. */
+    /** Whether a link's action can be performed. The constants' names are part of the API. */
     public enum State {
         POSSIBLE,
         DONE,
         REFUSED
     }
 
-    /** The names of a seat and where it is, as people see them. */
+    /** The display names of a seat, its area and its branch. */
     public record LinkedSeat(String seat, PlaceDetails area, PlaceDetails branch) {
 
         static LinkedSeat of(SeatState state, Seat seat) {
@@ -53,9 +53,9 @@ public final class LinkedActions {
     /**
      * The action of a link and its state.
      *
-     * @param refused present if the state is REFUSED
-     * @param place absent if it is about no seat, or about a reservation that ended long ago
-     * @param slot of the reservation after the action
+     * @param refused the reason, present if the state is REFUSED
+     * @param place empty if the link is not about a seat, or if its reservation ended long ago
+     * @param slot the reservation's slot after the action
      */
     public record Linked(
             ActionLink.Action action,
@@ -78,7 +78,7 @@ public final class LinkedActions {
         return plan(call, link).thenApply(result -> result.map(LinkPlan::linked));
     }
 
-    /** Does what the link is for. Doing it again changes nothing more. */
+    /** Performs the link's action. Idempotent. */
     public CompletableFuture<Result<Linked>> use(Call call, String link) {
         return plan(call, link)
                 .thenCompose(result -> result.then(plan -> plan.command()
@@ -90,14 +90,14 @@ public final class LinkedActions {
                         .orElseGet(() -> CompletableFuture.completedFuture(result.map(LinkPlan::linked)))));
     }
 
-    /** Somebody else may have been faster since the state was read. */
+    /** Shows a refusal as the link's state, because another user may have acted since the state was read. */
     private static Result<Linked> answer(Linked linked, Result<Linked> done) {
         return done instanceof Result.Failed<Linked>(Failure.Rejected why, Result.Basis basis)
                 ? new Result.Ok<>(linked.refused(why), basis)
                 : done;
     }
 
-    /** @param plan absent if the link is about a reservation that is no longer in the state */
+    /** @param plan empty if the link's reservation is no longer in the state */
     private record Found(ActionLink link, Optional<LinkPlan> plan) {}
 
     private CompletableFuture<Result<LinkPlan>> plan(Call call, String text) {

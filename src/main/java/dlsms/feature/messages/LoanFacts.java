@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds what a message about a loan or an application says beyond its notice.
+ * The data that a message about a loan or an application needs in addition to its notice.
  *
- * @param scope is the branch, whose time zone counts
- * @param branch is its name in the reader's language
+ * @param scope the branch, whose time zone applies
+ * @param branch the branch's name in the reader's language
  */
 public record LoanFacts(
         Scope scope,
@@ -26,7 +26,7 @@ public record LoanFacts(
         List<LoanPlace> wishes,
         Optional<ApplicationView.Rank> rank) {
 
-    /** Reads the state: the loop's thread. */
+    /** Reads the data from the state. Must be called on the main loop. */
     static LoanFacts of(SeatState state, LoanNews news, User reader, Instant time) {
         Optional<LoanPlace> place = state.loans().place(news.place());
         Optional<Allocation> allocation = state.loans().allocation(news.allocation());

@@ -7,10 +7,10 @@ import dlsms.core.seat.LoanNews;
 import dlsms.core.seat.state.LoanBook;
 import java.util.Optional;
 
-/** Compares queued news about a loan with the current state, so that outdated messages are not sent. */
+/** Compares a queued loan notice with the current state, so that outdated messages are not sent. */
 record LoanNewsCheck(LoanNews news, LoanBook book) {
 
-    /** Returns whether a message with this news would still be true. */
+    /** Returns whether the notice is still accurate. */
     boolean isStillTrue() {
         return switch (news.step()) {
             case APPLIED, WISHES_CHANGED ->
@@ -32,7 +32,7 @@ record LoanNewsCheck(LoanNews news, LoanBook book) {
         };
     }
 
-    /** Returns the application as it is now, unless it has left or is about to leave a cancelled allocation. */
+    /** Returns the current application, or empty if it has left the allocation or will because that was cancelled. */
     private Optional<Application> inLine() {
         boolean isCancelled = book.allocation(news.allocation())
                 .flatMap(Allocation::cancelled)

@@ -116,7 +116,7 @@ final class LoanText {
     private void add(Ticket ticket) {
         put("ticket", ticket.code());
         put("weight", String.valueOf(ticket.weight()));
-        // Twenty wishes are longer than a line that people typed may be.
+        // Bypass put(), whose length limit would truncate a list of twenty wishes.
         values.put(
                 "wishes",
                 Stream.concat(
@@ -173,7 +173,7 @@ final class LoanText {
         MessageText.put(values, name, text);
     }
 
-    /** An empty value lets the lines appear that name it. */
+    /** If the condition holds, sets an empty value, which enables the template lines that refer to it. */
     private void flag(String name, boolean isTrue) {
         if (isTrue) {
             values.put(name, "");

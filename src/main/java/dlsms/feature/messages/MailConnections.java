@@ -11,23 +11,20 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Properties;
 
-/**
- * The open connections to the mail server. Each is used for many mails, and closed when it was idle for a while.
- * Thread-safe.
- */
+/** A pool of connections to the mail server. Connections are reused, and closed after an idle timeout. Thread-safe. */
 final class MailConnections implements AutoCloseable {
 
-    private static final Duration CONNECT_MAX = Duration.ofSeconds(10);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Servers that check a mail before they accept it may take minutes (RFC 5321, section 4.5.3.2). */
-    private static final Duration ANSWER_MAX = Duration.ofMinutes(5);
+    /** The read timeout. Servers that scan an email before accepting it may take minutes (RFC 5321, 4.5.3.2). */
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
 
-    /** Shorter than any server waits for the next mail. */
+    /** How long an idle connection is kept. Shorter than any mail server's own idle timeout. */
     private static final Duration IDLE_MAX = Duration.ofSeconds(20);
 
     private final MailSettings settings;
     private final Session session;
-    // Guarded by this: the one used last comes first.
+    // The idle connections, most recently used first. Guarded by this.
     private final Deque<Connection> idle = new ArrayDeque<>();
     private boolean isClosed;
 
@@ -42,7 +39,7 @@ final class MailConnections implements AutoCloseable {
         return session;
     }
 
-    /** Returns when the server has accepted the mail. Waits for it. */
+    /** Sends an email, and blocks until the server has accepted it. */
     void send(Message mail) throws MessagingException {
         Transport transport = open();
         boolean isUsable = false;
@@ -50,10 +47,10 @@ final class MailConnections implements AutoCloseable {
             transport.sendMessage(mail, mail.getAllRecipients());
             isUsable = true;
         } catch (SendFailedException e) {
-            isUsable = true; // The server has answered.
+            isUsable = true; // the server did respond
             throw e;
         } finally {
-            // After a timeout the next mail would read the answer to this one.
+            // Don't reuse the connection after a timeout: the next email would read this email's response.
             if (!isUsable || !keep(transport)) {
                 close(transport);
             }
@@ -62,7 +59,7 @@ final class MailConnections implements AutoCloseable {
 
     private Transport open() throws MessagingException {
         for (Connection next = next(); next != null; next = next()) {
-            // Asks the server, which may have closed it.
+            // isConnected() pings the server, which may have closed the connection.
             if (next.transport().isConnected()) {
                 return next.transport();
             }
@@ -92,7 +89,7 @@ final class MailConnections implements AutoCloseable {
         return true;
     }
 
-    /** Runs until no connection is idle. */
+    /** Closes connections that reach the idle timeout, until no idle connection is left. */
     private void closeIdle() {
         try {
             do {
@@ -120,7 +117,7 @@ final class MailConnections implements AutoCloseable {
         try {
             transport.close();
         } catch (MessagingException e) {
-            // It is closed anyway: only the farewell failed.
+            // Only the QUIT command failed; the connection is closed anyway.
         }
     }
 
@@ -145,8 +142,8 @@ final class MailConnections implements AutoCloseable {
         properties.put("mail." + protocol + ".ssl.checkserveridentity", "true");
         properties.put("mail." + protocol + ".ssl.protocols", "TLSv1.3 TLSv1.2");
         settings.trust().ifPresent(trust -> properties.put("mail." + protocol + ".ssl.socketFactory", trust));
-        properties.put("mail." + protocol + ".connectiontimeout", "" + CONNECT_MAX.toMillis());
-        properties.put("mail." + protocol + ".timeout", "" + ANSWER_MAX.toMillis());
+        properties.put("mail." + protocol + ".connectiontimeout", "" + CONNECT_TIMEOUT.toMillis());
+        properties.put("mail." + protocol + ".timeout", "" + READ_TIMEOUT.toMillis());
         properties.put("mail." + protocol + ".quitwait", "false");
         return properties;
     }

@@ -20,26 +20,28 @@ import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 
 /**
- * Explains a failed attempt, and says what an operator can do.
+ * Classifies a failed attempt to send an email, and describes how an operator can fix it.
  *
- * @param scope what the fault lies in, and so which other mails would fail too
+ * @param scope the extent of the fault, which determines whether other emails would fail too
  */
 record MailFault(Delivery delivery, Scope scope) {
 
     enum Scope {
-        /** Others are not concerned. */
+        /** Only this email is affected. */
         MAIL,
-        /** The server wants other settings. If it has accepted other mails with them, only this one is concerned. */
+        /**
+         * The server refuses the sender's settings. If it accepted other emails with them, only this email is affected.
+         */
         SETTINGS,
         SERVER
     }
 
-    /** Servers with greylisting accept a mail that is repeated after one to five minutes. */
+    /** Servers with greylisting accept an email that is retried after one to five minutes. */
     private static final Duration GREYLIST_PAUSE = Duration.ofMinutes(1);
 
     private static final Duration SHORT_PAUSE = Duration.ofSeconds(30);
 
-    /** Servers lock accounts after many wrong passwords. */
+    /** The delay after a refused password. It is long because servers lock accounts after many failures. */
     static final Duration PASSWORD_PAUSE = Duration.ofMinutes(10);
 
     private static final String RECIPIENT = "this address";
@@ -47,12 +49,12 @@ record MailFault(Delivery delivery, Scope scope) {
     private static final int CLOSES = 421;
     private static final int NEEDS_SIGN_IN = 530;
 
-    /** Words with which servers refuse a recipient or a mail, but mean the sender or this machine. */
+    /** Matches responses that refuse a recipient or an email although the cause is the sender or this host. */
     private static final Pattern NOT_ALLOWED =
             Pattern.compile("(?i)relay(ing)?( access)? (denied|not|prohibited)|to relay|authenticat|not logged in"
                     + "|\\bsender\\b|send ?as|client host|\\bhelo\\b|5\\.7\\.1 .*address rejected: access denied");
 
-    /** People's addresses may contain any word. */
+    /** Matches email addresses. They are removed from a response before matching, as they may contain any word. */
     static final Pattern ADDRESS = Pattern.compile("[^\\s<>]+@[^\\s<>]+");
 
     static MailFault of(MessagingException failure, MailSettings settings) {
@@ -69,7 +71,7 @@ record MailFault(Delivery delivery, Scope scope) {
                 .orElseGet(() -> ofServer(connection(causes, settings), SHORT_PAUSE));
     }
 
-    /** @param what the server has answered to: this address, or this mail */
+    /** @param what names what the server responded to: "this address" or "this mail" */
     private static MailFault ofAnswer(int code, String words, String what, MailSettings settings) {
         if (code == CLOSES) {
             return ofServer(settings.server() + " accepts no mail at the moment: " + words, SHORT_PAUSE);
@@ -155,7 +157,7 @@ record MailFault(Delivery delivery, Scope scope) {
         return causes.stream().filter(type::isInstance).map(type::cast).findFirst();
     }
 
-    /** The server's answer in one line, without a full stop at the end. */
+    /** Returns the server's response as one line, without a final full stop. */
     static String words(Exception answer) {
         return PlainLine.of(String.valueOf(answer.getMessage())).replaceFirst("\\.$", "");
     }

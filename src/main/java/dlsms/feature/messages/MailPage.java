@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The HTML of a mail: one column and one button. Outlook knows only tables and styles in attributes; programs that know
- * more show it in dark colours if the reader prefers them.
+ * Renders the HTML of an email: one column and one button. It uses only tables and inline styles, as Outlook requires.
+ * Clients that support a dark mode use it if the reader prefers.
  */
 final class MailPage {
 
@@ -23,7 +23,7 @@ final class MailPage {
             "<p class=\"%s\" style=\"margin:0 0 8px;font-size:16px;line-height:1.45;color:%s\">%s</p>\n";
     private static final String LINK = "<a class=\"link\" href=\"%s\" style=\"color:#1d4f91\">%s</a>";
 
-    /** Outlook ignores the padding of links, so the cell has the colour and the link fills it. */
+    /** The button's HTML. Outlook ignores padding on links, so the table cell has the colour and the link fills it. */
     private static final String BUTTON = "<table role=\"presentation\" cellpadding=\"0\" cellspacing=\"0\" border=\"0\""
             + " style=\"margin:20px 0 16px\"><tr><td class=\"button\" bgcolor=\"#1d4f91\" align=\"center\""
             + " style=\"border-radius:12px\"><a href=\"%s\" style=\"display:inline-block;padding:14px 28px;"
@@ -31,7 +31,7 @@ final class MailPage {
 
     private MailPage() {}
 
-    /** @param footer the library, and a link to the page where people choose their messages */
+    /** @param footer the library's name, and a link to the page with the message settings */
     static String of(MessageText text, List<Letter.Link> links, List<Letter.Link> footer) {
         Map<String, String> values = Map.of(
                 "language", text.language(),

@@ -21,20 +21,20 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends mails through the university's server. */
+/** Sends emails through the university's mail server. */
 public final class MailSender implements Sender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MailSender.class);
 
-    /** Google allows ten, Postfix by default fifty. */
+    /** The maximum number of concurrent connections. Google allows ten, and Postfix fifty by default. */
     private static final int CONNECTIONS_MAX = 8;
 
-    /** Less than callers of a {@link Sender} may have to wait. */
+    /** How long to wait for the server's response. Below the 30 seconds that {@link Sender#send} may take. */
     private static final Duration WAIT_MAX = Duration.ofSeconds(25);
 
     private static final Duration BUSY_PAUSE = Duration.ofSeconds(30);
 
-    /** Mails whose answers are still to come, or came when nobody waited for them any more. */
+    /** The maximum number of timed-out attempts whose results are kept for the next retry. */
     private static final int LATE_MAX = 100;
 
     private final MailSettings settings;
@@ -45,16 +45,16 @@ public final class MailSender implements Sender, AutoCloseable {
     private final Outage outage;
     private final Duration waitMax;
     private final Semaphore free = new Semaphore(CONNECTIONS_MAX);
-    private final AtomicInteger said = new AtomicInteger();
+    private final AtomicInteger shortMailCount = new AtomicInteger();
     private volatile boolean hasWorked;
-    // Guarded by itself.
+    // The attempts that timed out, by message id. Guarded by itself.
     private final SequencedMap<String, FutureTask<Delivery>> late = new LinkedHashMap<>();
 
     public MailSender(MailSettings settings) {
         this(settings, Optional.empty(), System::nanoTime, WAIT_MAX);
     }
 
-    /** Creates a sender whose mails can be recognized when they are returned. */
+    /** Creates a sender that adds a token to each email, so that bounces can be recognized. */
     public MailSender(MailSettings settings, BounceTokens tokens) {
         this(settings, Optional.of(tokens), System::nanoTime, WAIT_MAX);
     }
@@ -91,15 +91,19 @@ public final class MailSender implements Sender, AutoCloseable {
         return outage.now().<Delivery>map(each -> each).orElseGet(() -> begin(letter, target));
     }
 
-    /** Sends a mail that says that it is a test. */
+    /** Sends a test email. */
     public Delivery test(String target) {
         return say("en", "test", Map.of(), target);
     }
 
-    /** Sends a short text that somebody waits for, whatever the limits are. @param text its name in the files */
+    /**
+     * Sends a short email that a person is waiting for, ignoring the hourly limit.
+     *
+     * @param text the key of the text in the language files
+     */
     Delivery say(String language, String text, Map<String, String> values, String target) {
-        String id = text + "-" + System.currentTimeMillis() + "-" + said.incrementAndGet();
-        // A wrong password that is tried again and again would lock the account at the server.
+        String id = text + "-" + System.currentTimeMillis() + "-" + shortMailCount.incrementAndGet();
+        // Don't send during an outage: retrying a wrong password would lock the account at the mail server.
         return outage.now()
                 .<Delivery>map(each -> each)
                 .orElseGet(() -> start(
@@ -135,8 +139,8 @@ public final class MailSender implements Sender, AutoCloseable {
     }
 
     /**
-     * A server that checks mails may need longer than anybody waits here. It would deliver the mail, and once more with
-     * each attempt. So the attempt goes on, and the next one gets its result.
+     * Waits for an attempt. After a timeout the attempt keeps running, and the next retry takes its result. Otherwise a
+     * slow server would deliver a duplicate for each retry.
      */
     private Delivery await(String id, FutureTask<Delivery> task) {
         try {
@@ -148,8 +152,8 @@ public final class MailSender implements Sender, AutoCloseable {
                     late.pollFirstEntry();
                 }
             }
-            // The others wait until this one is accepted, or for the pause.
-            return begin(new Later(MailFault.silent(settings.server().toString()), BUSY_PAUSE));
+            // Hold back other emails until this email is accepted or the delay has passed.
+            return beginOutage(new Later(MailFault.silent(settings.server().toString()), BUSY_PAUSE));
         } catch (InterruptedException e) {
             task.cancel(true);
             Thread.currentThread().interrupt();
@@ -176,20 +180,20 @@ public final class MailSender implements Sender, AutoCloseable {
             MailFault fault = MailFault.of(e, settings);
             return switch (fault.scope()) {
                 case MAIL -> fault.delivery();
-                case SETTINGS -> hasWorked ? fault.delivery() : begin((Later) fault.delivery());
-                case SERVER -> begin((Later) fault.delivery());
+                case SETTINGS -> hasWorked ? fault.delivery() : beginOutage((Later) fault.delivery());
+                case SERVER -> beginOutage((Later) fault.delivery());
             };
         } finally {
             free.release();
         }
     }
 
-    private Later begin(Later fault) {
+    private Later beginOutage(Later fault) {
         Later pause;
         synchronized (outage) {
             Optional<Later> known = outage.now();
             if (known.isPresent()) {
-                return known.get(); // Others have failed at the same time.
+                return known.get(); // a concurrent failure already began the outage
             }
             pause = outage.begin(fault);
         }

@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * The university's mail server, and what mails say of their sender.
+ * The settings of the university's mail server and of the sender of emails.
  *
- * @param password of the server's user; empty if it has none
- * @param from an address, also with a name: {@code Library <seats@uni.example>}
- * @param replyTo where answers go; empty: to {@code from}
- * @param trust accepts the server's certificate; empty: as Java does
- * @param mailsPerHour more are not sent in any hour
- * @param bounces where mails to {@code from} arrive; empty: nobody reads the reports about failed mails
+ * @param password the password of the server's user; empty if there is no user
+ * @param from the sender's address, optionally with a name: {@code Library <seats@uni.example>}
+ * @param replyTo the address for replies; empty to use {@code from}
+ * @param trust the socket factory that validates the server's certificate; empty for Java's default
+ * @param mailsPerHour the maximum number of emails sent in any hour
+ * @param bounces the mailbox that receives emails to {@code from}; empty if bounces are not processed
  */
 public record MailSettings(
         Server server,
@@ -39,21 +39,21 @@ public record MailSettings(
 
     /** How the connection is encrypted. */
     public enum Security {
-        /** With the command STARTTLS, before anything else is said. */
+        /** Upgraded with the STARTTLS command before any data is sent. */
         STARTTLS,
-        /** From the first byte. */
+        /** Implicit TLS, from the first byte. */
         TLS,
         NONE
     }
 
-    /** @param user with whose name and password the node signs in; empty: it doesn't */
+    /** @param user the user name with which the node signs in; empty for no authentication */
     public record Server(Security security, Optional<String> user, String host, int port) {
 
         private static final Pattern FORM = Pattern.compile(
                 "(?<scheme>(?:smtp|imap)s?)://(?:(?<user>.+)@)?(?<host>\\[[0-9a-fA-F:.]+]|[^@:/?\\[\\]\\s]+)"
                         + "(?::(?<port>[0-9]{1,5}))?/?(?<plain>\\?tls=off)?");
 
-        /** The port for programs that hand in mail, with STARTTLS. */
+        /** The SMTP submission port, which uses STARTTLS. */
         private static final int SUBMISSION_PORT = 587;
 
         private static final int SUBMISSION_TLS_PORT = 465;
@@ -63,15 +63,15 @@ public record MailSettings(
         private static final int PORT_MAX = 65_535;
 
         /**
-         * Parses an address such as {@code smtp://user@mail.uni.example:587}. The user's name may contain an {@code @}.
+         * Parses an address such as {@code smtp://user@mail.uni.example:587}. The user name may contain an {@code @}.
          *
-         * @throws IllegalArgumentException says what is wrong
+         * @throws IllegalArgumentException if the address is invalid
          */
         public static Server parse(String text) {
             return parse(text, "smtp", "smtp://user@mail.example.org:587");
         }
 
-        /** Parses the address of a mailbox in the same way. It must name a user. */
+        /** Parses an address such as {@code imaps://user@mail.uni.example}. The user name is required. */
         public static Server parseMailbox(String text) {
             Server server = parse(text, "imap", "imaps://user@mail.example.org");
             if (server.user().isEmpty()) {
@@ -94,7 +94,7 @@ public record MailSettings(
             Security security = security(parts.group("scheme"), parts.group("plain") != null);
             int port = Optional.ofNullable(parts.group("port"))
                     .map(Integer::parseInt)
-                    .orElse(protocol.equals("smtp") ? usualPort(security) : usualMailboxPort(security));
+                    .orElse(protocol.equals("smtp") ? defaultPort(security) : defaultMailboxPort(security));
             if (port < 1 || port > PORT_MAX) {
                 throw new IllegalArgumentException("there is no port " + port);
             }
@@ -112,7 +112,7 @@ public record MailSettings(
             return isPlain ? Security.NONE : scheme.endsWith("s") ? Security.TLS : Security.STARTTLS;
         }
 
-        private static int usualPort(Security security) {
+        private static int defaultPort(Security security) {
             return switch (security) {
                 case STARTTLS -> SUBMISSION_PORT;
                 case TLS -> SUBMISSION_TLS_PORT;
@@ -120,18 +120,18 @@ public record MailSettings(
             };
         }
 
-        private static int usualMailboxPort(Security security) {
+        private static int defaultMailboxPort(Security security) {
             return security == Security.TLS ? IMAP_TLS_PORT : IMAP_PORT;
         }
 
-        /** Host and port, as they stand in messages for operators. */
+        /** Returns the host and port, for use in error messages. */
         @Override
         public String toString() {
             return host + ":" + port;
         }
     }
 
-    /** @throws IllegalArgumentException says what is wrong */
+    /** @throws IllegalArgumentException if an address is invalid, or only one of user and password is given */
     public MailSettings {
         if (server.user().isPresent() != password.isPresent()) {
             throw new IllegalArgumentException(
@@ -143,7 +143,7 @@ public record MailSettings(
         replyTo.ifPresent(MailSettings::address);
     }
 
-    /** Parses one mail address, with or without a name. */
+    /** Parses one email address, with or without a name. */
     static InternetAddress address(String text) {
         try {
             InternetAddress[] parsed = InternetAddress.parse(text, true);
@@ -152,7 +152,7 @@ public record MailSettings(
                         parsed[0].getAddress(), parsed[0].getPersonal(), StandardCharsets.UTF_8.name());
             }
         } catch (AddressException | java.io.UnsupportedEncodingException e) {
-            // The sentence below says it for people.
+            // Fall through to the more readable exception below.
         }
         throw new IllegalArgumentException("'" + text + "' is no mail address, such as seats@example.org");
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes mails: plain text, the same as HTML, and for reservations an entry for the reader's calendar. */
+/** Composes emails with a plain text part, an HTML part and, for reservations, a calendar entry. */
 final class MailWriter {
 
     private static final String UTF_8 = StandardCharsets.UTF_8.name();
@@ -34,7 +34,7 @@ final class MailWriter {
         this.replyTo = settings.replyTo().map(MailSettings::address);
     }
 
-    /** @throws MessagingException if the target is no mail address */
+    /** @throws MessagingException if the target is not a valid email address */
     MimeMessage write(Letter letter, String target) throws MessagingException {
         MessageText text = MessageText.of(letter);
         List<Letter.Link> footer = footer(letter);
@@ -55,7 +55,11 @@ final class MailWriter {
         return mail;
     }
 
-    /** Writes a short mail that needs neither links nor a calendar. @param id differs each time */
+    /**
+     * Composes a short plain text email without links or a calendar entry.
+     *
+     * @param id a unique id for the Message-ID header
+     */
     MimeMessage say(String id, String target, MessageText text) throws MessagingException {
         MimeMessage mail = envelope(id, target, text.subject());
         mail.setFrom(from);
@@ -78,13 +82,13 @@ final class MailWriter {
         }
         mail.setSubject(subject, UTF_8);
         mail.setSentDate(new Date());
-        // So that no holiday notice answers (RFC 3834); Exchange looks at the second one only.
+        // Suppress out-of-office replies (RFC 3834). Exchange honours only the second header.
         mail.setHeader("Auto-Submitted", "auto-generated");
         mail.setHeader("X-Auto-Response-Suppress", "All");
         return mail;
     }
 
-    /** The library's name if the settings have none. */
+    /** Returns the sender's address, with the library's name as the display name if the settings have none. */
     private InternetAddress sender(String library) {
         if (from.getPersonal() != null || library.isBlank()) {
             return from;
@@ -108,12 +112,12 @@ final class MailWriter {
         return Stream.concat(name, choices).toList();
     }
 
-    /** Mails about loans can't be turned off. */
+    /** Returns whether the email links to the message settings. Emails about loans cannot be turned off. */
     private static boolean offersChoices(Letter letter) {
         return !letter.library().address().isEmpty() && letter.loan().isEmpty();
     }
 
-    /** The page on which people choose their messages. */
+    /** Returns the URL of the page with the user's message settings. */
     private static URI choices(Letter.Library library) {
         return URI.create(library.address().replaceFirst("/+$", "") + "/#me");
     }
@@ -122,14 +126,14 @@ final class MailWriter {
         String body = Stream.concat(Stream.of(text.subject(), text.advice()), text.details().stream())
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.joining("\n"));
-        String ways = links.stream()
+        String linkLines = links.stream()
                 .map(each -> "\n" + each.label() + ":\n" + each.address() + "\n")
                 .collect(Collectors.joining());
-        // "-- " begins a signature, which mail programs show in grey.
+        // A line "-- " starts a signature, which email clients show in grey.
         String end = footer.stream()
                 .map(each -> (each.label() + " " + each.address()).strip())
                 .collect(Collectors.joining("\n"));
-        return body + "\n" + ways + (end.isEmpty() ? "" : "\n-- \n" + end + "\n");
+        return body + "\n" + linkLines + (end.isEmpty() ? "" : "\n-- \n" + end + "\n");
     }
 
     private static MimeBodyPart part(String text, String type) throws MessagingException {

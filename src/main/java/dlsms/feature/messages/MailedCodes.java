@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Sends the codes with which people confirm their mail address. Any thread. */
+/** Sends the codes with which users confirm their email address. Thread-safe. */
 public final class MailedCodes implements EmailCodeSender {
 
     private static final Executor THREADS =

@@ -39,7 +39,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
-/** dlsms.v1.MessageService. */
+/** Implements the gRPC service dlsms.v1.MessageService. */
 public final class MessageApi extends MessageServiceGrpc.MessageServiceImplBase {
 
     private final dlsms.feature.messages.MessageSettings settings;

@@ -7,6 +7,6 @@ public interface MessageCounts {
 
     void count(MessageChannel channel, Delivery delivery);
 
-    /** Counts messages that are not sent, because they are too late or out of date, or their queue is full. */
+    /** Counts messages that are dropped because they are expired or outdated, or because their queue is full. */
     default void dropped(MessageChannel channel, int messages) {}
 }

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Makes the links of messages: what the reader can do now, or the page that shows more. */
+/** Creates the links in a message: the actions that the reader can take, or else the page with more details. */
 public final class MessageLinks implements BiFunction<User, PersonalNotice, List<Letter.Link>> {
 
     private final String site;
     private final ActionLinks actions;
 
-    /** @param site address of the pages */
+    /** @param site the base URL of the web pages */
     public MessageLinks(URI site, ActionLinks actions) {
         this.site = site.toString().replaceFirst("/+$", "");
         this.actions = actions;
@@ -63,7 +63,7 @@ public final class MessageLinks implements BiFunction<User, PersonalNotice, List
         };
     }
 
-    /** The ticket stands in the fragment, which browsers don't send to any server. */
+    /** Returns the link to the draw. The ticket code is in the URL fragment, which browsers never send to a server. */
     private Optional<Letter.Link> draw(MessageWords words, LoanNews news) {
         return news.application()
                 .filter(any -> news.step() != LoanNews.Step.APPLICATION_WITHDRAWN)

@@ -24,20 +24,23 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Decides which messages a notice becomes, and until when they are useful. Reads the state: the loop's thread. */
+/**
+ * Decides which messages to create for a notice, and when they expire. Reads the state, so it must run on the main
+ * loop.
+ */
 final class MessageMaker {
 
-    /** After that nobody needs to hear of it by message. */
-    private static final Duration USEFUL = Duration.ofDays(3);
+    /** The default lifetime of a message, after which it is no longer sent. */
+    private static final Duration DEFAULT_LIFETIME = Duration.ofDays(3);
 
     private static final int CLUSTER_CHARS = 8;
 
-    /** Without a rule that holds a free seat for a time, it is soon taken by others. */
+    /** The lifetime of a message about a free seat without a hold. Such a seat is soon taken by somebody else. */
     private static final Duration SEAT_FREE = Duration.ofHours(1);
 
     /**
-     * While more messages wait for webhooks, a webhook that has used its share of them gets no new ones. So a receiver
-     * that is away holds up neither people nor other receivers. Operators can repeat what was left out.
+     * The queue limit for webhook messages. At this size, a webhook that has used up its share gets no new messages, so
+     * an unreachable receiver delays neither people nor other receivers. Operators can replay the skipped messages.
      */
     static final int WEBHOOK_MESSAGES_MAX = 20_000;
 
@@ -45,13 +48,16 @@ final class MessageMaker {
     private final Set<MessageChannel> channels;
     private final SortedMap<String, Integer> leftOut = new TreeMap<>();
 
-    /** @param channels the ones that this node can send over */
+    /** @param channels the channels that this node can send through */
     MessageMaker(SeatState state, Set<MessageChannel> channels) {
         this.state = state;
         this.channels = channels;
     }
 
-    /** The id of something in this cluster. Another one, such as that of a trial, counts from the beginning, too. */
+    /**
+     * Prefixes an id with the cluster's id, because another cluster, such as a test installation, uses the same
+     * numbers.
+     */
     static String idIn(Optional<Cluster> cluster, String id) {
         return cluster.map(known -> known.id()
                                         .substring(
@@ -63,7 +69,7 @@ final class MessageMaker {
                 + id;
     }
 
-    /** Returns one message for each channel that the person has chosen. Empty if the notice is out of date. */
+    /** Returns a message for each of the user's chosen channels and each webhook, or none if the notice is outdated. */
     Stream<QueuedMessage> of(PersonalNotice notice, String numbered) {
         String id = idIn(state.cluster(), numbered);
         return state.user(notice.user()).filter(user -> !user.isErased()).stream()
@@ -93,14 +99,14 @@ final class MessageMaker {
                         >= WEBHOOK_MESSAGES_MAX / queue.webhooks().size();
     }
 
-    /** Returns how many messages were not made for each webhook, because its queue is full. */
+    /** Returns, for each webhook, how many messages were skipped because its queue is full. */
     SortedMap<String, Integer> leftOut() {
         return leftOut;
     }
 
-    /** Webhooks get messages even if they are useless for people by then, because programs keep records of them. */
+    /** Creates a webhook message. It always gets the default lifetime, because programs keep records of past events. */
     static QueuedMessage toWebhook(String name, PersonalNotice notice, String id, Instant now) {
-        return new QueuedMessage(id + "-webhook-" + name, MessageChannel.WEBHOOK, name, notice, now.plus(USEFUL));
+        return new QueuedMessage(id + "-webhook-" + name, MessageChannel.WEBHOOK, name, notice, now.plus(DEFAULT_LIFETIME));
     }
 
     private Stream<QueuedMessage> of(User user, PersonalNotice notice, String id) {
@@ -119,18 +125,18 @@ final class MessageMaker {
         return switch (notice.kind()) {
             case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON, ACCOUNT_ENDS ->
                 notice.until().orElse(notice.time().plus(SEAT_FREE));
-            case LOAN -> notice.until().orElse(notice.time().plus(USEFUL));
+            case LOAN -> notice.until().orElse(notice.time().plus(DEFAULT_LIFETIME));
             default ->
                 notice.reservation()
                         .map(reservation -> reservation.slot().end())
                         .filter(end -> end.isAfter(notice.time()))
-                        .orElse(notice.time().plus(USEFUL));
+                        .orElse(notice.time().plus(DEFAULT_LIFETIME));
         };
     }
 
     /**
-     * Returns the notice with what is known now, such as the end of an offer. Empty if it no longer holds, because the
-     * person has taken the free seat, somebody else has, the person has checked in, or has given the reservation back.
+     * Returns the notice updated from the current state, for example with the end of an offer. Returns empty if the
+     * notice is outdated: the free seat was taken, the user has checked in, or the reservation was cancelled.
      */
     Optional<PersonalNotice> now(PersonalNotice notice) {
         return switch (notice.kind()) {
@@ -159,7 +165,7 @@ final class MessageMaker {
         };
     }
 
-    /** Nobody is invited to stay longer if the place closes. */
+    /** Changes an "ends soon" notice to "closes soon" if the place closes then, so that no extension is offered. */
     private PersonalNotice ending(PersonalNotice notice) {
         Instant end = notice.reservation().orElseThrow().slot().end();
         boolean staysOpen = notice.seat()

@@ -27,7 +27,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Locale;
 
-/** dlsms.v1.MessageQueueService. */
+/** Implements the gRPC service dlsms.v1.MessageQueueService. */
 public final class MessageQueueApi extends MessageQueueServiceGrpc.MessageQueueServiceImplBase {
 
     private final MessageQueues queues;

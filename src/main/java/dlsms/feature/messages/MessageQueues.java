@@ -26,7 +26,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
-/** What operators do with the messages that wait, and with webhooks. Any thread. */
+/** Lets operators inspect and retry queued messages, and manage webhooks. Thread-safe. */
 public final class MessageQueues {
 
     private static final int LISTED_MAX = 100;
@@ -44,17 +44,20 @@ public final class MessageQueues {
     private final PersonalNotices notices;
     private final Optional<WebhookSender> sender;
 
-    /** @param sender absent if this node may not send to webhooks */
+    /** @param sender empty if webhooks are disabled on this node */
     public MessageQueues(Gateway gateway, PersonalNotices notices, Optional<WebhookSender> sender) {
         this.gateway = gateway;
         this.notices = notices;
         this.sender = sender;
     }
 
-    /** @param listed some of them, those with failed attempts first @param progress has the totals */
+    /**
+     * @param listed a selection of the queued messages, those with failed attempts first
+     * @param progress the totals of sent and dropped messages
+     */
     public record Waiting(List<QueuedMessage> listed, int total, Optional<MessageProgress> progress) {
 
-        /** Returns the first messages only. */
+        /** Returns a copy that lists at most {@link #LISTED_MAX} messages. */
         private Waiting shortened() {
             return new Waiting(
                     listed.stream().sorted(PROBLEMS_FIRST).limit(LISTED_MAX).toList(), total, progress);
@@ -69,10 +72,10 @@ public final class MessageQueues {
                 .thenCompose(result -> result.then(all -> gateway.aside(() -> Result.ok(all.shortened()))));
     }
 
-    /** @param waiting number of people who haven't been told yet, and for whom a message waits */
+    /** @param waiting the number of people who have not been notified yet and whose message is still queued */
     public record Announced(Announcement announcement, int waiting) {}
 
-    /** Returns the recent steps of staff that affected several people. Absent if messages were never on. */
+    /** Returns the recent changes by staff that affected several people, or empty if messages were never enabled. */
     public CompletableFuture<Result<Optional<List<Announced>>>> announced(Call call) {
         Instant since = gateway.now().minus(ANNOUNCED_AGE_MAX);
         return gateway.read(call, state -> state.messages().progress().map(any -> Recent.of(state.messages(), since)))
@@ -80,7 +83,7 @@ public final class MessageQueues {
                         result.then(recent -> gateway.aside(() -> Result.ok(recent.map(Recent::counted)))));
     }
 
-    /** A copy that the main loop hands out, so that another thread can count. */
+    /** A copy of the queue, taken on the main loop so that another thread can do the counting. */
     private record Recent(List<Announcement> announcements, List<QueuedMessage> waiting) {
 
         static Recent of(MessageQueue queue, Instant since) {
@@ -97,7 +100,7 @@ public final class MessageQueues {
         }
     }
 
-    /** Makes attempts due that would come after a pause. Returns how many. */
+    /** Makes postponed messages due immediately, and returns their number. */
     public CompletableFuture<Result<Integer>> retry(Call call) {
         Instant now = gateway.now();
         return gateway.read(
@@ -117,7 +120,7 @@ public final class MessageQueues {
         return gateway.read(call, state -> state.messages().webhooks());
     }
 
-    /** Returns the webhook with its new secret. */
+    /** Creates or replaces a webhook, and returns it with its new secret. */
     public CompletableFuture<Result<Webhook>> set(Call call, String name, String url) {
         byte[] secret = new byte[SECRET_BYTES];
         new SecureRandom().nextBytes(secret);
@@ -150,7 +153,7 @@ public final class MessageQueues {
                                 .orElseThrow()))));
     }
 
-    /** Returns what went wrong; empty if the receiver has accepted the message. */
+    /** Sends a test message to a webhook. Returns the error, or an empty string if the receiver accepted it. */
     public CompletableFuture<Result<String>> test(Call call, String name) {
         return find(call, name)
                 .thenCompose(result -> result.then(webhook -> gateway.aside(() -> Result.ok(test(webhook)))));
@@ -163,7 +166,7 @@ public final class MessageQueues {
         return sender.get().test(webhook, "test-" + UUID.randomUUID()).failure().orElse("");
     }
 
-    /** @param next from when on the rest can be repeated; absent if all are */
+    /** @param next the time from which to replay the remaining notices; empty if all were replayed */
     public record Replayed(int messages, Optional<Instant> next) {}
 
     public CompletableFuture<Result<Replayed>> replay(Call call, String name, Instant from) {
@@ -220,7 +223,7 @@ public final class MessageQueues {
         return gateway.propose(call, new MessagingCommand.QueueMessages(messages), answer -> messages.size());
     }
 
-    /** For the sender, which must know the newest secret. */
+    /** Reads a webhook from the current state, so that the sender always signs with the newest secret. */
     public static Optional<Webhook> known(Gateway gateway, String name) {
         return Dispatch.value(gateway.read(
                         Call.bySystem("", Dispatch.TIMEOUT),

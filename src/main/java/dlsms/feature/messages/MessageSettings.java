@@ -22,14 +22,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** How the library writes to people: their mail address, their language, and what they want to hear. Any thread. */
+/** Manages a user's email address, language and choice of messages. Thread-safe. */
 public final class MessageSettings {
 
     private final Gateway gateway;
     private final Optional<EmailCodeSender> mails;
     private final EmailCodes codes;
 
-    /** @param mails absent if the library sends none */
+    /** @param mails empty if the library sends no emails */
     public MessageSettings(Gateway gateway, Optional<EmailCodeSender> mails) {
         this.gateway = gateway;
         this.mails = mails;
@@ -40,7 +40,12 @@ public final class MessageSettings {
         return mails.isPresent();
     }
 
-    /** Changes the language and some choices. @param language absent: it stays @param choices the others stay */
+    /**
+     * Changes a user's language and choice of messages.
+     *
+     * @param language empty to leave the language unchanged
+     * @param choices the channels for each topic to change; other topics are left unchanged
+     */
     public CompletableFuture<Result<User>> choose(
             Call call, UserId user, Optional<String> language, Map<MessageChoices.Group, Set<MessageChannel>> choices) {
         var texts = new TreeMap<ProfileField, String>();
@@ -56,17 +61,17 @@ public final class MessageSettings {
                 .then(fine -> gateway.change(call, new SeatCommand.ChooseMessages(user, texts), User.class));
     }
 
-    /** Sends mails to the user's address again after it has bounced. */
+    /** Resumes sending emails to the user's address after a bounce. */
     public CompletableFuture<Result<User>> resume(Call call, User user) {
         String email = user.standing().profile().get(ProfileField.EMAIL);
         return gateway.change(call, new SeatCommand.MarkAddress(user.id(), email, false), User.class);
     }
 
-    /** Sends a code to an address that the caller has typed. */
+    /** Sends a confirmation code to an email address that the caller has entered. */
     public CompletableFuture<Result<Inputs.Fine>> sendCode(Call call, UserId user, String email) {
         String address = TypedText.clean(email);
         return Inputs.check(
-                        isOwn(call, user),
+                        requireOwn(call, user),
                         Inputs.required(TextRule.EMAIL, email),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
                         mails.isEmpty() ? Optional.of(new Failure.SwitchedOff(Failure.Way.MAIL)) : Optional.empty(),
@@ -79,11 +84,15 @@ public final class MessageSettings {
                 }));
     }
 
-    /** Sets the caller's address if the code was sent there. @param email empty: the caller wants to have none */
+    /**
+     * Sets the caller's email address if the code is the one that was sent to it.
+     *
+     * @param email empty to remove the address
+     */
     public CompletableFuture<Result<User>> confirm(Call call, UserId user, String email, String code) {
         String address = TypedText.clean(email);
         return Inputs.check(
-                        isOwn(call, user),
+                        requireOwn(call, user),
                         Inputs.texts(Map.of(ProfileField.EMAIL, email)),
                         address.isEmpty() ? Optional.empty() : wrong(user, address, code))
                 .then(fine -> change(call, user, new TreeMap<>(Map.of(ProfileField.EMAIL, address))));
@@ -103,8 +112,8 @@ public final class MessageSettings {
         return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(limit.text(), millis));
     }
 
-    /** Staff change the addresses of others without a code. */
-    private static Optional<Failure> isOwn(Call call, UserId user) {
+    /** Checks that the account is the caller's own. Staff change other users' addresses elsewhere, without a code. */
+    private static Optional<Failure> requireOwn(Call call, UserId user) {
         return call.actor().user().equals(user)
                 ? Optional.empty()
                 : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /**
  * The text of a message, in the reader's language and the library's time zone.
  *
- * @param subject says alone what matters, for a list of mails or a watch
- * @param advice what follows for the reader; may be empty
- * @param details the place, the time and staff's reason, as far as the subject doesn't say them
+ * @param subject a self-contained summary, for an inbox list or a smartwatch
+ * @param advice what the reader should do or expect; may be empty
+ * @param details the place, the time and the reason given by staff, unless the subject includes them
  */
 public record MessageText(String language, String subject, String advice, List<String> details) {
 
@@ -36,7 +36,7 @@ public record MessageText(String language, String subject, String advice, List<S
                 text.language(), text.subject(), text.advice(), details(letter, words, values, text.subject()));
     }
 
-    /** Returns a text from the files, without details. */
+    /** Returns the named text from the language files, without details. */
     static MessageText of(MessageWords words, String name, Map<String, String> values) {
         return new MessageText(
                 words.language(),
@@ -109,13 +109,13 @@ public record MessageText(String language, String subject, String advice, List<S
         }
     }
 
-    /** The day, and from when to when, as the pages write it. */
+    /** Formats a slot's day, start and end as the web pages do. */
     private static String when(Slot slot, ZoneId zone, MessageWords words) {
         String start = moment(slot.start(), zone, words);
         return slot.end().isAfter(slot.start()) ? start + " – " + words.clock(slot.end(), zone) : start;
     }
 
-    /** The time alone if it is the day of the message. */
+    /** Formats a time, leaving out the date if it is the day of the message. */
     private static String near(Instant moment, Instant now, ZoneId zone, MessageWords words) {
         boolean isToday =
                 moment.atZone(zone).toLocalDate().equals(now.atZone(zone).toLocalDate());

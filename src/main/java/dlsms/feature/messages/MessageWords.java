@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The texts of messages in one language, and how it writes days. The files stand beside this class's resources. */
+/** The message texts and date formats of one language, loaded from a properties file in this package's resources. */
 final class MessageWords {
 
     private static final Map<String, MessageWords> ALL =
@@ -45,7 +45,7 @@ final class MessageWords {
         date = DateTimeFormatter.ofPattern(texts.getProperty("date"), Locale.forLanguageTag(language));
     }
 
-    /** @param language such as {@code de-AT}. English if there are no texts in it */
+    /** @param language a language tag such as {@code de-AT}; unsupported languages fall back to English */
     static MessageWords in(String language) {
         return ALL.getOrDefault(language.split("-")[0], ALL.get("en"));
     }
@@ -58,7 +58,7 @@ final class MessageWords {
         return texts;
     }
 
-    /** Returns a text with its values. Empty if there is no such text, or if it needs a value that is missing. */
+    /** Returns a text with its placeholders filled in, or empty if the key is unknown or a value is missing. */
     Optional<String> say(String key, Map<String, String> values) {
         String text = texts.getProperty(key);
         if (text == null || !VALUE.matcher(text).results().allMatch(each -> values.containsKey(each.group(1)))) {
@@ -71,7 +71,7 @@ final class MessageWords {
         return day.format(moment.atZone(zone));
     }
 
-    /** Writes a day with its year, because loans last for months. */
+    /** Formats a date with its year, because loans last for months. */
     String date(LocalDate named) {
         return date.format(named);
     }

@@ -11,19 +11,21 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * A notification as the pages' service worker (worker.js) shows it.
+ * A push notification, as the service worker (worker.js) displays it.
  *
- * @param id stays the same when the message is sent again
- * @param topic what it is about: a newer one about the same replaces it, on its way and on the screen. Up to 32 letters
- *     and digits (RFC 8030, section 5.4)
- * @param page path that opens when somebody taps it
+ * @param id stays the same when the message is resent
+ * @param topic a newer notification with the same topic replaces this one, both in transit and on the screen; up to 32
+ *     letters and digits (RFC 8030, section 5.4)
+ * @param page the path that opens when the user taps the notification
  */
 record Notification(String id, Text text, String topic, String page, Instant usefulUntil, boolean isUrgent) {
 
-    /** @param detail may be empty */
+    /** @param detail the notification's body; may be empty */
     record Text(String language, String title, String detail) {}
 
-    /** With the keys and the largest characters this still fits into a push message. */
+    /**
+     * The maximum length of the title and of the body. Both fit into a push message even with the widest characters.
+     */
     private static final int CHARS_MAX = 300;
 
     private static final Duration TEST_USEFUL = Duration.ofMinutes(5);
@@ -45,7 +47,7 @@ record Notification(String id, Text text, String topic, String page, Instant use
                 notice.kind().isUrgent());
     }
 
-    /** Without the host, because browsers may know the pages by another name. */
+    /** Returns a URL's path and fragment. The host is omitted, because the browser may use another host name. */
     private static String path(URI address) {
         return address.getRawPath() + (address.getRawFragment() == null ? "" : "#" + address.getRawFragment());
     }

@@ -8,15 +8,15 @@ import dlsms.service.Result;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends notifications to browsers. */
+/** Sends push notifications to browsers. */
 public interface NotificationSender {
 
-    /** The public key with which browsers subscribe, in base64url. */
+    /** Returns the public key with which browsers subscribe, in base64url. */
     String publicKey();
 
-    /** Returns why notifications can't be sent there. Empty if they can. */
+    /** Validates a subscription. Returns why push notifications cannot be sent to it, or empty if they can. */
     Optional<Failure> problem(String endpoint, PushSubscription.Keys keys);
 
-    /** Sends a notification to all browsers of a user. Returns a failure if none of them can be reached. */
+    /** Sends a test notification to all of a user's browsers. Fails if none of them can be reached. */
     CompletableFuture<Result<Inputs.Fine>> test(User reader);
 }

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Remembers that a server doesn't work. Thousands of messages then wait without trying it, and servers that lock an
- * account after wrong passwords see few of them. The pauses grow, but an operator who has repaired the server doesn't
- * wait long. Thread-safe.
+ * A circuit breaker for a failing server. While it is open, queued messages wait without contacting the server, so a
+ * wrong password does not lock the account. The delay doubles up to a low limit, so that sending resumes soon after a
+ * repair. Thread-safe.
  */
 final class Outage {
 
@@ -22,13 +22,17 @@ final class Outage {
         this.nanoClock = nanoClock;
     }
 
-    /** Returns the problem and how long to wait. Empty if the server may be tried. */
+    /** Returns the current problem and the remaining delay, or empty if the server may be tried. */
     synchronized Optional<Later> now() {
         long left = untilNanos - nanoClock.getAsLong();
         return last.filter(any -> left > 0).map(each -> new Later(each.problem(), Duration.ofNanos(left)));
     }
 
-    /** Notes a failed attempt. @return the problem with the pause that follows from it and the ones before */
+    /**
+     * Records a failed attempt.
+     *
+     * @return the problem, with a delay that grows with each consecutive failure
+     */
     synchronized Later begin(Later fault) {
         Duration doubled = last.map(each -> each.pause().multipliedBy(2)).orElse(Duration.ZERO);
         Duration pause = doubled.compareTo(PAUSE_MAX) > 0 ? PAUSE_MAX : doubled;
@@ -37,7 +41,11 @@ final class Outage {
         return last.get();
     }
 
-    /** Notes that the server works. @return whether it did not before */
+    /**
+     * Records a successful attempt.
+     *
+     * @return whether this ended an outage
+     */
     synchronized boolean end() {
         boolean was = last.isPresent();
         last = Optional.empty();

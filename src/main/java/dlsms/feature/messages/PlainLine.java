@@ -2,17 +2,19 @@ package dlsms.feature.messages;
 
 import java.util.regex.Pattern;
 
-/** Makes what people typed fit into one line of a message. */
+/** Sanitizes user input so that it fits on one line of a message. */
 final class PlainLine {
 
     private static final int CHARS_MAX = 500;
 
-    /** Line breaks would end a header, and marks of direction would turn the text around them. */
+    /**
+     * Matches whitespace and line breaks, which would end a header. MARKS matches marks that would reorder nearby text.
+     */
     private static final Pattern BLANKS = Pattern.compile("[\\s\\p{Cc}\\p{Z}]+");
 
     private static final Pattern MARKS = Pattern.compile("[\\x{200e}\\x{200f}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
 
-    /** Letters that are written from right to left. */
+    /** Matches a letter of a right-to-left script. */
     private static final Pattern RIGHT_TO_LEFT =
             Pattern.compile("[\\p{IsHebrew}\\p{IsArabic}\\p{IsSyriac}\\p{IsThaana}\\p{IsNko}]");
 
@@ -21,7 +23,9 @@ final class PlainLine {
 
     private PlainLine() {}
 
-    /** Returns the text in one line. One in a right-to-left script leaves the order of the words beside it alone. */
+    /**
+     * Returns the text as one line. Right-to-left text is isolated, so that it does not reorder the words around it.
+     */
     static String of(String typed) {
         String line = BLANKS.matcher(MARKS.matcher(typed).replaceAll(""))
                 .replaceAll(" ")

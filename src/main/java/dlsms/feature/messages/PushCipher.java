@@ -17,7 +17,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** Encrypts messages so that only the browser can read them, not its push service (RFC 8291). */
 final class PushCipher {
 
-    /** Push services accept at least this number of bytes with the header and the tag (RFC 8030, section 7.2). */
+    /** The size that every push service accepts, including the header and the tag (RFC 8030, section 7.2). */
     static final int BYTES_MAX = 4_096;
 
     private static final int SALT_BYTES = 16;
@@ -27,7 +27,7 @@ final class PushCipher {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
 
-    /** Stands behind the text of the last record, which is the only one here (RFC 8188, section 2). */
+    /** The delimiter after the plaintext of the last record. Messages here have one record (RFC 8188, section 2). */
     private static final byte LAST_RECORD = 2;
 
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -41,7 +41,7 @@ final class PushCipher {
         return encrypt(text, browser, CurveKeys.generate(), salt);
     }
 
-    /** @param own key pair that is used for this message only */
+    /** @param own an ephemeral key pair, used for this message only */
     static byte[] encrypt(byte[] text, PushSubscription.Keys browser, KeyPair own, byte[] salt)
             throws GeneralSecurityException {
         byte[] theirs = decode(browser.publicKey());
@@ -51,8 +51,8 @@ final class PushCipher {
         }
         byte[] ours = CurveKeys.encode(own.getPublic());
         byte[] shared = CurveKeys.agree(own.getPrivate(), CurveKeys.decodePublic(theirs));
-        byte[] about = joined("WebPush: info\0".getBytes(US_ASCII), theirs, ours);
-        byte[] inputKey = derive(shared, secret, about, INPUT_KEY_BYTES);
+        byte[] info = joined("WebPush: info\0".getBytes(US_ASCII), theirs, ours);
+        byte[] inputKey = derive(shared, secret, info, INPUT_KEY_BYTES);
         byte[] key = derive(inputKey, salt, "Content-Encoding: aes128gcm\0".getBytes(US_ASCII), KEY_BYTES);
         byte[] nonce = derive(inputKey, salt, "Content-Encoding: nonce\0".getBytes(US_ASCII), NONCE_BYTES);
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
@@ -62,11 +62,11 @@ final class PushCipher {
         return joined(salt, recordSize, new byte[] {(byte) ours.length}, ours, encrypted);
     }
 
-    /** HKDF (RFC 5869) with SHA-256. */
-    static byte[] derive(byte[] from, byte[] salt, byte[] about, int bytes) throws GeneralSecurityException {
+    /** Derives a key with HKDF (RFC 5869) and SHA-256. */
+    static byte[] derive(byte[] from, byte[] salt, byte[] info, int bytes) throws GeneralSecurityException {
         return KDF.getInstance("HKDF-SHA256")
                 .deriveData(
-                        HKDFParameterSpec.ofExtract().addIKM(from).addSalt(salt).thenExpand(about, bytes));
+                        HKDFParameterSpec.ofExtract().addIKM(from).addSalt(salt).thenExpand(info, bytes));
     }
 
     private static byte[] decode(String text) throws GeneralSecurityException {

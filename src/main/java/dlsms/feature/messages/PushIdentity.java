@@ -18,15 +18,15 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Shows push services that a message comes from this library (RFC 8292). Browsers accept only messages with the key
- * with which they have subscribed, so the key pair follows from the cluster's secret and is the same on all nodes.
+ * Identifies this library to push services with VAPID (RFC 8292). Browsers accept only messages signed with the key
+ * that they subscribed with, so the key pair is derived from the cluster's secret and is the same on all nodes.
  */
 final class PushIdentity {
 
-    /** At most 24 hours (RFC 8292, section 2). */
+    /** The lifetime of a token. RFC 8292, section 2, allows at most 24 hours. */
     private static final Duration VALID = Duration.ofHours(12);
 
-    /** The curve's order has 256 bits. With 64 more, all keys are equally probable (FIPS 186-5, appendix A.2.1). */
+    /** The curve order's 256 bits plus 64, which makes all keys equally likely (FIPS 186-5, appendix A.2.1). */
     private static final int KEY_BYTES = 40;
 
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
@@ -52,15 +52,17 @@ final class PushIdentity {
     }
 
     /**
-     * The JDK has no method for this. But agreeing on a secret with the curve's generator multiplies it by the key,
-     * which gives one coordinate of the public key. The other one is a root, and one of two signs.
+     * Derives the public key from the private key, for which the JDK has no method. ECDH with the curve's generator
+     * yields the public key's x coordinate. The y coordinate is one of two square roots, and a test signature shows
+     * which.
      */
     private static PublicKey publicOf(PrivateKey key) throws GeneralSecurityException {
         var curve = CurveKeys.CURVE.getCurve();
         BigInteger prime = ((ECFieldFp) curve.getField()).getP();
         var x = new BigInteger(1, CurveKeys.agree(key, CurveKeys.publicKey(CurveKeys.CURVE.getGenerator())));
         BigInteger square = x.pow(3).add(curve.getA().multiply(x)).add(curve.getB());
-        BigInteger y = square.modPow(prime.add(BigInteger.ONE).shiftRight(2), prime); // the prime is 3 modulo 4
+        // Take the modular square root. This formula works because the prime is 3 modulo 4.
+        BigInteger y = square.modPow(prime.add(BigInteger.ONE).shiftRight(2), prime);
         PublicKey one = CurveKeys.publicKey(new ECPoint(x, y));
         byte[] text = new byte[1];
         return isSigned(one, text, sign(key, text)) ? one : CurveKeys.publicKey(new ECPoint(x, prime.subtract(y)));
@@ -80,20 +82,20 @@ final class PushIdentity {
         return signature.verify(signed);
     }
 
-    /** ES256 (RFC 7518, section 3.4). */
+    /** Returns a signer for ES256 (RFC 7518, section 3.4). */
     private static Signature signature() throws GeneralSecurityException {
         return Signature.getInstance("SHA256withECDSAinP1363Format");
     }
 
-    /** The public key in base64url, as browsers need it. */
+    /** Returns the public key in base64url, the form that browsers expect. */
     String publicKey() {
         return BASE64.encodeToString(CurveKeys.encode(publicKey));
     }
 
     /**
-     * Returns the header {@code Authorization} of a message.
+     * Returns the {@code Authorization} header for a push message.
      *
-     * @param contact where the push service can reach the operator
+     * @param contact a URL at which the push service can reach the operator
      */
     String authorization(URI endpoint, Optional<URI> contact, Instant now) throws GeneralSecurityException {
         var claims = new JsonObject();

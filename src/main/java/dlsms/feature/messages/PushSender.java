@@ -33,14 +33,14 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends notifications to the push services of browsers (RFC 8030). Thread-safe. */
+/** Sends push notifications through the browsers' push services (RFC 8030). Thread-safe. */
 public final class PushSender implements Sender, NotificationSender, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PushSender.class);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** Dispatch makes longer pauses by itself. */
+    /** The minimum delay before a retry. {@link Dispatch} adds its own backoff. */
     private static final Duration PAUSE = Duration.ofMinutes(1);
 
     private static final int NOT_FOUND = 404;
@@ -58,12 +58,14 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
 
     private volatile Optional<PushIdentity> identity = Optional.empty();
 
-    /** @param site address of the pages. Apple's push service accepts messages only if it can find this host */
+    /**
+     * @param site the base URL of the web pages; Apple's push service accepts messages only if it can resolve this host
+     */
     public PushSender(Gateway gateway, PushServices services, URI site) {
         this.gateway = gateway;
         this.services = services;
         this.contact = Optional.of(site).filter(address -> address.getScheme().equals("https")); // RFC 8292, 2.1
-        // A redirect could lead to any host.
+        // Never follow redirects, because they could lead to any host.
         this.client = HttpClient.newBuilder()
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(TIMEOUT)
@@ -99,7 +101,7 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
         return Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text));
     }
 
-    /** Empty if nothing may be sent there. */
+    /** Parses an endpoint. Returns empty if it is malformed or not at an allowed push service. */
     private Optional<URI> address(String endpoint) {
         try {
             return Optional.of(new URI(endpoint)).filter(services::has);
@@ -204,7 +206,7 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
         return line.substring(0, Math.min(line.length(), REASON_CHARS_MAX));
     }
 
-    /** The header {@code Retry-After} has seconds or a date (RFC 9110, section 10.2.3). */
+    /** Returns the delay before a retry. {@code Retry-After} holds seconds or a date (RFC 9110, section 10.2.3). */
     private Duration pause(HttpResponse<String> answer) {
         return answer.headers()
                 .firstValue("Retry-After")
@@ -229,7 +231,7 @@ public final class PushSender implements Sender, NotificationSender, AutoCloseab
     private void remove(UserId user, PushSubscription browser) {
         LOG.info("event=browser-removed user={} subscription={}", user, browser.id());
         var command = new SeatCommand.Subscribe(user, browser.endpoint(), Optional.empty());
-        // If this fails, the next notification does it.
+        // If this proposal fails, the next notification to this browser triggers the removal again.
         gateway.propose(Call.bySystem("", TIMEOUT), command, answer -> true);
     }
 

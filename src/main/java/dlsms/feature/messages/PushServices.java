@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The push services to which nodes send notifications. Nodes must not call others, because a browser can name any
- * address as its endpoint.
+ * The allowlist of push services. It is needed because a browser can name any address as its endpoint.
  *
- * @param names of hosts; {@code *.} stands for any part before it. Also addresses such as {@code http://127.0.0.1:8090}
+ * @param names host names, in which a leading {@code *.} matches any subdomain, or origins such as {@code
+ *     http://127.0.0.1:8090}
  */
 public record PushServices(List<String> names) {
 
-    /** The services of Chrome and Edge, Firefox, Edge on Windows, and Safari. */
+    /** The push services of Chrome and Edge, Firefox, Edge on Windows, and Safari. */
     public static final String USUAL =
             "fcm.googleapis.com,updates.push.services.mozilla.com,*.notify.windows.com,web.push.apple.com";
 
@@ -58,7 +58,7 @@ public record PushServices(List<String> names) {
         return name.startsWith(ANY_HOST) ? host.endsWith(name.substring(1)) : name.equals(host);
     }
 
-    /** Scheme, host and port, as browsers write them. */
+    /** Returns a URL's origin (scheme, host and non-default port), as browsers write it. */
     static String origin(URI address) {
         String scheme = String.valueOf(address.getScheme()).toLowerCase(Locale.ROOT);
         int port = address.getPort();

@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The browsers that show a user's notifications. Any thread. */
+/** Manages the browsers that receive a user's push notifications. Thread-safe. */
 public final class PushSubscriptions {
 
     private static final String TESTS_MAX_NAME = "testNotificationsMax";
@@ -28,24 +28,24 @@ public final class PushSubscriptions {
     private final Optional<NotificationSender> sender;
     private final RateLimiter<UserId> tests = new RateLimiter<>(System::nanoTime, TESTS_MAX, TEST_EACH, ACCOUNTS_MAX);
 
-    /** @param sender absent if the library sends no notifications */
+    /** @param sender empty if the library sends no push notifications */
     public PushSubscriptions(Gateway gateway, Optional<NotificationSender> sender) {
         this.gateway = gateway;
         this.sender = sender;
     }
 
-    /** The key with which browsers subscribe. Empty if the library sends no notifications. */
+    /** Returns the key with which browsers subscribe, or an empty string if push notifications are disabled. */
     public String publicKey() {
         return sender.map(NotificationSender::publicKey).orElse("");
     }
 
-    /** Pages do this on each visit, so nothing is stored if the browser is known. */
+    /** Subscribes a browser. Pages call this on every visit, so nothing is written if the subscription exists. */
     public CompletableFuture<Result<Inputs.Fine>> add(
             Call call, UserId user, String endpoint, PushSubscription.Keys keys) {
         var command = new SeatCommand.Subscribe(user, endpoint, Optional.of(keys));
         return Inputs.check(
-                        isOwn(call, user),
-                        isOn(),
+                        requireOwn(call, user),
+                        requireEnabled(),
                         Inputs.required(TextRule.ENDPOINT, endpoint),
                         sender.flatMap(each -> each.problem(endpoint, keys)))
                 .then(fine -> user(call, user))
@@ -61,7 +61,7 @@ public final class PushSubscriptions {
     }
 
     public CompletableFuture<Result<Inputs.Fine>> remove(Call call, UserId user, String endpoint) {
-        return Inputs.check(isOwn(call, user), Inputs.required(TextRule.ENDPOINT, endpoint))
+        return Inputs.check(requireOwn(call, user), Inputs.required(TextRule.ENDPOINT, endpoint))
                 .then(fine -> change(call, new SeatCommand.Subscribe(user, endpoint, Optional.empty())));
     }
 
@@ -70,9 +70,9 @@ public final class PushSubscriptions {
                 .thenApply(result -> result.flatMap(user -> Result.ok(new Inputs.Fine())));
     }
 
-    /** Sends a notification to the caller's browsers. */
+    /** Sends a test notification to the caller's browsers. */
     public CompletableFuture<Result<Inputs.Fine>> test(Call call, UserId user) {
-        return Inputs.check(isOwn(call, user), isOn(), isTooOften(user))
+        return Inputs.check(requireOwn(call, user), requireEnabled(), checkTestRate(user))
                 .then(fine -> user(call, user))
                 .thenCompose(result -> result.then(reader -> {
                     tests.spend(user);
@@ -85,17 +85,17 @@ public final class PushSubscriptions {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }
 
-    private Optional<Failure> isOn() {
+    private Optional<Failure> requireEnabled() {
         return sender.isPresent() ? Optional.empty() : Optional.of(new Failure.SwitchedOff(Failure.Way.NOTIFICATIONS));
     }
 
-    private Optional<Failure> isTooOften(UserId user) {
+    private Optional<Failure> checkTestRate(UserId user) {
         long millis = tests.waitMillis(user);
         return millis == 0 ? Optional.empty() : Optional.of(new Failure.Busy(TESTS_MAX_NAME, millis));
     }
 
-    /** Only browsers in which the user has signed in can show notifications. */
-    private static Optional<Failure> isOwn(Call call, UserId user) {
+    /** Checks that the account is the caller's own: only a user's own browsers may receive their notifications. */
+    private static Optional<Failure> requireOwn(Call call, UserId user) {
         return call.actor().user().equals(user)
                 ? Optional.empty()
                 : Optional.of(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));

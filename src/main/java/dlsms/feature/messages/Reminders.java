@@ -12,24 +12,24 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds out who has to be reminded. Nothing marks a reservation as reminded: the state holds the time up to which
- * people were reminded, and a reminder belongs to the first moment after that. So a reservation that was changed after
- * its reminder gets another one.
+ * Finds the reminders that are due. Reservations are not marked as reminded. Instead, the state stores the time up to
+ * which reminders were created, and each run covers the time since then. So a reservation that is changed after its
+ * reminder gets another reminder.
  */
 final class Reminders {
 
-    /** How long before the start or end of a reservation its reminder comes. */
+    /** How long before a reservation's start or end its reminder is sent. */
     static final Duration BEFORE = Duration.ofMinutes(15);
 
-    /** How many reservations of a seat can begin or end within that time. */
+    /** The maximum number of a seat's reservations that can start or end within {@link #BEFORE}. */
     private static final int NEXT_MAX = 10;
 
     private Reminders() {}
 
-    /** @param id the same for each attempt to remind of this */
+    /** @param id a stable id, which is the same each time this reminder is created */
     record Reminder(PersonalNotice notice, String id) {}
 
-    /** @param during from when people have been reminded, until now */
+    /** @param during the period from the previous run of reminders until now */
     static Stream<Reminder> due(Timetable seats, Slot during, NoticeId position) {
         return seats.seats().stream()
                 .flatMap(seat -> seat.after(during.start(), NEXT_MAX).stream())

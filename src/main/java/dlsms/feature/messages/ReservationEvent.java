@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** A change that a message makes in the reader's calendar. Calendars of phones get the same events. */
+/** The calendar update that is attached to a message. Calendar feeds contain the same events. */
 record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) {
 
-    /** Empty if nothing changes. */
+    /** Returns the calendar update for a letter, or empty if the letter does not affect the calendar. */
     static Optional<ReservationEvent> of(Letter letter) {
         PersonalNotice notice = letter.notice();
         return switch (notice.kind()) {
@@ -63,12 +63,15 @@ record ReservationEvent(boolean isOver, CalendarFile.Event event, Instant time) 
                 place.branch());
     }
 
-    /** The method of iTIP (RFC 5546), which a mail must name for the part with the calendar. */
+    /** Returns the iTIP method (RFC 5546), which the email's calendar part must declare. */
     String method() {
         return isOver ? "CANCEL" : "REQUEST";
     }
 
-    /** @param organizer mail address of the library @param attendee that of the reader */
+    /**
+     * @param organizer the library's email address
+     * @param attendee the reader's email address
+     */
     byte[] file(String organizer, String attendee) {
         return isOver
                 ? CalendarFile.cancellation(event, time, organizer, attendee)

@@ -1,22 +1,22 @@
 package dlsms.feature.messages;
 
-/** Sends messages over one channel. Called on virtual threads, several at a time. */
+/** Sends messages through one channel. Called concurrently from virtual threads. */
 public interface Sender {
 
-    /** The most messages that it can send at the same time. */
+    /** Returns the maximum number of messages that can be sent concurrently. */
     default int atOnceMax() {
         return 100;
     }
 
-    /** Whether the channel's server has just failed, so that no message needs to be tried now. */
+    /** Returns whether the channel's server failed recently, so that sending should not be attempted now. */
     default boolean isAway() {
         return false;
     }
 
     /**
-     * Returns after 30 seconds at the latest. An exception is a bug.
+     * Sends a message. Must return within 30 seconds, and must report failures in the result instead of throwing.
      *
-     * @param target the mail address, the id of the browser, or the name of the webhook
+     * @param target the email address, the id of the browser, or the name of the webhook
      */
     Delivery send(Letter letter, String target);
 }

@@ -5,25 +5,25 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes answers of mail servers which say that an address doesn't exist. A full mailbox, a spam filter or a
- * refused sender says nothing about the address. In doubt the address counts as good.
+ * Recognizes mail server responses which mean that an address does not exist. A full mailbox, a spam filter or a
+ * refused sender does not count. If in doubt, the address is treated as valid.
  */
 final class UnknownAddress {
 
-    /** Matches a status of RFC 3463, but no part of an IP address. */
+    /** Matches an enhanced status code (RFC 3463), but not a part of an IP address. */
     private static final Pattern STATUS = Pattern.compile("(?<![\\d.])[45]\\.\\d{1,3}\\.\\d{1,3}(?!\\.?\\d)");
 
-    /** These say that the mailbox or its domain is unknown, malformed or gone. */
+    /** The status codes which mean that the mailbox or its domain is unknown, malformed or deleted. */
     private static final Set<String> CERTAIN = Set.of("5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.4.4");
 
-    /** Servers use these for many things, so their words decide. */
+    /** Ambiguous status codes, for which the text of the response decides. */
     private static final Set<String> VAGUE = Set.of("5.0.0", "5.1.0", "5.2.1", "5.4.1", "5.5.0");
 
     private static final Pattern UNKNOWN = Pattern.compile("(?i)user unknown|(unknown|no such) (user|recipient|mailbox)"
             + "|unroute?able address|(account|mailbox|user).{0,40}(does not exist|disabled|inactive)"
             + "|5\\.4\\.1 recipient address rejected");
 
-    /** A mistake in the sender's address would otherwise mark everybody's. */
+    /** Matches causes other than the recipient. Otherwise a wrong sender address would mark every recipient. */
     private static final Pattern OTHER_CAUSE = Pattern.compile("(?i)\\bsender\\b|quota|\\bfull\\b|\\bspam|to relay");
 
     private UnknownAddress() {}

@@ -23,12 +23,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Sends notices to systems of the university, as standardwebhooks.com describes: signed, with a time stamp, and with an
- * id by which the receiver can drop a repetition. Thread-safe.
+ * Sends notices to the university's systems in the format of standardwebhooks.com: signed, with a timestamp, and with
+ * an id by which the receiver can deduplicate them. Thread-safe.
  */
 public final class WebhookSender implements Sender, AutoCloseable {
 
-    /** Secrets begin with it. The rest is Base64. */
+    /** The prefix of every webhook secret. The rest of a secret is Base64. */
     static final String SECRET_PREFIX = "whsec_";
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
@@ -47,7 +47,7 @@ public final class WebhookSender implements Sender, AutoCloseable {
         this.hosts = settings.hosts();
         this.known = known;
         this.clock = clock;
-        // A redirect could lead to a host that is not allowed.
+        // Never follow redirects, because they could lead to a host that is not allowed.
         var builder = HttpClient.newBuilder()
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .connectTimeout(TIMEOUT);
@@ -55,7 +55,7 @@ public final class WebhookSender implements Sender, AutoCloseable {
         this.client = builder.build();
     }
 
-    /** Why nothing can be sent to an address; empty if it can. */
+    /** Returns why the URL is invalid or not allowed, or empty if messages can be sent to it. */
     Optional<String> problem(String url) {
         URI address;
         try {
@@ -80,7 +80,7 @@ public final class WebhookSender implements Sender, AutoCloseable {
                 : send(webhook.get(), letter.id(), json(letter));
     }
 
-    /** Sends a message that is about nobody. */
+    /** Sends a test message that contains no personal data. */
     Delivery test(Webhook webhook, String id) {
         var body = new JsonObject();
         body.addProperty("type", "test");
@@ -152,7 +152,7 @@ public final class WebhookSender implements Sender, AutoCloseable {
         return body.toString();
     }
 
-    /** Webhooks never get a ticket, its wishes or its rank. */
+    /** Adds the loan's fields to the JSON. Tickets, wishes and ranks are never sent to webhooks. */
     private static void addLoan(JsonObject data, LoanNews news, LoanFacts facts) {
         data.addProperty("branch", facts.branch());
         facts.allocation().ifPresent(allocation -> data.addProperty("allocation_id", allocation.number()));

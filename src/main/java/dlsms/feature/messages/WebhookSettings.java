@@ -5,9 +5,9 @@ import java.util.Set;
 import javax.net.ssl.SSLContext;
 
 /**
- * Which other systems may be told what happens to people.
+ * The hosts that may receive notices by webhook.
  *
- * @param hosts names or addresses of hosts in lower case, such as {@code sms.uni.example}
- * @param authority trusts the hosts' certificates; absent: as Java does
+ * @param hosts host names or IP addresses in lower case, such as {@code sms.uni.example}
+ * @param authority the SSL context that validates the hosts' certificates; empty for Java's default
  */
 public record WebhookSettings(Set<String> hosts, Optional<SSLContext> authority) {}
