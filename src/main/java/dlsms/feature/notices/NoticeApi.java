@@ -11,7 +11,7 @@ import dlsms.wire.v1.Notice;
 import dlsms.wire.v1.NoticeServiceGrpc;
 import io.grpc.stub.StreamObserver;
 
-/** dlsms.v1.NoticeService. */
+/** Implements the gRPC service dlsms.v1.NoticeService. */
 public final class NoticeApi extends NoticeServiceGrpc.NoticeServiceImplBase {
 
     private final NoticeList notices;

@@ -27,13 +27,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on to people what they are told, as it happens. The outbox is read only while somebody listens; each node has
- * the same one, so who comes back, to whichever node, is told what they have missed. Its own thread does all of this;
- * methods may be called from any.
+ * Streams new notices to their users. The outbox is read only while there are listeners. All nodes have the same
+ * outbox, so a client that reconnects to any node receives the notices that it missed. All work runs on the feed's own
+ * thread. Thread-safe.
  */
 public final class NoticeFeed implements AutoCloseable {
 
-    /** What happens within this time is read at once, and so is what those have missed who come within it. */
+    /** The batching interval for reading new notices and for catching up reconnected listeners. */
     private static final Duration PACE = Duration.ofMillis(100);
 
     private static final Logger LOG = LoggerFactory.getLogger(NoticeFeed.class);
@@ -44,13 +44,13 @@ public final class NoticeFeed implements AutoCloseable {
     private final AtomicBoolean awake = new AtomicBoolean();
     private final AtomicInteger listeners = new AtomicInteger();
 
-    // Only this feed's thread touches what follows.
+    // The listeners of each user. This field and those below are confined to the feed's thread.
     private final Map<UserId, Set<Listening>> listening = new HashMap<>();
     private final Set<Listening> behind = new LinkedHashSet<>();
     private final List<Listening> catchingUp = new ArrayList<>();
     private boolean isCatchUpPlanned;
 
-    /** Watchers that aren't behind have the notices of all entries up to here. */
+    /** The log index up to which all listeners that are not behind have received their notices. */
     private long readTo;
 
     public NoticeFeed(Gateway gateway, PersonalNotices notices) {
@@ -63,61 +63,67 @@ public final class NoticeFeed implements AutoCloseable {
         gateway.machine().whenChanged(this::changed);
     }
 
-    /** Receives the notices. Called on the feed's thread, so it must not wait. */
+    /** Receives a user's notices. Called on the feed's thread, so it must not block. */
     public interface Listener {
 
-        /** Whether it takes one more notice now. If not, {@link Listening#ready} says when. */
+        /**
+         * Returns whether the listener can take another notice. If not, it calls {@link Listening#ready} once it can.
+         */
         boolean isReady();
 
-        /** Comes first. @param id to come back with */
+        /**
+         * Called once, before any notice.
+         *
+         * @param id the position from which the client can resume after reconnecting
+         */
         void begins(NoticeId id, UserId user);
 
         void tell(PersonalNotice notice);
     }
 
-    /** One listener, for one user. */
+    /** The subscription of one listener to one user's notices. */
     public final class Listening implements AutoCloseable {
 
         private final UserId user;
         private final Listener listener;
 
-        /** Nothing up to here is missing. */
-        private NoticeId toldTo;
+        /** The position up to which all notices have been delivered. */
+        private NoticeId deliveredTo;
 
         private volatile boolean isBehind;
 
         private Listening(UserId user, Listener listener, NoticeId from) {
             this.user = user;
             this.listener = listener;
-            this.toldTo = from;
+            this.deliveredTo = from;
         }
 
-        /** It takes notices again. */
+        /** Signals that the listener can take notices again. */
         public void ready() {
-            if (isBehind) { // most have missed nothing
+            if (isBehind) { // most listeners have missed nothing
                 run(NoticeFeed.this::planCatchUp);
             }
         }
 
         private boolean isNew(PersonalNotice notice) {
-            return notice.id().compareTo(toldTo) > 0;
+            return notice.id().compareTo(deliveredTo) > 0;
         }
 
-        private void hear(PersonalNotice notice) {
+        private void offer(PersonalNotice notice) {
             if (isBehind || !isNew(notice)) {
                 return;
             }
             if (listener.isReady()) {
                 tell(notice);
             } else {
-                toldTo = notice.id().before();
+                deliveredTo = notice.id().before();
                 fallBehind();
             }
         }
 
         private void tell(PersonalNotice notice) {
             listener.tell(notice);
-            toldTo = notice.id();
+            deliveredTo = notice.id();
         }
 
         private void fallBehind() {
@@ -126,7 +132,7 @@ public final class NoticeFeed implements AutoCloseable {
             planCatchUp();
         }
 
-        /** @param own notices of this user up to the entry {@code through} */
+        /** @param own this user's notices up to the log index {@code through} */
         private void catchUp(List<PersonalNotice> own, long through) {
             for (PersonalNotice notice : own) {
                 if (isNew(notice)) {
@@ -136,10 +142,10 @@ public final class NoticeFeed implements AutoCloseable {
                     tell(notice);
                 }
             }
-            if (toldTo.index() <= through) {
-                toldTo = NoticeId.after(through);
+            if (deliveredTo.index() <= through) {
+                deliveredTo = NoticeId.after(through);
             }
-            if (toldTo.index() > readTo) {
+            if (deliveredTo.index() > readTo) {
                 isBehind = false;
                 behind.remove(this);
             }
@@ -162,9 +168,9 @@ public final class NoticeFeed implements AutoCloseable {
     }
 
     /**
-     * Begins to tell the caller what they are told.
+     * Subscribes a listener to the caller's notices.
      *
-     * @param after the id of the last notice that the caller knows; empty: only what comes from now on is told
+     * @param after the id of the last notice that the caller has; empty to receive only new notices
      */
     public CompletableFuture<Result<Listening>> listen(Call call, String after, Listener listener) {
         return known(after)
@@ -185,10 +191,10 @@ public final class NoticeFeed implements AutoCloseable {
 
     private Listening begin(UserId user, Listener listener, Optional<NoticeId> known) {
         long applied = gateway.appliedIndex();
-        if (listening.isEmpty()) { // what nobody asks for is not read
+        if (listening.isEmpty()) { // skip the entries from when nobody listened
             readTo = applied;
         }
-        // A position that this cluster has not reached is of the time before a restore.
+        // A position beyond the applied index dates from before a restore, so ignore it.
         NoticeId now = NoticeId.after(applied);
         NoticeId from = known.filter(position -> position.compareTo(now) < 0).orElse(now);
         var begun = new Listening(user, listener, from);
@@ -202,25 +208,25 @@ public final class NoticeFeed implements AutoCloseable {
         return begun;
     }
 
-    /** What people were told before, and other things that they are told. */
+    /** Returns a list of recent notices from the same source as this feed. */
     public NoticeList list() {
         return new NoticeList(gateway, notices);
     }
 
-    /** Listeners of all users. */
+    /** Returns the number of listeners of all users. */
     public int listeners() {
         return listeners.get();
     }
 
-    // The loop's thread: it does no more than to wake this one.
+    // Schedules a read on the feed's thread. Called on the main loop, so it does nothing else.
     private void changed() {
         if (listeners.get() > 0 && awake.compareAndSet(false, true)) {
-            soon(this::readOn);
+            soon(this::readNew);
         }
     }
 
-    private void readOn() {
-        awake.set(false); // first of all: what changes from now on is read the next time
+    private void readNew() {
+        awake.set(false); // reset first, so that later changes trigger another read
         long applied = gateway.appliedIndex();
         boolean more = true;
         while (more && readTo < applied) {
@@ -232,7 +238,7 @@ public final class NoticeFeed implements AutoCloseable {
     }
 
     private void tell(PersonalNotice notice) {
-        listening.getOrDefault(notice.user(), Set.of()).forEach(each -> each.hear(notice));
+        listening.getOrDefault(notice.user(), Set.of()).forEach(each -> each.offer(notice));
     }
 
     private void planCatchUp() {
@@ -243,18 +249,19 @@ public final class NoticeFeed implements AutoCloseable {
     }
 
     /**
-     * Reads one more part of what some have missed, for all of them together. Who falls behind meanwhile waits until
-     * these know all: nobody can hold up the others by coming back again and again with a very old position.
+     * Reads the next batch of missed notices for a group of lagging listeners. Listeners that fall behind later wait
+     * until this group has caught up, so a client that keeps reconnecting with a very old position cannot starve the
+     * others.
      */
     private void catchUp() {
         catchingUp.removeIf(each -> !each.isBehind || !each.listener.isReady());
         if (catchingUp.isEmpty()) {
             behind.stream().filter(each -> each.listener.isReady()).forEach(catchingUp::add);
         }
-        isCatchUpPlanned = false; // so that a part that can't be read is tried again when somebody is ready
+        isCatchUpPlanned = false; // reset first, so that a failed read can be retried
         if (!catchingUp.isEmpty()) {
             long from = catchingUp.stream()
-                            .mapToLong(each -> each.toldTo.index())
+                            .mapToLong(each -> each.deliveredTo.index())
                             .min()
                             .orElseThrow()
                     - 1;
@@ -263,7 +270,7 @@ public final class NoticeFeed implements AutoCloseable {
                     batch.notices().stream().collect(Collectors.groupingBy(PersonalNotice::user));
             catchingUp.forEach(each -> each.catchUp(byUser.getOrDefault(each.user, List.of()), batch.through()));
             isCatchUpPlanned = true;
-            run(this::catchUp); // in between, the others are told what is new
+            run(this::catchUp); // requeue, so that new notices go out between batches
         }
     }
 

@@ -20,18 +20,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * What people were told lately. The newest entries are read when somebody asks, and what they caused is remembered.
- * Each node has the same ones. Any thread.
+ * Lists users' recent notices. The newest log entries are read on demand, and their notices are cached. All nodes
+ * return the same notices. Thread-safe.
  */
 public final class NoticeList {
 
-    /** The number of the newest entries that are searched. */
+    /** The number of most recent log entries that are searched for notices. */
     public static final int ENTRIES_MAX = 200_000;
 
-    /** The newest notices of all people together. */
+    /** The maximum number of cached notices, for all users together. */
     public static final int REMEMBERED_MAX = 50_000;
 
-    /** The newest ones of one person. */
+    /** The default number of notices listed for one user. */
     public static final int LISTED_MAX = 50;
 
     private final Gateway gateway;
@@ -46,14 +46,14 @@ public final class NoticeList {
         this.notices = notices;
     }
 
-    /** The newest first. */
+    /** Returns a user's recent notices, newest first. */
     public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user) {
         return of(call, user, LISTED_MAX);
     }
 
     public CompletableFuture<Result<List<PersonalNotice>>> of(Call call, UserId user, int max) {
         return Inputs.check(Inputs.mayAskFor(call, user))
-                // Reasons may say who somebody was.
+                // Return no notices for an erased account, because their reasons may identify the person.
                 .then(fine -> gateway.read(
                         call,
                         state -> Optional.of(gateway.appliedIndex())
@@ -73,7 +73,10 @@ public final class NoticeList {
                         .isRemoved(notice.reservation().orElseThrow().user());
     }
 
-    /** Returns the waits that ended with a free seat in that time and aren't in the totals yet. Reads the disk. */
+    /**
+     * Returns the waitlist waits that ended with a free seat in the period and are not yet in the totals. Reads the
+     * disk.
+     */
     public synchronized List<NamesCommand.Wait> waits(long applied, Slot when) {
         readUpTo(applied);
         return remembered.stream()
@@ -89,7 +92,7 @@ public final class NoticeList {
                                 Duration.between(since, notice.time()).toMinutes())));
     }
 
-    /** Forgets the notices that are older than {@code keep_names_days}. */
+    /** Evicts the cached notices that are older than {@code keep_names_days}. */
     public synchronized void forgetOld() {
         Instant before = gateway.machine().history().names().droppedBefore();
         while (!remembered.isEmpty() && remembered.getFirst().time().isBefore(before)) {
