@@ -28,12 +28,12 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Takes the passages that gates and card readers report. Any thread. */
+/** Processes the passages that gates and card readers report. Thread-safe. */
 public final class Gates {
 
     private static final Logger LOG = LoggerFactory.getLogger(Gates.class);
 
-    /** A passage from further in the future would make the card's next ones look outdated. */
+    /** How far ahead a gate's clock may be. A later time would make the card's next passages look outdated. */
     private static final Duration AHEAD_MAX = Duration.ofMinutes(5);
 
     private final Gateway gateway;
@@ -47,7 +47,7 @@ public final class Gates {
     /** A passage as a gate reports it. */
     public record Report(String card, Instant time, long number, boolean entered) {}
 
-    /** The names stand in the API. */
+    /** The effect of a passage. The constants' names are part of the API. */
     public enum Effect {
         CHECKED_IN,
         BREAK_STARTED,
@@ -57,16 +57,16 @@ public final class Gates {
     }
 
     /**
-     * The records that a passage concerns.
+     * The records that are relevant to a passage.
      *
      * @param live the user's reservations
-     * @param seats all of the library
-     * @param needsGate whether a rule of the branch asks for the desk or a gate
+     * @param seats all seats of the library
+     * @param needsGate whether a rule of the branch requires check-in at the desk or a gate
      */
     private record Found(
             DeviceKeys.Device gate, Optional<User> user, List<Reservation> live, Timetable seats, boolean needsGate) {}
 
-    /** A device acts for people, as staff do. The log names its account. */
+    /** Returns the actor for a device, which acts for users with staff rights. The audit log shows its account. */
     static Actor actor(DeviceKeys.Device device) {
         return new Actor(device.account().id(), Role.STAFF, device.account().name());
     }
@@ -110,7 +110,9 @@ public final class Gates {
                 Failure.Flaw.BAD_TIME, "time", "time lies in the future: it is " + now + ". Set the gate's clock"));
     }
 
-    /** A passage that can't matter to any seat is not stored, because it would only record people's movements. */
+    /**
+     * Handles a passage. It is stored only if it can affect a seat, to avoid recording people's movements needlessly.
+     */
     private CompletableFuture<Result<Effect>> pass(Call call, Found found, User user, Report report) {
         var passage = new Passage(found.gate().place().branch(), report.time(), report.number(), report.entered());
         Optional<Passage> newest = user.standing().history().passage();

@@ -38,7 +38,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 
-/** dlsms.v1.PresenceService. */
+/** Implements the gRPC service dlsms.v1.PresenceService. */
 public final class PresenceApi extends PresenceServiceGrpc.PresenceServiceImplBase {
 
     private final Gateway gateway;

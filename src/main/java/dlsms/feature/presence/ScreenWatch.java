@@ -22,45 +22,45 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Suspends the need for a code in areas whose screens are off, so that nobody loses a seat to a dark screen. It acts
+ * Waives the check-in code in areas whose screens are off, so that nobody loses a seat because of a broken screen. Acts
  * only on the leader. Confined to the thread that calls {@link #look}.
  */
 public final class ScreenWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScreenWatch.class);
     private static final Duration SILENCE_MAX = Duration.ofMinutes(2);
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final Gateway gateway;
 
-    // A screen gets its two minutes from the moment at which this node finds that it is needed.
+    // When this node first saw that each area needs a screen. The screen's two-minute timeout starts no earlier.
     private final Map<Scope, Instant> neededSince = new HashMap<>();
-    private CompletableFuture<Result<Areas>> asked = new CompletableFuture<>();
-    private Instant askedAt = Instant.EPOCH;
+    private CompletableFuture<Result<Areas>> pendingRead = new CompletableFuture<>();
+    private Instant readAt = Instant.EPOCH;
 
     public ScreenWatch(Gateway gateway) {
         this.gateway = gateway;
     }
 
-    /** @param withCode the areas in which somebody needs a code today */
+    /** @param withCode the areas in which some users need a code to check in today */
     private record Areas(Set<Scope> withCode, Set<Scope> suspended) {}
 
-    /** Acts on the answer to its last question, and asks again. It never waits. */
+    /** Acts on the result of the previous read of the state, and starts the next read when due. Never blocks. */
     public void look() {
         PresenceWatch presence = gateway.machine().presence();
         Instant now = gateway.now();
         if (!gateway.node().leads() || !presence.isNeeded() && presence.suspendedAreas() == 0) {
-            asked = new CompletableFuture<>();
+            pendingRead = new CompletableFuture<>();
             return;
         }
-        if (asked.getNow(null) instanceof Result.Ok<Areas>(Areas areas, var ignored)) {
-            asked = new CompletableFuture<>();
+        if (pendingRead.getNow(null) instanceof Result.Ok<Areas>(Areas areas, var ignored)) {
+            pendingRead = new CompletableFuture<>();
             act(areas, now);
         }
-        if (Duration.between(askedAt, now).abs().compareTo(BETWEEN_LOOKS) >= 0) {
-            askedAt = now;
-            asked = gateway.read(Call.bySystem("", TIMEOUT), state -> areas(state, now));
+        if (Duration.between(readAt, now).abs().compareTo(CHECK_INTERVAL) >= 0) {
+            readAt = now;
+            pendingRead = gateway.read(Call.bySystem("", TIMEOUT), state -> areas(state, now));
         }
     }
 
@@ -93,7 +93,7 @@ public final class ScreenWatch {
                 .forEach(area -> propose(new PresenceCommand.SeeScreen(area)));
     }
 
-    /** If it fails, a later look proposes it again. */
+    /** Proposes a command without waiting. If it fails, a later check proposes it again. */
     private void propose(SeatCommand command) {
         gateway.propose(Call.bySystem("", TIMEOUT), command, SeatAnswer::outcome);
     }

@@ -31,12 +31,12 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The screens that show codes, and the people who scan them. Any thread. */
+/** Serves the check-in codes that screens show, and checks in the users who scan them. Thread-safe. */
 public final class Screens {
 
     private static final Logger LOG = LoggerFactory.getLogger(Screens.class);
 
-    /** Of the calls of a place's screens, one in this time goes to the log, so that the leader learns of it. */
+    /** How often a place's screen activity is written to the log, so that the leader knows the screen is on. */
     private static final Duration NOTED_EVERY = Duration.ofSeconds(20);
 
     private final Gateway gateway;
@@ -49,7 +49,11 @@ public final class Screens {
         this.keys = new DeviceKeys(gateway::clusterSecret);
     }
 
-    /** The codes that a screen shows. @param left the time until the next code */
+    /**
+     * The codes that a screen shows.
+     *
+     * @param left the time until the codes change
+     */
     public record Code(DeviceKeys.Device screen, String digits, String scanCode, Duration left) {}
 
     /** The proof that somebody has scanned a screen. */
@@ -63,7 +67,7 @@ public final class Screens {
     public record Area(
             String id, Presence rule, boolean hasCaller, Optional<Instant> screenSeen, Optional<Instant> suspended) {}
 
-    /** Returns a place in its own spelling, if a device can be there. */
+    /** Returns the stored spelling of a branch or area for a device. Fails if the place is unknown or has no seats. */
     public CompletableFuture<Result<Scope>> place(Call call, Scope typed) {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, typed.branch()),
@@ -90,7 +94,7 @@ public final class Screens {
                         call,
                         state -> keys.read(key, DeviceKeys.Kind.SCREEN, state::user, gateway.now())
                                 .map(screen -> {
-                                    note(screen, state);
+                                    recordSeen(screen, state);
                                     return screen;
                                 }))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.DEVICE_KEY_INVALID))
@@ -106,8 +110,8 @@ public final class Screens {
                 PresenceCodes.left(now));
     }
 
-    /** The screen needn't wait for the entry: its next call tries again. */
-    private void note(DeviceKeys.Device screen, SeatState state) {
+    /** Records that the screen is on, without waiting for the write. If it fails, the screen's next call retries. */
+    private void recordSeen(DeviceKeys.Device screen, SeatState state) {
         Scope place = screen.place();
         boolean wasOff = state.places().suspended().stream().anyMatch(place::holds);
         boolean isKnown = gateway.machine()
@@ -125,7 +129,7 @@ public final class Screens {
     }
 
     public CompletableFuture<Result<Ticket>> scan(Call call, String code) {
-        // A cluster that isn't founded yet has no secret.
+        // A cluster that is not yet initialized has no secret with which to verify a code.
         return gateway.read(call, state -> state.cluster().isPresent())
                 .thenApply(result -> result.flatMap(isFounded -> Proofs.valid(
                                 isFounded ? codes.checkScanned(code, gateway.now()) : new PresenceCodes.Check.Wrong()))
@@ -135,7 +139,7 @@ public final class Screens {
                                 scan.time().plus(PresenceCodes.TICKET))));
     }
 
-    /** Checks in what was due for the caller when they scanned the screen. */
+    /** Checks the caller in for the reservations that were due when they scanned the screen. */
     public CompletableFuture<Result<List<Reservations.Detail>>> arrive(Call call, String ticket) {
         UserId user = call.actor().user();
         return Proofs.valid(codes.checkTicket(ticket, call.from(), gateway.now()))
@@ -161,7 +165,7 @@ public final class Screens {
         return gateway.propose(call, command, Outcome.ReservedSeveral.class, Outcome.ReservedSeveral::reservations);
     }
 
-    /** The areas of a branch, by id. */
+    /** Returns the presence status of each area of a branch, ordered by area id. */
     public CompletableFuture<Result<List<Area>>> status(Call call, String branch) {
         return gateway.read(
                         call,
