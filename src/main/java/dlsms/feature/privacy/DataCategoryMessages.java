@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The kinds of personal data in a cluster. A kind is listed if its feature is on, or if some of it is still stored. */
+/**
+ * Describes the categories of personal data in a cluster. A category is listed if its feature is enabled, or if some of
+ * its data is still stored.
+ */
 final class DataCategoryMessages {
 
     private static final String WITH_ACCOUNT = "as long as the account";
@@ -147,7 +150,11 @@ final class DataCategoryMessages {
                 : count(kept, "day") + " after " + end;
     }
 
-    /** Says when keep_names_days removes a fact. @param condition what must be true besides its age; may be empty */
+    /**
+     * Returns the phrase that says when keep_names_days removes an item.
+     *
+     * @param condition what must be true of the item in addition to its age; may be empty
+     */
     private String orOld(String condition) {
         int days = held.keeping().namesDays();
         return days == 0

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** The places that store or receive personal data. A place without an address is off. */
+/** Describes the systems that store or receive personal data. A system without an address is shown as disabled. */
 final class DataPlaceMessages {
 
     private final Installation installation;
@@ -109,7 +109,7 @@ final class DataPlaceMessages {
                 "The service keeps the encrypted message until it is delivered or out of date.");
     }
 
-    /** Only the host is shown, because the rest of an address may be a secret. */
+    /** Describes the webhooks. Only their hosts are shown, because the rest of a URL may be secret. */
     private DataPlace webhooks() {
         List<String> hosts = held.webhooks().stream()
                 .filter(Webhook::isOn)

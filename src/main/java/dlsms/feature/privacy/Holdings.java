@@ -17,12 +17,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
 /**
- * The part of the state that says which personal data a cluster holds at one moment. Its methods walk all accounts, so
- * they are not for the loop's thread.
+ * A copy of the parts of the state that show which personal data a cluster holds. Its methods scan all accounts, so
+ * they must not be called on the main loop.
  *
  * @param library the details of the whole library
  * @param nodes the names of all members
- * @param lends is true if the library has places for loans
+ * @param lends whether the library has places for loans
  */
 public record Holdings(
         PlaceDetails library,
@@ -54,7 +54,7 @@ public record Holdings(
                 !state.loans().places().isEmpty());
     }
 
-    /** Counts the accounts of people, without those of programs and screens and without erased ones. */
+    /** Counts the matching accounts of people, excluding programs, screens and erased accounts. */
     public int people(Predicate<User> wanted) {
         return (int) users.stream()
                 .filter(wanted)
@@ -67,7 +67,7 @@ public record Holdings(
         return users.stream().anyMatch(wanted);
     }
 
-    /** Counts the accounts of programs. */
+    /** Counts the matching accounts of programs. */
     public int programs(Predicate<User> wanted) {
         return (int) users.stream()
                 .filter(wanted)
@@ -75,7 +75,7 @@ public record Holdings(
                 .count();
     }
 
-    /** Whether a rule is set for any place. */
+    /** Returns whether the booking rule is set for any place. */
     public boolean has(BookingRule rule) {
         return rules.stream().anyMatch(set -> set.has(rule));
     }

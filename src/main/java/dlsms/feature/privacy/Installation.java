@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The options of a node that decide where personal data go. No text in it has a password.
+ * The options of a node that determine where personal data goes. None of its values contains a password.
  *
  * @param folder the node's data folder
- * @param backups the folder of nightly backups, if the node knows one
+ * @param backups the folder of nightly backups, if the node knows it
  */
 public record Installation(
         String node, String folder, History history, Optional<String> backups, Servers servers, Guards guards) {
@@ -15,7 +15,7 @@ public record Installation(
     /** The numbers of entries that the log and the outbox keep. */
     public record History(int logEntriesMax, long eventEntriesMax) {}
 
-    /** The addresses of other servers. An empty list means that the part is off. */
+    /** The addresses of external servers. An empty list means that the integration is disabled. */
     public record Servers(
             List<String> postgres,
             List<String> redis,
@@ -26,10 +26,10 @@ public record Installation(
 
     /**
      * @param hasTls whether the node encrypts its connections
-     * @param allowsPlain whether it accepts unencrypted ones beside them
+     * @param allowsPlain whether the node also accepts unencrypted connections
      * @param allowsAnybody whether callers without a token act as staff
-     * @param allowsPasswords whether anybody signs in with a password that the library stores
-     * @param hasPlainMail whether mails go to the mail server unencrypted
+     * @param allowsPasswords whether anybody may sign in with a password that the library stores
+     * @param hasPlainMail whether emails go to the mail server unencrypted
      */
     public record Guards(
             boolean hasTls,

@@ -22,18 +22,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Proposes the commands that drop old names while this node leads. On every node it then removes what was dropped from
- * memory and from the files. It has one thread.
+ * Removes names that are older than the retention period. The leader proposes the commands, and every node then purges
+ * the dropped data from its memory and files. Runs on its own thread.
  */
 public final class NameSweeper implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NameSweeper.class);
-    private static final long LOOK_EVERY_MILLIS = 500;
+    private static final long CHECK_INTERVAL_MILLIS = 500;
     private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
-    /** Most things become old at midnight, but an import may bring old reservations at any time. */
+    /** How often to search for old names. Most expire at midnight, but an import can add old ones at any time. */
     private static final Duration SEARCH_EVERY = Duration.ofHours(1);
 
-    /** Files are purged after the log was shortened, and on each node at another time, up to twice as late. */
+    /**
+     * The delay before files are purged, so that the log is truncated first. Each node adds a random delay of up to the
+     * same length.
+     */
     private static final Duration PURGE_AFTER = Duration.ofMinutes(20);
 
     private final Gateway gateway;
@@ -53,7 +56,7 @@ public final class NameSweeper implements AutoCloseable {
     }
 
     public void start() {
-        thread.scheduleWithFixedDelay(this::look, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::sweepIfDue, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -61,7 +64,7 @@ public final class NameSweeper implements AutoCloseable {
         thread.shutdownNow();
     }
 
-    private void look() {
+    private void sweepIfDue() {
         Optional<Instant> before = gateway.machine().history().names().oldBefore(gateway.now());
         if (before.isEmpty()) {
             return;
@@ -73,7 +76,7 @@ public final class NameSweeper implements AutoCloseable {
                 require(gateway.read(call(), state -> OldNamesSearch.Moment.of(state, gateway.now())))
                         .ifPresent(this::sweep);
             }
-        } catch (Interrupted e) {
+        } catch (SweepAborted e) {
             search = new OldNamesSearch(gateway.machine());
             LOG.debug("event=sweep-failed {}", e.getMessage());
         } catch (RuntimeException e) {
@@ -98,7 +101,7 @@ public final class NameSweeper implements AutoCloseable {
         }
     }
 
-    // After a long stop, a Tick must first end the old reservations that are still open.
+    // Returns whether a sweep is due. After a long downtime, it waits until a Tick has ended the old reservations.
     private boolean isDue(Instant before) {
         return (!before.equals(sweptBefore) || gateway.now().isAfter(nextSearch))
                 && gateway.machine().nextDue().filter(before::isAfter).isEmpty();
@@ -107,7 +110,7 @@ public final class NameSweeper implements AutoCloseable {
     private void sweep(OldNamesSearch.Moment moment) {
         List<NamesCommand.Wait> waits = notices.waits(gateway.appliedIndex(), new Slot(Instant.EPOCH, moment.before()));
         search.run(moment, waits, command -> require(gateway.propose(call(), command, SeatAnswer::outcome)));
-        // The rules go by the entries' stamps, which may have been a little earlier.
+        // Search again if the rules dropped less than expected: they use the entries' timestamps, which may be earlier.
         if (gateway.machine().history().names().droppedBefore().isBefore(moment.before())) {
             search = new OldNamesSearch(gateway.machine());
         } else {
@@ -125,15 +128,15 @@ public final class NameSweeper implements AutoCloseable {
         if (result instanceof Result.Ok<R> ok) {
             return ok.value();
         }
-        throw new Interrupted(result.toString());
+        throw new SweepAborted(result.toString());
     }
 
-    /** The cluster didn't take a command, for instance because another node leads now. The next look begins anew. */
-    private static final class Interrupted extends RuntimeException {
+    /** Thrown if a command fails, for example after a leader change. The next sweep starts from the beginning. */
+    private static final class SweepAborted extends RuntimeException {
 
         private static final long serialVersionUID = 1;
 
-        Interrupted(String why) {
+        SweepAborted(String why) {
             super(why);
         }
     }

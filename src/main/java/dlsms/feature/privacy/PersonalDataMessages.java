@@ -30,7 +30,7 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.Locale;
 
-/** Converts what is stored about a person for the API. Secrets and the data of others stay behind. */
+/** Converts the data stored about a person to an API message, leaving out secrets and other people's data. */
 final class PersonalDataMessages {
 
     private PersonalDataMessages() {}

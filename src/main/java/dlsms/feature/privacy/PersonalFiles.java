@@ -9,15 +9,15 @@ import dlsms.service.Result;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 
-/** Joins what the nodes and PostgreSQL store about one person. Any thread. */
+/** Combines what the nodes and PostgreSQL store about one person into an export. Thread-safe. */
 public final class PersonalFiles {
 
-    /** The most rows of the audit log in one file. */
+    /** The maximum number of audit log rows in one export. */
     public static final int AUDIT_ROWS_MAX = 10_000;
 
     /**
-     * Each file searches the disk and the whole audit log. A node therefore makes one at a time for people themselves
-     * and one for staff, so that students can't keep staff from answering a request.
+     * The limit of concurrent exports per node, because each searches the disk and the whole audit log. It applies
+     * separately to users and to staff, so that students cannot prevent staff from answering a request.
      */
     private static final int PERSONAL_FILES_MAX = 1;
 
@@ -36,15 +36,15 @@ public final class PersonalFiles {
     public record File(StoredData.Found found, AuditLog.PersonalRows audit) {}
 
     public CompletableFuture<Result<File>> of(Call call, UserId user) {
-        Semaphore turns = call.actor().staff() ? forStaff : forPeople;
+        Semaphore permits = call.actor().staff() ? forStaff : forPeople;
         return StoredData.permitted(call, user).then(fine -> {
-            if (!turns.tryAcquire()) {
+            if (!permits.tryAcquire()) {
                 return CompletableFuture.completedFuture(
                         Result.failed(new Failure.Busy("personalFilesMax", RETRY_MILLIS)));
             }
             return CompletableFuture.completedFuture(user)
                     .thenCompose(any -> collect(call, user))
-                    .whenComplete((result, error) -> turns.release());
+                    .whenComplete((result, error) -> permits.release());
         });
     }
 
@@ -54,7 +54,7 @@ public final class PersonalFiles {
                         .thenApply(audit -> new Result.Ok<>(new File(found, audit), result.basis()))));
     }
 
-    /** The outbox still has the name of somebody who was erased, so it isn't searched for them. */
+    /** Returns the user's audit rows. The outbox is not searched for an erased user, because it still has the name. */
     private CompletableFuture<AuditLog.PersonalRows> audit(Call call, User user) {
         return auditLog.of(user.id(), user.isErased() ? 0 : StoredData.searchedMax(call), AUDIT_ROWS_MAX);
     }

@@ -15,7 +15,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** dlsms.v1.PrivacyService. */
+/** Implements the gRPC service dlsms.v1.PrivacyService. */
 public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase {
 
     private final Gateway gateway;
@@ -51,7 +51,7 @@ public final class PrivacyApi extends PrivacyServiceGrpc.PrivacyServiceImplBase 
                 record -> record);
     }
 
-    /** Both answers take too long to make for the I/O thread. */
+    /** Builds a response on another thread, because that takes too long for the I/O thread. */
     private <T, R> CompletableFuture<Result<R>> aside(Result<T> result, Function<T, R> message) {
         return gateway.aside(() -> result.map(message));
     }

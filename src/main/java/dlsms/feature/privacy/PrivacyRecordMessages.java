@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes the record of processing activities (Article 30 GDPR) from a node's options and the cluster's state. */
+/** Builds the record of processing activities (Article 30 GDPR) from a node's options and the cluster's state. */
 final class PrivacyRecordMessages {
 
     private final Installation installation;

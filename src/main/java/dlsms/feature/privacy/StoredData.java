@@ -30,16 +30,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** Collects what the nodes store about one person. Any thread. */
+/** Collects what the nodes store about one person. Thread-safe. */
 public final class StoredData {
 
-    /** The most reservations of a person, and the most invitations, that are returned. */
+    /** The maximum number of reservations, and of invitations, returned for one person. */
     public static final int LISTED_MAX = 5_000;
 
-    /** Past reservations have no index by guest. A person's own request searches this many of the newest. */
+    /** The number of past reservations scanned for a user's own request. There is no index by guest. */
     private static final int SEARCHED_MAX = 200_000;
 
-    /** Staff ask seldom, and must be able to give a complete answer. */
+    /** The higher scan limit for staff, who ask rarely and must be able to give a complete answer. */
     private static final int SEARCHED_FOR_STAFF_MAX = 2_000_000;
 
     private static final Comparator<Reservation> NEWEST_FIRST =
@@ -53,10 +53,14 @@ public final class StoredData {
         this.notices = notices;
     }
 
-    /** Reservations, newest first. @param isComplete false if there may be older ones */
+    /**
+     * A list of reservations, newest first.
+     *
+     * @param isComplete false if older reservations may be missing
+     */
     public record Listed(List<Reservations.Detail> details, boolean isComplete) {}
 
-    /** The records about one person. The user still has all secrets. */
+    /** The records about one person. The {@code user} record still contains its secrets. */
     public record Found(
             User user,
             Listed reservations,
@@ -68,23 +72,31 @@ public final class StoredData {
             Lending lending,
             Keeping keeping) {}
 
-    /** Loans and applications, newest first. @param isComplete false if the reader may not see an application yet */
+    /**
+     * A person's loans and applications, newest first.
+     *
+     * @param isComplete false if an application is still hidden from the caller
+     */
     public record Lending(List<Loans.LoanView> loans, List<ApplicationView> applications, boolean isComplete) {}
 
-    /** The part that is in memory. @param seats has the reservations of everybody */
+    /**
+     * The data that is read from memory.
+     *
+     * @param seats all seats with everybody's reservations
+     */
     private record Live(Reservations.Held own, Timetable seats) {}
 
     /** The reservations from memory and disk, before their seats and people are looked up. */
     private record Searched(List<Reservation> own, List<Reservation> invitations, boolean hasSeenAll) {}
 
-    /** Staff of single branches may not ask for others, because the data are from all branches. */
+    /** Checks that the caller may read the user's data. Branch staff may not, because the data covers all branches. */
     public static Result<Inputs.Fine> permitted(Call call, UserId user) {
         return call.actor().mayActFor(user)
                 ? Inputs.check()
                 : Result.failed(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected()));
     }
 
-    /** Returns how many records of other people a search for this caller reads. */
+    /** Returns the maximum number of records that a search for this caller scans. */
     public static int searchedMax(Call call) {
         return call.actor().staff() ? SEARCHED_FOR_STAFF_MAX : SEARCHED_MAX;
     }
@@ -106,7 +118,7 @@ public final class StoredData {
         var invitations = new TreeMap<Integer, Reservation>();
         Consumer<Reservation> add =
                 each -> each.party().guest(user).ifPresent(guest -> invitations.putIfAbsent(each.number(), each));
-        // The state's index of guests lacks the completed reservations that are still in memory.
+        // Scan all seats, because the guest index omits completed reservations that are still in memory.
         live.seats()
                 .seats()
                 .forEach(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(add));
@@ -121,15 +133,15 @@ public final class StoredData {
 
     private CompletableFuture<Result<Found>> complete(Call call, UserId user, Searched searched) {
         return notices.of(call, user, NoticeList.REMEMBERED_MAX)
-                .thenCompose(result -> result.then(told -> gateway.read(
+                .thenCompose(result -> result.then(received -> gateway.read(
                         call,
                         state -> state.user(user)
-                                .map(account -> found(state, account, searched, told, lending(state, call, user))))))
+                                .map(account -> found(state, account, searched, received, lending(state, call, user))))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.ACCOUNT_UNKNOWN)));
     }
 
     private static Found found(
-            SeatState state, User user, Searched searched, List<PersonalNotice> told, Lending lending) {
+            SeatState state, User user, Searched searched, List<PersonalNotice> received, Lending lending) {
         return new Found(
                 user,
                 listed(state, searched.own(), true),
@@ -137,7 +149,7 @@ public final class StoredData {
                 state.waitlistOf(user.id()).stream()
                         .map(entry -> Waitlist.Waiting.of(state, entry))
                         .toList(),
-                told,
+                received,
                 state.messages().all().stream()
                         .filter(message -> message.notice().user().equals(user.id()))
                         .toList(),
