@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Counts who came for their reservations and how late, and who stayed away. Confined to one thread. */
+/** Counts check-ins, late check-ins and no-shows for a report. Confined to one thread. */
 public final class Attendance {
 
-    /** The number of groups that a report lists. */
+    /** The maximum number of user groups that a report lists. */
     static final int GROUPS_MAX = 50;
 
     private static final int FREQUENT_NO_SHOWS_MIN = 3;
@@ -22,7 +22,7 @@ public final class Attendance {
     private final Map<Integer, Long> freedSeconds = new HashMap<>();
     private final Map<Integer, Long> late = new HashMap<>();
 
-    /** The numbers of reservations for which somebody came and for which nobody came. */
+    /** The numbers of used reservations and of no-shows. */
     public record Counts(int used, int noShows) {
 
         Counts plus(Counts other) {
@@ -30,20 +30,20 @@ public final class Attendance {
         }
     }
 
-    /** @param name is empty for the users who have no group */
+    /** @param name the group's name; empty for users without a group */
     public record Group(String name, Counts counts) {}
 
     /**
-     * Describes the effect of another time to check in.
+     * The effect that a different check-in deadline would have had.
      *
-     * @param freed how long the seats of no-shows were kept beyond the limit
-     * @param late the number of check-ins after the limit
+     * @param freed how long the seats of no-shows were held beyond that deadline
+     * @param late the number of check-ins after that deadline
      */
     public record Trial(Duration limit, Duration freed, int late) {}
 
     Attendance() {}
 
-    /** Counts the user of a reservation. The totals have no users. */
+    /** Counts a reservation for its user. Reservations that survive only as totals have no user and are not counted. */
     void add(Reservation reservation) {
         switch (reservation.status()) {
             case CHECKED_IN, COMPLETED -> users.merge(reservation.user(), new Counts(1, 0), Counts::plus);
@@ -77,7 +77,7 @@ public final class Attendance {
                 users.values().stream().filter(each -> each.noShows() >= min).count();
     }
 
-    /** Returns the groups with the most no-shows first. */
+    /** Returns the counts by user group, ordered by descending number of no-shows. */
     List<Group> groups(Function<UserId, String> groupOf) {
         Map<String, Counts> groups = new TreeMap<>();
         users.forEach((user, counts) -> groups.merge(groupOf.apply(user), counts, Counts::plus));
@@ -88,7 +88,7 @@ public final class Attendance {
                 .toList();
     }
 
-    /** Returns the shortest limit first. */
+    /** Returns the effect of each alternative check-in deadline, shortest deadline first. */
     public List<Trial> trials() {
         return ReservationFigures.CHECK_IN_LIMITS.stream()
                 .map(limit -> new Trial(

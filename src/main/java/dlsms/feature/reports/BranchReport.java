@@ -33,12 +33,12 @@ import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
-/** How the seats of a branch were used, by area, weekday and hour of its local time. One thread. */
+/** The seat usage of a branch, by area, weekday and local hour. Not thread-safe. */
 public final class BranchReport {
 
     private final Slot when;
 
-    /** The part of the period that has passed. It ends before it starts if the period lies ahead. */
+    /** The elapsed part of the report's period. Its length is negative if the period is in the future. */
     private final Slot past;
 
     private final Map<SeatId, Seat> seats = new HashMap<>();
@@ -53,7 +53,7 @@ public final class BranchReport {
     private final Instant now;
     private int nameless;
 
-    /** Of one area. Minutes are those of all its seats together. */
+    /** The figures of one area. Minutes are summed over all its seats. */
     public static final class Area {
 
         private final String name;
@@ -74,27 +74,27 @@ public final class BranchReport {
             return name;
         }
 
-        /** Counts the seats that are not closed now, and have not been lent for the whole period so far. */
+        /** Returns the number of seats that are not closed now and have not been lent for the whole period so far. */
         public int seats() {
             return seats;
         }
 
-        /** Counts the seats that are lent in some part of the period. */
+        /** Returns the number of seats that are lent during some part of the period. */
         public int lentSeats() {
             return lentSeats;
         }
 
-        /** All that begin in the period, whatever became of them. */
+        /** Returns the number of reservations that start in the period, regardless of their outcome. */
         public int reservations() {
             return (int) sum(Figure.RESERVATIONS);
         }
 
-        /** Those for which somebody came. */
+        /** Returns the number of reservations that were checked in. */
         public int used() {
             return (int) sum(Figure.USED);
         }
 
-        /** Those whose check-in was proven in that way. */
+        /** Returns the number of check-ins with the given proof of presence. */
         public int proven(Proof proof) {
             return proven.getOrDefault(proof.ordinal(), 0L).intValue();
         }
@@ -103,17 +103,17 @@ public final class BranchReport {
             return (int) sum(Figure.NO_SHOWS);
         }
 
-        /** Returns how long seats were kept for users who did not come. */
+        /** Returns how long seats were held for no-shows. */
         public Duration noShowTime() {
             return Duration.ofSeconds(sum(Figure.NO_SHOW_SECONDS));
         }
 
-        /** Returns how long these users had reserved their seats. */
+        /** Returns the total reserved time of all no-shows. */
         public Duration noShowBookedTime() {
             return Duration.ofSeconds(sum(Figure.NO_SHOW_BOOKED_SECONDS));
         }
 
-        /** Returns how many seats were reserved at the same time, until now. */
+        /** Returns how many seats were reserved simultaneously, up to the present. */
         public SeatCounts reservedSeats() {
             return reservedSeats;
         }
@@ -122,12 +122,12 @@ public final class BranchReport {
             return (int) sum(Figure.CANCELLED);
         }
 
-        /** How many people who waited were told that a seat is free. */
+        /** Returns the number of people on the waitlist who were notified of a free seat. */
         public int told() {
             return waits.values().stream().mapToInt(Long::intValue).sum();
         }
 
-        /** Half of them had waited for less, half for more; absent: nobody was told. */
+        /** Returns the median time on the waitlist, or empty if nobody was notified of a free seat. */
         public Optional<Duration> waited() {
             return waits.entrySet().stream()
                     .flatMap(wait -> Collections.nCopies(wait.getValue().intValue(), wait.getKey()).stream())
@@ -136,12 +136,12 @@ public final class BranchReport {
                     .map(Duration::ofMinutes);
         }
 
-        /** By weekday, then by hour. */
+        /** Returns the seat minutes, ordered by weekday and then by hour. */
         public Map<Hour, SeatMinutes> hours() {
             return hours;
         }
 
-        /** Of the whole time. */
+        /** Returns the seat minutes of the whole period. */
         public SeatMinutes total() {
             var total = new SeatMinutes();
             hours.values().forEach(total::add);
@@ -157,7 +157,7 @@ public final class BranchReport {
         }
     }
 
-    /** @param hour from 0 to 23, as clocks show it there */
+    /** @param hour the local hour, from 0 to 23 */
     public record Hour(DayOfWeek day, int hour) implements Comparable<Hour> {
 
         @Override
@@ -166,13 +166,13 @@ public final class BranchReport {
         }
     }
 
-    /** @param calendar when the place of a seat is open */
+    /** @param calendar returns the opening hours that apply to a seat */
     BranchReport(Slot when, Instant now, Collection<Seat> ofBranch, Function<Seat, Calendar> calendar) {
         this.when = when;
         this.now = now;
         this.past = when.within(new Slot(when.start(), now));
         this.inUse = new SeatCounts(past);
-        Map<Offered, Integer> alike = new HashMap<>(); // Hundreds of seats have the same times.
+        Map<Offered, Integer> alike = new HashMap<>(); // Group the seats: hundreds have the same times.
         Slot soFar = past.length().isPositive() ? past : when;
         for (Seat seat : ofBranch) {
             seats.put(seat.id(), seat);
@@ -188,10 +188,10 @@ public final class BranchReport {
         alike.forEach(this::addOpenTime);
     }
 
-    /** A seat of the area is lent in this time, or can be reserved. */
+    /** A period in which a seat of the area is either lent or available for reservation. */
     private record Offered(String area, Slot slot, boolean isLent) {}
 
-    /** Cuts the period into the times in which the seat is lent and those in between. */
+    /** Splits the report's period into the times when the seat is lent and the times in between. */
     private Stream<Offered> times(Seat seat) {
         List<Slot> lent = seat.details().lent().stream()
                 .filter(when::overlaps)
@@ -223,7 +223,7 @@ public final class BranchReport {
         }
     }
 
-    /** Skips a reservation that was counted already: it may have ended while the report was made. */
+    /** Adds a reservation, unless it was already counted: one that ends during the report may be passed twice. */
     void add(Reservation reservation) {
         Seat seat = seats.get(reservation.seat());
         if (seat == null || !reservation.slot().overlaps(when) || counted.get(reservation.number())) {
@@ -236,7 +236,11 @@ public final class BranchReport {
         new ReservationFigures(calendars.get(seat.area()), now, tally(areas.get(seat.area()))).add(reservation);
     }
 
-    /** Adds the totals of a day. @param calendar counts if the area has no seats any more */
+    /**
+     * Adds the totals of a day.
+     *
+     * @param calendar the opening hours to use if the area no longer has seats
+     */
     void add(DayTotals totals, Calendar calendar) {
         String name = totals.area().area();
         calendars.putIfAbsent(name, calendar);
@@ -253,7 +257,7 @@ public final class BranchReport {
         }
     }
 
-    /** Returns a tally that leaves out the days outside the period. */
+    /** Returns a tally that ignores days outside the report's period. */
     private DayTotals.Tally tally(Area area) {
         Calendar calendar = calendars.get(area.name);
         return (day, figure, key, amount) -> {
@@ -284,7 +288,7 @@ public final class BranchReport {
             case USED_CHANGES -> inUse.change(minute(area, day, key), (int) amount);
             case SEATS -> {
                 Seat seat = seats.get(new SeatId(key));
-                if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // it was open then
+                if (seat != null && seat.maintenance() && closedSince.add(seat.id())) { // closed now, open then
                     times(seat)
                             .filter(each -> !each.isLent())
                             .forEach(each -> addOpenTime(new Offered(area.name, each.slot(), false), 1));
@@ -301,29 +305,29 @@ public final class BranchReport {
         return days.computeIfAbsent(local.toLocalDate(), any -> new SeatMinutes());
     }
 
-    /** Cuts what of the slot lies in the report's time at the full hours of the place. */
+    /** Clips the slot to the report's period and splits it at each full local hour. */
     private void eachHour(Area area, Slot slot, ObjLongConsumer<LocalDateTime> take) {
         ReservationFigures.eachHour(calendars.get(area.name), slot.within(when), take);
     }
 
-    /** Returns how many of the reservations come from the totals, which have no users. */
+    /** Returns the number of reservations that are known only from anonymous totals. */
     public int nameless() {
         return nameless;
     }
 
-    /** Sums a figure that counts reservations over all areas, both days included. */
+    /** Sums a reservation count over all areas, from the first to the last day inclusive. */
     int count(Figure figure, LocalDate first, LocalDate last) {
         return countsByDay.subMap(first, last.plusDays(1)).values().stream()
                 .mapToInt(counts -> counts.getOrDefault(figure, 0L).intValue())
                 .sum();
     }
 
-    /** Returns the minutes of all areas that were used, and the open ones that have passed, by local day. */
+    /** Returns the used minutes and the elapsed open minutes of all areas, by local day. */
     public SortedMap<LocalDate, SeatMinutes> days() {
         return days;
     }
 
-    /** Returns how many seats of all areas were in use at the same time. */
+    /** Returns how many seats were in use simultaneously, across all areas. */
     public SeatCounts inUse() {
         return inUse;
     }
@@ -332,7 +336,7 @@ public final class BranchReport {
         return attendance;
     }
 
-    /** By name. */
+    /** Returns the areas, ordered by name. */
     public List<Area> areas() {
         return new ArrayList<>(areas.values());
     }

@@ -25,7 +25,7 @@ import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.util.stream.Stream;
 
-/** dlsms.v1.ReportService. */
+/** Implements the gRPC service dlsms.v1.ReportService. */
 public final class ReportApi extends ReportServiceGrpc.ReportServiceImplBase {
 
     private final Reports reports;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Reports as files for a spreadsheet. */
+/** The tables in which a report can be exported as a spreadsheet. */
 public enum ReportTables {
     /** A row for each hour of each weekday, by area. */
     HOURS("area", "weekday", "hour", "open_minutes", "reserved_minutes", "used_minutes", "lent_minutes") {
@@ -112,7 +112,7 @@ public enum ReportTables {
         }
     },
 
-    /** It has a row for each kind of place for long loans, with the figures of the present. */
+    /** A row for each kind of loan place, with the current figures. */
     LOANS("kind", "places", "lent", "out_of_order", "overdue_keys") {
         @Override
         Stream<List<String>> rows(Report report) {
@@ -139,7 +139,7 @@ public enum ReportTables {
                 .toList();
     }
 
-    /** @param excel else CSV */
+    /** @param excel true for an Excel workbook, false for CSV */
     public byte[] file(Report report, boolean excel) {
         var rows = Stream.concat(Stream.of(header), rows(report));
         return SheetWriter.file(rows.toList(), excel);

@@ -33,43 +33,43 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** How seats were used, from the state, the history on the disk and the totals. Any thread. */
+/** Builds seat usage reports from the state, the history on disk and the daily totals. Thread-safe. */
 public final class Reports {
 
-    /** Of one report. */
+    /** The maximum number of days in one report. */
     public static final int DAYS_MAX = 366;
 
-    /** Where the caller doesn't say which days: the last four weeks. */
-    private static final int DAYS_USUAL = 28;
+    /** The default length of a report: the last four weeks. */
+    private static final int DAYS_DEFAULT = 28;
 
-    /** The number of past reservations that are read, the newest first. */
+    /** The maximum number of past reservations that a report reads, newest first. */
     static final int PAST_SEARCHED_MAX = 2_000_000;
 
-    /** A report is made again if reservations moved to the totals meanwhile, at most this many times. */
+    /** How many times a report is recomputed if reservations were moved to the totals while it was running. */
     private static final int REPEATS_MAX = 3;
 
-    /** Totals of this many days before a period show that the retention has deleted nothing of it uncounted. */
+    /** Totals within this many days before a period prove that retention did not delete its reservations uncounted. */
     private static final int DAYS_BEFORE = 14;
 
     private final Gateway gateway;
     private final NoticeList notices;
 
-    /** @param notices say how long people have waited */
+    /** @param notices the source of the waitlist's waiting times */
     public Reports(Gateway gateway, NoticeList notices) {
         this.gateway = gateway;
         this.notices = notices;
     }
 
-    /** Local days of the branch, both included. Absent: four weeks until today. */
+    /** A range of the branch's local days, inclusive. The default is the four weeks up to today. */
     public record Days(Optional<LocalDate> first, Optional<LocalDate> last) {}
 
     /**
-     * The figures of a branch for some days.
+     * The figures of a branch for a range of days.
      *
-     * @param branch in its own spelling
-     * @param loans are those of the present, whatever the days
-     * @param calendar of the branch
-     * @param isIncomplete reservations of these days may have been deleted, or were not read
+     * @param branch the branch's name as it is stored
+     * @param loans the current loan figures, regardless of the range
+     * @param calendar the branch's calendar
+     * @param isIncomplete whether reservations in the range may have been deleted or were not read
      */
     public record Report(
             String branch,
@@ -81,12 +81,12 @@ public final class Reports {
             Calendar calendar,
             boolean isIncomplete) {
 
-        /** Returns the figures of a yearly report for the whole period. */
+        /** Returns the key figures for the whole period, as needed for an annual report. */
         public UseSummary summary() {
             return UseSummary.of(figures, calendar, first, last);
         }
 
-        /** Returns them for each month, up to the last one in which seats have been open or used. */
+        /** Returns the key figures for each month, up to the last month in which seats were open or used. */
         public List<UseSummary> months() {
             return Stream.iterate(
                             first,
@@ -112,7 +112,7 @@ public final class Reports {
     private CompletableFuture<Result<Report>> of(Call call, String branch, Days days, int repeats) {
         Instant now = gateway.now();
         History history = gateway.machine().history();
-        return gateway.read(call, state -> Moment.of(state, branch, history.version(), now))
+        return gateway.read(call, state -> ReportInput.of(state, branch, history.version(), now))
                 .thenCompose(result -> result.flatMap(moment -> moment.period(days, now))
                         .then(period -> gateway.aside(() -> report(period, now))
                                 .thenCompose(report -> repeats > 0
@@ -123,14 +123,14 @@ public final class Reports {
     }
 
     /**
-     * The input of a report from the state.
+     * The parts of the state that a report needs.
      *
-     * @param branch absent: there is none
+     * @param branch empty if the branch is unknown
      * @param last the newest reservation's number
-     * @param retentionDays 0: history is kept for ever
+     * @param retentionDays 0 if history is kept for ever
      * @param version see {@link History#version}
      */
-    private record Moment(
+    private record ReportInput(
             Optional<String> branch,
             Timetable seats,
             Calendars calendars,
@@ -140,9 +140,9 @@ public final class Reports {
             int retentionDays,
             long version) {
 
-        static Moment of(SeatState state, String typed, long version, Instant now) {
+        static ReportInput of(SeatState state, String typed, long version, Instant now) {
             Optional<String> branch = state.places().namedBranch(typed);
-            return new Moment(
+            return new ReportInput(
                     branch,
                     state.timetable(),
                     state.calendars(),
@@ -159,7 +159,7 @@ public final class Reports {
             }
             Calendar calendar = calendars.at(new Scope(branch.get(), ""));
             LocalDate last = days.last().orElseGet(() -> calendar.day(now));
-            LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_USUAL - 1L));
+            LocalDate first = days.first().orElseGet(() -> last.minusDays(DAYS_DEFAULT - 1L));
             return first.isAfter(last) || first.plusDays(DAYS_MAX).isBefore(last)
                     ? Result.failed(Failure.Invalid.of(
                             Failure.Flaw.BAD_VALUE,
@@ -169,7 +169,7 @@ public final class Reports {
         }
     }
 
-    private record Period(Moment moment, String branch, LocalDate first, LocalDate last) {
+    private record Period(ReportInput moment, String branch, LocalDate first, LocalDate last) {
 
         Slot slot() {
             Calendar calendar = moment.calendars().at(new Scope(branch, ""));
@@ -193,7 +193,7 @@ public final class Reports {
         notices.waits(gateway.appliedIndex(), when).forEach(report::add);
         History history = gateway.machine().history();
         Calendars calendars = period.moment().calendars();
-        // An area in another time zone may begin a day earlier or later than its branch.
+        // Read one more day at each end, because an area may be in a different time zone than its branch.
         history.totals(
                 period.branch(),
                 period.first().minusDays(1),
@@ -216,7 +216,8 @@ public final class Reports {
                 isIncomplete);
     }
 
-    // Below level 2 the retention deleted reservations without adding them to the totals.
+    // Returns whether retention may have deleted reservations without adding them to the totals, as it did below level
+    // 2.
     private boolean isDeletedUncounted(Period period, Instant now) {
         int kept = period.moment().retentionDays();
         if (kept == 0 || !period.slot().start().isBefore(now.minus(Duration.ofDays(kept)))) {

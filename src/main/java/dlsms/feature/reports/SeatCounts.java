@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 
-/** Counts how many seats were taken at the same time, to the minute. Confined to one thread. */
+/** Counts how many seats were taken simultaneously, minute by minute. Confined to one thread. */
 public final class SeatCounts {
 
     private static final int DAY_MINUTES = 1_440;
 
     private final Instant start;
     private final int minutes;
-    /** Stores by how much the count changes at each minute. Each piece covers 24 hours and is made when needed. */
+    /** The change of the count at each minute. Each inner array covers 24 hours and is allocated on demand. */
     private final int[][] changes;
 
-    /** The greatest number of seats, and the first time at which it was reached. */
+    /** The highest number of seats taken, and the first time at which it was reached. */
     public record Peak(int seats, Instant time) {}
 
     SeatCounts(Slot when) {
@@ -27,7 +27,7 @@ public final class SeatCounts {
         this.changes = new int[minutes / DAY_MINUTES + 1][];
     }
 
-    /** From that moment on so many more seats are taken. The minute that has begun counts too. */
+    /** Changes the count by {@code more}, starting with the minute that contains {@code moment}. */
     void change(Instant moment, int more) {
         long minute = Math.max(0, Duration.between(start, moment).toMinutes());
         if (minute <= minutes) {
@@ -39,7 +39,7 @@ public final class SeatCounts {
         }
     }
 
-    /** Is absent if no seat was taken. */
+    /** Returns the peak of the whole period, or empty if no seat was taken. */
     public Optional<Peak> peak() {
         return peak(new Slot(Instant.MIN, Instant.MAX));
     }
@@ -57,7 +57,7 @@ public final class SeatCounts {
         return Optional.of(peak).filter(found -> found.seats() > 0);
     }
 
-    /** Returns for how long exactly one seat was taken, exactly two, and so on up to the peak. */
+    /** Returns a histogram: how long exactly one seat was taken, how long exactly two, and so on up to the peak. */
     public List<Duration> lengths() {
         long[] lengths = new long[0];
         int seats = 0;

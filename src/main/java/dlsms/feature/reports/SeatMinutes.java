@@ -1,6 +1,6 @@
 package dlsms.feature.reports;
 
-/** Sums the minutes of several seats for a report. One thread. */
+/** Sums the minutes of several seats for a report. Not thread-safe. */
 public final class SeatMinutes {
 
     private long open;
@@ -37,17 +37,17 @@ public final class SeatMinutes {
         used += other.used;
     }
 
-    /** Returns the minutes in which seats could be had. */
+    /** Returns the minutes in which seats were open for reservations. */
     public long open() {
         return open;
     }
 
-    /** Returns the open minutes that have passed. */
+    /** Returns the open minutes that have already elapsed. */
     public long pastOpen() {
         return pastOpen;
     }
 
-    /** Returns the minutes of the opening hours in which seats were lent. They don't count as open. */
+    /** Returns the minutes within opening hours in which seats were lent. These do not count as open. */
     public long lent() {
         return lent;
     }
@@ -61,7 +61,7 @@ public final class SeatMinutes {
         return reserved;
     }
 
-    /** Returns the minutes in which somebody was there. */
+    /** Returns the minutes in which seats were occupied. */
     public long used() {
         return used;
     }

@@ -8,11 +8,11 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * The figures of a yearly report for some days, over all areas of a branch.
+ * The key figures of a branch for a range of days, as needed for an annual report.
  *
- * @param openMinutes of all seats together, until now
- * @param lentMinutes are the minutes of the opening hours until now that are not open because seats were lent
- * @param peakSeats the greatest number of seats that were in use at the same time
+ * @param openMinutes the elapsed open minutes of all seats together
+ * @param lentMinutes the elapsed minutes within opening hours in which seats were lent and thus not open
+ * @param peakSeats the highest number of seats in use simultaneously
  */
 public record UseSummary(
         LocalDate first,
@@ -48,8 +48,8 @@ public record UseSummary(
     }
 
     /**
-     * Returns the seats in use as a percentage of the seats provided, to one decimal. ISO 11620 takes samples of this
-     * rate; here it is the mean over all open minutes. It is absent if no seat was open.
+     * Returns the seats in use as a percentage of the seats provided, to one decimal, or empty if no seat was open. ISO
+     * 11620 samples this rate; here it is the mean over all open minutes.
      */
     public Optional<Double> occupancyPercent() {
         return openMinutes == 0
