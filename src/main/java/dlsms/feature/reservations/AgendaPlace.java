@@ -6,14 +6,14 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * Where a reservation stands in the list of somebody's own: what comes next by start, then what is over, the newest
- * first. A page ends at such a place and not at a reservation, for who cancels one moves it among those that are over.
+ * The sort key of a reservation in a user's own list: upcoming reservations by start, then past ones, newest first.
+ * Page tokens hold this key rather than a reservation id, because cancelling moves a reservation to the past ones.
  */
 public record AgendaPlace(boolean over, Instant start, int id) implements Comparable<AgendaPlace> {
 
     private static final String SEPARATOR = " ";
 
-    /** As the list is at {@code now}. */
+    /** Returns the reservation's sort key as of {@code now}. */
     public static AgendaPlace of(Reservation reservation, Instant now) {
         boolean coming =
                 reservation.status().isOpen() && reservation.slot().end().isAfter(now);
@@ -21,7 +21,7 @@ public record AgendaPlace(boolean over, Instant start, int id) implements Compar
                 !coming, reservation.slot().start(), reservation.id().value());
     }
 
-    /** Empty: it is no such place. */
+    /** Parses the result of {@link #toString}, or returns empty if the text is malformed. */
     public static Optional<AgendaPlace> parse(String text) {
         String[] parts = text.split(SEPARATOR);
         try {
@@ -43,7 +43,7 @@ public record AgendaPlace(boolean over, Instant start, int id) implements Compar
         return over ? -byStart : byStart;
     }
 
-    /** For {@link #parse}. */
+    /** Returns the text form that {@link #parse} reads. */
     @Override
     public String toString() {
         return over + SEPARATOR + start + SEPARATOR + id;

@@ -22,13 +22,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** People's reservations in the calendars of their phones, which know only an address. Any thread. */
+/**
+ * Serves a user's reservations as a calendar feed. Calendar apps identify the feed only by its address. Thread-safe.
+ */
 public final class PersonalCalendars {
 
     private static final Reservations.Wanted COMING =
             new Reservations.Wanted(Set.of(Reservation.Status.CONFIRMED, Reservation.Status.CHECKED_IN), true);
 
-    /** @param seat with the seat's name */
+    /** @param seat a format string for the seat's name */
     private record Texts(String language, String name, String seat) {}
 
     private static final Map<String, Texts> TEXTS = Map.of(
@@ -46,7 +48,7 @@ public final class PersonalCalendars {
         this.reservations = reservations;
     }
 
-    /** The name of a user's calendar. */
+    /** Returns the address of a user's calendar feed. */
     public CompletableFuture<Result<String>> address(Call call, UserId id) {
         return Inputs.check(Inputs.mayAskFor(call, id))
                 .then(fine -> gateway.read(call, state -> state.user(id)))
@@ -54,7 +56,11 @@ public final class PersonalCalendars {
                         .map(user -> addresses().of(user)));
     }
 
-    /** What stands in the calendar of that name. @param language of its texts, such as {@code de}; others: English */
+    /**
+     * Returns the calendar file at an address.
+     *
+     * @param language the language of its texts, such as {@code de}; unsupported languages fall back to English
+     */
     public CompletableFuture<Result<byte[]>> read(Call call, String address, String language) {
         Texts texts = TEXTS.getOrDefault(language, TEXTS.get("en"));
         return gateway.read(

@@ -30,22 +30,22 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds out which proof of presence a call brings: a code of a screen, or its address. Any thread. */
+/** Determines a call's proof of presence: a code from a screen, or the caller's network address. Thread-safe. */
 public final class Proofs {
 
     private static final Logger LOG = LoggerFactory.getLogger(Proofs.class);
 
-    /** The limit that is reported to somebody who has typed too many wrong codes. */
+    /** The name of the limit that is reported to a user who has entered too many wrong codes. */
     static final String WRONG_CODES_MAX = "wrongScreenCodesMax";
 
     private static final int WRONG_AT_ONCE = 5;
     private static final int ACCOUNTS_MAX = 100_000;
-    private static final int PAST_LOOKED_AT = 200;
+    private static final int PAST_SEARCHED_MAX = 200;
 
     private final Gateway gateway;
     private final PresenceCodes codes;
 
-    // By account, because a whole campus may share one address.
+    // Limits wrong codes per account rather than per address, because a whole campus may share one address.
     private final RateLimiter<UserId> wrongCodes =
             new RateLimiter<>(System::nanoTime, WRONG_AT_ONCE, PresenceCodes.STEP, ACCOUNTS_MAX);
 
@@ -54,10 +54,14 @@ public final class Proofs {
         this.codes = new PresenceCodes(gateway::clusterSecret);
     }
 
-    /** The rules of presence for a user at a seat. */
+    /** The presence rules that apply to a user at a seat. */
     public record Target(Scope area, BookingRules rules) {
 
-        /** Empty if the seat is unknown. @param start of the reservation */
+        /**
+         * Returns the rules for a user at a seat, or empty if the seat is unknown.
+         *
+         * @param start the start of the reservation
+         */
         static Optional<Target> of(SeatState state, SeatId seat, UserId user, Instant start) {
             return state.seat(seat)
                     .map(Scope::of)
@@ -72,7 +76,7 @@ public final class Proofs {
                     reservation.slot().start());
         }
 
-        /** The proof that a call from this address has without a code. */
+        /** Returns the proof that the caller's network address provides without a code, if any. */
         public Optional<Proof> byAddress(CallerAddress from) {
             return Optional.of(Proof.NETWORK).filter(any -> Presence.of(rules) == Presence.NETWORK && has(from));
         }
@@ -85,9 +89,9 @@ public final class Proofs {
     }
 
     /**
-     * Checks the code, or else the caller's address. Where no proof is needed it reads nothing.
+     * Checks the code or, without a code, the caller's address. Skips reading the state if no proof is needed.
      *
-     * @param target runs on the loop's thread; empty if the command will be refused anyway
+     * @param target finds the presence rules, on the main loop; returns empty if the command will be refused anyway
      */
     CompletableFuture<Result<Optional<Proof>>> of(
             Call call, String code, Function<SeatState, Optional<Target>> target) {
@@ -126,10 +130,10 @@ public final class Proofs {
         };
     }
 
-    /** The reservations of a user that a proof for this time may concern, including released ones. Reads the disk. */
+    /** Returns the user's reservations, even released ones, to which a proof at this time may apply. Reads the disk. */
     public static List<Reservation> recent(Gateway gateway, UserId user, List<Reservation> live, Instant time) {
         var concerned = new Slot(time, time.plus(Passage.STAY_MAX));
-        return Stream.concat(live.stream(), gateway.machine().pastOf(user, PAST_LOOKED_AT).stream())
+        return Stream.concat(live.stream(), gateway.machine().pastOf(user, PAST_SEARCHED_MAX).stream())
                 .filter(each -> each.slot().overlaps(concerned))
                 .toList();
     }

@@ -49,10 +49,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** dlsms.v1.ReservationService. */
+/** Implements the gRPC service dlsms.v1.ReservationService. */
 public final class ReservationApi extends ReservationServiceGrpc.ReservationServiceImplBase {
 
-    private static final int PAGE_USUAL = 100;
+    private static final int PAGE_DEFAULT = 100;
     private static final int PAGE_MAX = 1_000;
     private static final int DAY_PAGE_MAX = 5_000;
     private static final String END_TIME = "end_time";
@@ -153,7 +153,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
         Instant now = gateway.now();
         Replies.send(
                 to,
-                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_USUAL, PAGE_MAX)
+                incoming -> Page.of(request.getPageSize(), request.getPageToken(), PAGE_DEFAULT, PAGE_MAX)
                         .then(page -> accounts.resolve(incoming.read(), request.getUser())
                                 .thenCompose(result ->
                                         result.then(user -> reservations.agenda(incoming.read(), user, wanted, now)))
@@ -277,7 +277,7 @@ public final class ReservationApi extends ReservationServiceGrpc.ReservationServ
                 answer -> answer);
     }
 
-    // One seat's open reservations never overlap, so the end of one says which are left.
+    // Builds a page whose token is an end time. That is unique, because a seat's open reservations never overlap.
     private static ListSeatReservationsResponse ofSeat(Page page, List<Reservations.Detail> found) {
         return ListSeatReservationsResponse.newBuilder()
                 .addAllReservations(

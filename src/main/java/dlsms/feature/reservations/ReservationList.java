@@ -21,16 +21,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-/** Everybody's reservations, newest number first: live ones from the state, the others from the disk. Any thread. */
+/** Lists all users' reservations: live ones from the state, and past ones from the disk. Thread-safe. */
 public final class ReservationList {
 
-    /** Where the caller doesn't say how many they want. */
+    /** The default number of reservations in a list. */
     public static final int LIMIT_USUAL = 100;
 
-    /** The longest list, including the reservations that are skipped. */
+    /** The maximum of offset plus limit. */
     public static final int LISTED_MAX = 10_000;
 
-    /** The number of past reservations that are searched, because a status may be rare. */
+    /** The maximum number of past reservations scanned. It is high because the requested status may be rare. */
     public static final int PAST_SEARCHED_MAX = 100_000;
 
     private final Gateway gateway;
@@ -39,41 +39,44 @@ public final class ReservationList {
         this.gateway = gateway;
     }
 
-    /** @param status empty: any @param offset so many are passed over */
+    /**
+     * @param status the status to list; empty for any
+     * @param offset the number of reservations to skip
+     */
     public CompletableFuture<Result<List<Reservations.Detail>>> newest(
             Call call, String status, int limit, int offset) {
         return Inputs.check(range(limit, offset))
                 .flatMap(fine -> Reservations.status(status))
-                .then(statuses -> gateway.read(call, Moment::of)
+                .then(statuses -> gateway.read(call, ListInput::of)
                         .thenCompose(result ->
                                 result.then(moment -> gateway.aside(() -> newest(moment, statuses, offset + limit))
                                         .thenCompose(found -> detailed(call.here(result.index()), found, offset)))));
     }
 
     /**
-     * Reservations of a branch's seats in a time, by number.
+     * A query for a branch's reservations in a period, ordered by number.
      *
-     * @param over also those that are over
-     * @param after only those with higher numbers
+     * @param over whether to include past reservations
+     * @param after only reservations with a higher number are returned
      */
     public record OfBranch(String branch, Slot when, boolean over, int after, int max) {}
 
-    /** The reservations of a branch's seats in a time, for staff. */
+    /** Returns a branch's reservations in a period, for staff. */
     public CompletableFuture<Result<List<Reservations.Detail>>> ofBranch(Call call, OfBranch wanted) {
         return gateway.read(
                         call,
                         state -> state.places()
                                 .namedBranch(wanted.branch())
-                                .map(branch -> new There(branch, Moment.of(state))))
+                                .map(branch -> new BranchInput(branch, ListInput.of(state))))
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)))
                 .thenCompose(result ->
                         result.then(there -> gateway.aside(() -> ofBranch(there.moment(), there.branch(), wanted))
                                 .thenCompose(found -> detailed(call.here(result.index()), found, 0))));
     }
 
-    private record There(String branch, Moment moment) {}
+    private record BranchInput(String branch, ListInput moment) {}
 
-    private List<Reservation> ofBranch(Moment moment, String branch, OfBranch wanted) {
+    private List<Reservation> ofBranch(ListInput moment, String branch, OfBranch wanted) {
         var found = new TreeMap<ReservationId, Reservation>();
         Consumer<Reservation> add = each -> {
             if (each.number() > wanted.after() && each.slot().overlaps(wanted.when())) {
@@ -105,15 +108,19 @@ public final class ReservationList {
         return fits ? Optional.empty() : Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "limit", text));
     }
 
-    /** The input of a list from the state. @param last the newest number */
-    private record Moment(Timetable seats, int last) {
+    /**
+     * The parts of the state that a list needs.
+     *
+     * @param last the newest reservation's number
+     */
+    private record ListInput(Timetable seats, int last) {
 
-        static Moment of(SeatState state) {
-            return new Moment(state.timetable(), state.lastIds().reservation());
+        static ListInput of(SeatState state) {
+            return new ListInput(state.timetable(), state.lastIds().reservation());
         }
     }
 
-    private List<Reservation> newest(Moment moment, Set<Reservation.Status> statuses, int max) {
+    private List<Reservation> newest(ListInput moment, Set<Reservation.Status> statuses, int max) {
         var newest = new Newest(statuses, max);
         for (SeatSchedule seat : moment.seats().seats()) {
             seat.after(Instant.EPOCH, Integer.MAX_VALUE).forEach(newest::add);
@@ -125,7 +132,7 @@ public final class ReservationList {
         return newest.list();
     }
 
-    /** The newest of all that were added, and no more than {@code max}. */
+    /** Collects the {@code max} newest of the reservations that are added to it. */
     private static final class Newest {
 
         private final Set<Reservation.Status> statuses;
@@ -137,7 +144,7 @@ public final class ReservationList {
             this.max = max;
         }
 
-        // A reservation that has ended since the state was read is in the list already, as it was then.
+        // Adds a reservation. If it has ended since the state was read, the earlier version in the list is kept.
         void add(Reservation reservation) {
             if (statuses.isEmpty() || statuses.contains(reservation.status())) {
                 found.putIfAbsent(reservation.id(), reservation);
@@ -147,7 +154,7 @@ public final class ReservationList {
             }
         }
 
-        /** Whether none with that number or a lower one can come in. */
+        /** Returns whether the list is full of reservations above this number, so that the search can stop. */
         boolean isFullAbove(int number) {
             return found.size() == max && found.firstKey().value() > number;
         }

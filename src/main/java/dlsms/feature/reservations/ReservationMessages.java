@@ -11,7 +11,7 @@ import dlsms.wire.v1.Reservation;
 import java.time.Instant;
 import java.util.function.Function;
 
-/** Reservations as the API shows them. */
+/** Converts reservations to API messages. */
 public final class ReservationMessages {
 
     private ReservationMessages() {}
@@ -49,7 +49,7 @@ public final class ReservationMessages {
         return message.build();
     }
 
-    /** A guest sees the host's name, but neither the host's student ID nor the other guests. */
+    /** Converts a reservation for a guest, who sees the host's name but not the student ID or the other guests. */
     public static Reservation forGuest(Reservations.Detail detail, UserId guest) {
         Reservation.Builder message = of(detail).toBuilder().clearStudentId().clearProof();
         message.getPartyBuilder().clearGuests();
@@ -68,7 +68,7 @@ public final class ReservationMessages {
                 .setApproved(party.approved());
         party.guests().forEach(guest -> message.addGuests(guest(detail, guest)));
         if (detail.reservation().isPending()) {
-            // Whatever the party's own deadlines are, a reservation ends when its time to check in is over.
+            // Cap the confirmation and approval deadlines at the check-in deadline, when the seat is released anyway.
             Instant latest = detail.releasedAt().orElseThrow();
             Function<Instant, Timestamp> shown = by -> Convert.timestamp(by.isBefore(latest) ? by : latest);
             party.confirmBy().map(shown).ifPresent(message::setConfirmDeadline);
@@ -77,7 +77,7 @@ public final class ReservationMessages {
         return message.build();
     }
 
-    /** Until a guest has confirmed, the host learns nothing about them but what the host has typed. */
+    /** Converts a guest. Until the guest confirms, the host sees only the ID or address that the host entered. */
     private static Guest guest(Reservations.Detail detail, dlsms.core.seat.Guest guest) {
         var message = Guest.newBuilder()
                 .setAnswer(guest.accepted()

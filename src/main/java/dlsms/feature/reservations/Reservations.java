@@ -34,10 +34,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Reserving seats, and what becomes of reservations. Any thread. */
+/** Creates, changes and finds reservations. Thread-safe. */
 public final class Reservations {
 
-    /** Reservations of one user that are over and still shown, newest first. */
+    /** The maximum number of past reservations listed for one user. The newest are kept. */
     public static final int PAST_SHOWN_MAX = 10_000;
 
     private static final Comparator<Reservation> BY_START = Comparator.comparing(
@@ -54,22 +54,26 @@ public final class Reservations {
         this.proofs = new Proofs(gateway);
     }
 
-    /** A reservation with its seat and its user. @param guests has their accounts, unless it is long over */
+    /**
+     * A reservation with its seat and its user.
+     *
+     * @param guests the guests' accounts; may be empty if the reservation ended long ago
+     */
     public record Detail(Reservation reservation, Seat seat, User user, List<User> guests) {
 
-        /** When the seat is released unless the user checks in; absent: never. */
+        /** Returns when the seat is released unless the user checks in, or empty if there is no such deadline. */
         public Optional<Instant> releasedAt() {
             return Policy.DEFAULT.releasedAt(reservation);
         }
     }
 
-    /** As the original system does it: also where the time to check in is over already. */
+    /** Reserves a seat as the original system does, even if the check-in deadline has already passed. */
     public CompletableFuture<Result<Reservation>> reserve(
             Call call, UserId user, SeatId seat, String start, String end) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .flatMap(fine -> Inputs.slot(start, end))
                 .then(slot -> {
-                    // Below level 2 that goes without saying.
+                    // Below level 2, late reservations are always allowed and the flag does not exist.
                     boolean late = slot.start().isBefore(gateway.now())
                             && gateway.tooNew(Level.TWO).isEmpty();
                     return reserve(call, new SeatCommand.Reserve(user, seat, slot, late));
@@ -85,7 +89,7 @@ public final class Reservations {
                 .then(fine -> gateway.propose(call, command, Outcome.Reserved.class, Outcome.Reserved::reservation));
     }
 
-    /** What would come of it now. Changes nothing; the reservation has the number 0. */
+    /** Validates a reservation without making it. The returned reservation has the number 0. */
     public CompletableFuture<Result<Reservation>> tryToReserve(Call call, SeatCommand.Reserve command) {
         var rules = new SeatRules(gateway.machine().policy());
         return gateway.read(
@@ -103,7 +107,7 @@ public final class Reservations {
         return checkIn(call, id, "");
     }
 
-    /** @param code of a screen; may be empty */
+    /** @param code the code shown on a screen; may be empty */
     public CompletableFuture<Result<Reservation>> checkIn(Call call, ReservationId id, String code) {
         return proofs.of(call, code, state -> state.reservation(id).flatMap(found -> Proofs.Target.of(state, found)))
                 .thenCompose(result -> result.then(proof -> gateway.propose(
@@ -113,7 +117,11 @@ public final class Reservations {
                         Outcome.CheckedIn::reservation)));
     }
 
-    /** Sits down on a free seat, until {@code end}. @param code of a screen; may be empty */
+    /**
+     * Reserves a free seat from now until {@code end} and checks in.
+     *
+     * @param code the code shown on a screen; may be empty
+     */
     public CompletableFuture<Result<Reservation>> sitDown(
             Call call, UserId user, SeatId seat, Instant end, String code) {
         return Inputs.check(Inputs.mayAskFor(call, user))
@@ -125,7 +133,11 @@ public final class Reservations {
                         Outcome.Reserved::reservation)));
     }
 
-    /** Reports that nobody sits at a seat. Returns when it is released. @param code of a screen; may be empty */
+    /**
+     * Reports a seat as empty, and returns when it will be released.
+     *
+     * @param code the code shown on a screen; may be empty
+     */
     public CompletableFuture<Result<Instant>> reportEmpty(Call call, SeatId seat, String code) {
         return proofs.of(
                         call,
@@ -136,12 +148,12 @@ public final class Reservations {
                         result.map(asked -> Policy.DEFAULT.releasedAt(asked).orElseThrow()));
     }
 
-    /** Leaves for a while; {@link #checkIn} says that the user is back. */
+    /** Starts a break. The user ends it with {@link #checkIn}. */
     public CompletableFuture<Result<Reservation>> stepAway(Call call, ReservationId id) {
         return change(call, new SeatCommand.StepAway(id));
     }
 
-    /** Gives back what is left of the time. */
+    /** Checks out early, which frees the rest of the reserved time. */
     public CompletableFuture<Result<Reservation>> end(Call call, ReservationId id) {
         return change(call, new SeatCommand.End(id));
     }
@@ -155,12 +167,12 @@ public final class Reservations {
                 call, new SeatCommand.Cancel(id), Outcome.Cancelled.class, Outcome.Cancelled::reservation);
     }
 
-    /** @param end the new one */
+    /** @param end the new end time */
     public CompletableFuture<Result<Reservation>> changeEnd(Call call, ReservationId id, String end) {
         return Inputs.time("end_time", end).then(moment -> changeEnd(call, id, moment));
     }
 
-    /** @param end the new one */
+    /** @param end the new end time */
     public CompletableFuture<Result<Reservation>> changeEnd(Call call, ReservationId id, Instant end) {
         return change(call, new SeatCommand.ChangeEnd(id, end));
     }
@@ -168,8 +180,8 @@ public final class Reservations {
     /**
      * Moves a reservation to another seat or time.
      *
-     * @param code of a screen there; may be empty
-     * @param time absent: the rest of the reservation's own time
+     * @param code the code shown on a screen at the new seat; may be empty
+     * @param time the new slot; empty to keep the rest of the current slot
      */
     public CompletableFuture<Result<Reservation>> move(
             Call call, ReservationId id, SeatId seat, String code, Optional<Slot> time) {
@@ -181,12 +193,12 @@ public final class Reservations {
                 .thenCompose(result -> result.then(proof -> change(call, new SeatCommand.Move(id, seat, proof, time))));
     }
 
-    /** The changed reservation with its seat and user. */
+    /** Adds the seat and the user to the reservation that a write returned. */
     public CompletableFuture<Result<Detail>> detailed(Call call, Result<Reservation> written) {
         return gateway.readAfter(call, written, Reservations::detail);
     }
 
-    /** Finds a reservation. One that is over is read from the disk. */
+    /** Finds a reservation. Past reservations are read from the disk. */
     public CompletableFuture<Result<Detail>> get(Call call, ReservationId id) {
         return gateway.read(call, state -> state.reservation(id).map(live -> detail(state, live)))
                 .thenCompose(result -> result.then(live -> live.isPresent()
@@ -195,7 +207,11 @@ public final class Reservations {
                 .thenApply(result -> result.flatMap(found -> permitted(call, found)));
     }
 
-    /** The current and future reservations of a seat by time, for staff. @param after only those that end later */
+    /**
+     * Returns a seat's current and future reservations in chronological order, for staff.
+     *
+     * @param after only reservations that end later are returned
+     */
     public CompletableFuture<Result<List<Detail>>> ofSeat(Call call, SeatId seat, Instant after, int max) {
         Instant now = gateway.now();
         Instant from = after.isAfter(now) ? after : now;
@@ -211,10 +227,10 @@ public final class Reservations {
     }
 
     /**
-     * A user's reservations by start, newest first.
+     * Returns a user's reservations, latest start first.
      *
-     * @param status empty: any
-     * @param upcomingOnly only those that end later than now
+     * @param status the status to list; empty for any
+     * @param upcomingOnly whether to list only reservations that have not ended yet
      */
     public CompletableFuture<Result<List<Detail>>> ofUser(Call call, UserId user, String status, boolean upcomingOnly) {
         return Inputs.check(Inputs.mayAskFor(call, user))
@@ -222,13 +238,18 @@ public final class Reservations {
                 .then(wanted -> ofUser(call, user, new Wanted(wanted, upcomingOnly), BY_START.reversed()));
     }
 
-    /** The same, in the order of {@link AgendaPlace} at {@code now}. */
+    /** Returns a user's reservations in the order of {@link AgendaPlace} at {@code now}. */
     public CompletableFuture<Result<List<Detail>>> agenda(Call call, UserId user, Wanted wanted, Instant now) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .then(fine -> ofUser(call, user, wanted, Comparator.comparing(each -> AgendaPlace.of(each, now))));
     }
 
-    /** Which reservations. @param statuses empty: any @param upcomingOnly only those that end later than now */
+    /**
+     * A filter for a user's reservations.
+     *
+     * @param statuses the statuses to list; empty for any
+     * @param upcomingOnly whether to list only reservations that have not ended yet
+     */
     public record Wanted(Set<Reservation.Status> statuses, boolean upcomingOnly) {}
 
     private CompletableFuture<Result<List<Detail>>> ofUser(
@@ -239,7 +260,7 @@ public final class Reservations {
                         .thenApply(shown -> new Result.Ok<>(found.details(shown), result.index()))));
     }
 
-    /** All that is asked of the state for one user's reservations. Seats are never removed. */
+    /** The parts of the state needed to list one user's reservations. Seats are never removed, so lookups succeed. */
     private record OfUser(Held held, User user, Timetable seats, List<User> guests) {
 
         static OfUser of(SeatState state, UserId user) {
@@ -268,9 +289,9 @@ public final class Reservations {
     }
 
     /**
-     * The reservations of a user in the state at one moment.
+     * A user's reservations in the state at one moment.
      *
-     * @param newest the last number that was given by then
+     * @param newest the highest reservation number assigned at that moment
      */
     public record Held(List<Reservation> live, int newest) {
 
@@ -279,9 +300,9 @@ public final class Reservations {
         }
 
         /**
-         * All of that moment, by number. The disk is read later, so it may say of one that was live then that it
-         * has ended, and may hold one that was made and has ended since: a caller must not see the end of one thing
-         * and miss what was done before it.
+         * Merges in past reservations and returns all that existed at that moment, ordered by number. The disk is read
+         * later than the state, so its newer versions and newer reservations are ignored. Otherwise a caller could see
+         * one change but miss an earlier one.
          */
         public List<Reservation> with(List<Reservation> past) {
             SortedMap<ReservationId, Reservation> all = new TreeMap<>();
@@ -300,7 +321,7 @@ public final class Reservations {
                 .toList();
     }
 
-    // Seats are never removed, so they are there.
+    // Adds the seat, user and guests to a reservation. The seat always exists, because seats are never removed.
     public static Detail detail(SeatState state, Reservation reservation) {
         return new Detail(
                 reservation,
@@ -325,7 +346,7 @@ public final class Reservations {
         return Inputs.check(Inputs.mayAskFor(call, found.get().user().id())).map(fine -> found.get());
     }
 
-    /** @param text empty: any */
+    /** @param text the name of a status; empty for any status */
     static Result<Set<Reservation.Status>> status(String text) {
         if (text.isEmpty()) {
             return Result.ok(Set.of());

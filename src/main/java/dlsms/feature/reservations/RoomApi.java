@@ -15,7 +15,7 @@ import dlsms.wire.v1.RoomServiceGrpc;
 import dlsms.wire.v1.SetPartyRequest;
 import io.grpc.stub.StreamObserver;
 
-/** dlsms.v1.RoomService. */
+/** Implements the gRPC service dlsms.v1.RoomService. */
 public final class RoomApi extends RoomServiceGrpc.RoomServiceImplBase {
 
     private final Rooms rooms;

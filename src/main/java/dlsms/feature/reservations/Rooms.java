@@ -26,10 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The guests of reservations, and their approval by staff. Any thread. */
+/** Manages the guests of reservations and the approval of reservations by staff. Thread-safe. */
 public final class Rooms {
 
-    /** The limit that is reported to somebody who has named too many guests who have no account. */
+    /** The name of the limit that is reported to a user who has named too many guests without an account. */
     static final String UNKNOWN_GUESTS_MAX = "unknownGuestsMax";
 
     private static final int UNKNOWN_AT_ONCE = 20;
@@ -41,7 +41,7 @@ public final class Rooms {
 
     private final Gateway gateway;
 
-    // Else people could try out who has an account.
+    // Limits attempts with unknown guests, so that users cannot probe who has an account.
     private final RateLimiter<UserId> unknownGuests =
             new RateLimiter<>(System::nanoTime, UNKNOWN_AT_ONCE, UNKNOWN_EACH, ACCOUNTS_MAX);
 
@@ -49,19 +49,24 @@ public final class Rooms {
         this.gateway = gateway;
     }
 
-    /** Finds the accounts of guests. @param people 0: the host and the guests @param named student IDs or addresses */
+    /**
+     * Finds the accounts of guests.
+     *
+     * @param people the size of the party; 0 to count the host and the guests
+     * @param named the guests' student IDs or email addresses
+     */
     public CompletableFuture<Result<PartyWish>> wish(Call call, UserId host, int people, List<String> named) {
         List<String> typed = named.stream()
                 .map(String::strip)
                 .filter(each -> !each.isEmpty())
                 .toList();
-        return Inputs.check(wrong(people, typed))
+        return Inputs.check(validate(people, typed))
                 .then(fine -> typed.isEmpty()
                         ? CompletableFuture.completedFuture(Result.ok(new PartyWish(people, List.of())))
                         : guests(call, host, typed).thenApply(result -> result.map(all -> new PartyWish(people, all))));
     }
 
-    private static Optional<Failure> wrong(int people, List<String> typed) {
+    private static Optional<Failure> validate(int people, List<String> typed) {
         if (people < 0 || people > PEOPLE_MAX) {
             return Optional.of(Failure.Invalid.of(Failure.Flaw.BAD_VALUE, "people", "people is 1 to " + PEOPLE_MAX));
         }
@@ -109,7 +114,7 @@ public final class Rooms {
                         wish -> gateway.change(call, new PartyCommand.ChangeParty(id, wish), Reservation.class)));
     }
 
-    /** The open reservations to which a user is invited, by start. */
+    /** Returns the open reservations to which a user is invited, ordered by start. */
     public CompletableFuture<Result<List<Reservations.Detail>>> invitations(Call call, UserId guest) {
         return Inputs.check(Inputs.mayAskFor(call, guest))
                 .then(fine -> gateway.read(
@@ -125,7 +130,7 @@ public final class Rooms {
         return gateway.change(call, new PartyCommand.AnswerInvitation(id, guest, accepts), Reservation.class);
     }
 
-    /** The reservations of a branch that wait for approval, by their deadline. */
+    /** Returns the reservations of a branch that await approval, ordered by deadline. */
     public CompletableFuture<Result<List<Reservations.Detail>>> approvals(Call call, String branch) {
         return gateway.read(
                         call,

@@ -31,15 +31,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * What somebody can do at a seat now, and why not. The rules say it that decide about the request itself, so the two
- * never differ. Any thread.
+ * Determines which actions a user can take at a seat now, and why the others are refused. It runs the same rules as the
+ * real requests, so the two never disagree. Thread-safe.
  */
 public final class SeatActions {
 
     public static final Duration STAY = Duration.ofHours(1);
     public static final Duration EXTENSION = Duration.ofMinutes(30);
 
-    /** The longest that can be had is found in such steps, which are also the least. */
+    /** The step by which a stay is shortened until it fits. Also the shortest stay that is tried. */
     private static final Duration STEP = Duration.ofMinutes(15);
 
     private final Gateway gateway;
@@ -48,50 +48,53 @@ public final class SeatActions {
         this.gateway = gateway;
     }
 
-    /** The names stand in the API. */
+    /** An action at a seat. The constants' names are part of the API. */
     public enum Action {
-        /** For an hour, or for as long as is possible. */
+        /** Takes the seat for an hour, or for as much of it as possible. */
         SIT_DOWN,
-        /** Or come back. */
+        /** Checks in, or returns from a break. */
         CHECK_IN,
         STEP_AWAY,
-        /** By half an hour, or by a quarter. */
+        /** Extends the reservation by 30 minutes, or else by 15. */
         EXTEND,
         END,
         CANCEL,
         REPORT_EMPTY
     }
 
-    /** @param refused absent: it can be done @param until when they would have the seat then; absent: that stays */
+    /**
+     * @param refused why the action is refused; empty if it is allowed
+     * @param until the reservation's end after the action; empty if the end does not change
+     */
     public record Possible(Action action, Optional<Problem> refused, Optional<Instant> until) {}
 
-    /** @param reservation theirs at the seat: the one of now, else the next; absent: they have none */
+    /** @param reservation the user's current or next reservation of the seat, if any */
     public record Actions(Optional<Reservation> reservation, List<Possible> all) {}
 
     public CompletableFuture<Result<Actions>> at(Call call, UserId user, SeatId seat) {
         Instant now = gateway.now();
         return Inputs.check(Inputs.mayAskFor(call, user))
-                .then(fine -> gateway.read(call, state -> look(state, call.from(), user, seat, now)))
+                .then(fine -> gateway.read(call, state -> evaluate(state, call.from(), user, seat, now)))
                 .thenApply(result -> result.flatMap(found -> found));
     }
 
-    private Result<Actions> look(SeatState state, CallerAddress from, UserId id, SeatId seat, Instant now) {
+    private Result<Actions> evaluate(SeatState state, CallerAddress from, UserId id, SeatId seat, Instant now) {
         Optional<User> user = state.user(id);
         if (user.isEmpty() || state.seat(seat).isEmpty()) {
             Refusal unknown = user.isEmpty() ? Refusal.USER_UNKNOWN : Refusal.SEAT_UNKNOWN;
             return Result.failed(new Failure.Rejected(unknown.rejected()));
         }
-        Optional<Reservation> theirs = state.schedule(seat).stream()
+        Optional<Reservation> own = state.schedule(seat).stream()
                 .flatMap(schedule -> schedule.after(now, Integer.MAX_VALUE).stream())
                 .filter(each -> each.user().equals(id) && each.status().isOpen())
                 .findFirst();
-        // Staff who ask for somebody want to know what that person can do.
+        // Evaluate with the user's rights, because staff who ask on a user's behalf want to know what that user can do.
         var actor = new Actor(id, user.get().role(), user.get().name());
         Proofs.Target target = Proofs.Target.of(state, seat, id, now).orElseThrow();
         Optional<Proof> proof = target.byAddress(from);
         Map<Action, List<? extends SeatCommand>> attempts =
-                theirs.map(each -> attempts(state, each, proof)).orElseGet(LinkedHashMap::new);
-        if (theirs.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {
+                own.map(each -> attempts(state, each, proof)).orElseGet(LinkedHashMap::new);
+        if (own.filter(each -> !each.slot().start().isAfter(now)).isEmpty()) {
             attempts.put(
                     Action.SIT_DOWN,
                     ends(state, seat, id, now, STAY)
@@ -109,7 +112,7 @@ public final class SeatActions {
                     attempt.refused().map(Problem::of),
                     attempt.lacksAtMostProof() ? end(attempt.command()) : Optional.empty()));
         });
-        return Result.ok(new Actions(theirs, all));
+        return Result.ok(new Actions(own, all));
     }
 
     private static Optional<Instant> end(SeatCommand command) {
@@ -119,7 +122,7 @@ public final class SeatActions {
         return command instanceof SeatCommand.ChangeEnd change ? Optional.of(change.end()) : Optional.empty();
     }
 
-    /** The ends to try for a stay of up to {@code longest} after a moment, the best first. */
+    /** Returns the end times to try for a stay of up to {@code longest}, in order of preference. */
     public static Stream<Instant> ends(SeatState state, SeatId seat, UserId user, Instant after, Duration longest) {
         List<Instant> usual = Stream.iterate(longest, Duration::isPositive, length -> length.minus(STEP))
                 .map(after::plus)

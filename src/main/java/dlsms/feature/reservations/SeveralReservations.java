@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reserving several seats at once, or the same every week: all or none. Any thread. */
+/** Makes several reservations atomically: several seats at once, or the same seats every week. Thread-safe. */
 public final class SeveralReservations {
 
     private final Gateway gateway;
@@ -30,12 +30,12 @@ public final class SeveralReservations {
         this.gateway = gateway;
     }
 
-    /** @param weeks 1: once; 2: the same again a week later, and so on */
+    /** @param weeks the number of consecutive weeks; 1 for no repetition */
     public CompletableFuture<Result<List<Reservations.Detail>>> reserve(
             Call call, UserId user, List<SeatTime> wanted, int weeks, PartyWish party) {
         return Inputs.check(
                         Inputs.mayAskFor(call, user),
-                        wrong(wanted, weeks),
+                        validate(wanted, weeks),
                         tooManyInvitations(wanted.size() * (long) weeks, party))
                 .then(fine -> gateway.read(call, state -> weekly(state, wanted, weeks)))
                 .thenCompose(result -> result.then(all -> gateway.propose(
@@ -51,7 +51,7 @@ public final class SeveralReservations {
                                 .toList()));
     }
 
-    /** Each invitation is a message to somebody. */
+    /** Limits the number of invitations, because each sends a message. */
     private static Optional<Failure> tooManyInvitations(long reservations, PartyWish party) {
         return reservations * party.guests().size() <= ReserveSeveral.MAX
                 ? Optional.empty()
@@ -61,7 +61,7 @@ public final class SeveralReservations {
                         "guests times reservations is at most " + ReserveSeveral.MAX));
     }
 
-    private static Optional<Failure> wrong(List<SeatTime> wanted, int weeks) {
+    private static Optional<Failure> validate(List<SeatTime> wanted, int weeks) {
         if (wanted.isEmpty()) {
             return Optional.of(Failure.Invalid.of(
                     Failure.Flaw.BAD_VALUE, "reservations", "reservations must name at least one seat"));
@@ -74,7 +74,7 @@ public final class SeveralReservations {
                         "weeks is at least 1, and reservations times weeks at most " + ReserveSeveral.MAX));
     }
 
-    /** At the same time of the day where the seat stands, also where clocks are changed in between. */
+    /** Repeats the slots weekly at the same local time, even across a daylight saving change. */
     private static List<SeatTime> weekly(SeatState state, List<SeatTime> wanted, int weeks) {
         return IntStream.range(0, weeks)
                 .boxed()

@@ -22,14 +22,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Waiting for a seat. Any thread. */
+/** The use cases of the waitlist. Thread-safe. */
 public final class Waitlist {
 
     private static final Comparator<WaitlistEntry> NEWEST_FIRST = Comparator.comparing(WaitlistEntry::created)
             .thenComparing(WaitlistEntry::id)
             .reversed();
 
-    /** Further places are not counted. */
+    /** The highest queue position that is counted. */
     private static final int PLACE_MAX = 1_000;
 
     private final Gateway gateway;
@@ -39,12 +39,12 @@ public final class Waitlist {
     }
 
     /**
-     * The seat or place for which somebody waits.
+     * The seat or place for which a user waits.
      *
-     * @param branch empty: only the seat
-     * @param desiredTime empty: any time
-     * @param endTime until then the seat is wanted; empty: the desired time is enough
-     * @param area of the branch; empty: any
+     * @param branch empty to wait only for the seat
+     * @param desiredTime empty for any time
+     * @param endTime until when the seat is wanted; empty if it only needs to be free at the desired time
+     * @param area an area of the branch; empty for any
      */
     public record Wish(Optional<SeatId> seat, String branch, String desiredTime, String endTime, String area) {
 
@@ -53,7 +53,7 @@ public final class Waitlist {
         }
     }
 
-    /** The waiter who was told that a seat is free. */
+    /** The waiting user who was notified of a free seat. */
     public record Told(UserId user, String studentId, String message) {}
 
     public CompletableFuture<Result<WaitlistEntry>> join(Call call, UserId user, Wish wish) {
@@ -67,17 +67,17 @@ public final class Waitlist {
                         gateway.propose(call, command, Outcome.WaitlistJoined.class, Outcome.WaitlistJoined::entry));
     }
 
-    /** Whether there is such a branch, and the time isn't over. The original's clients may wait for anything. */
+    /** Checks that the branch exists and the time has not passed. The original system's API skips this check. */
     public CompletableFuture<Result<Inputs.Fine>> possible(Call call, Wish wish) {
         return gateway.read(
                         call, state -> wish.branch().isEmpty() || state.places().hasBranch(wish.branch()))
                 .thenApply(result -> result.flatMap(known -> known
-                        ? time("desired_time", wish.desiredTime()).flatMap(moment -> toCome(wish, moment))
+                        ? time("desired_time", wish.desiredTime()).flatMap(moment -> requireNotOver(wish, moment))
                         : Result.failed(new Failure.Rejected(Refusal.BRANCH_UNKNOWN.rejected()))));
     }
 
-    /** With an end, that one counts, and the rules look at it. */
-    private Result<Inputs.Fine> toCome(Wish wish, Optional<Instant> moment) {
+    /** Checks that the desired time has not passed. If the wish has an end time, the rules check that instead. */
+    private Result<Inputs.Fine> requireNotOver(Wish wish, Optional<Instant> moment) {
         boolean isOver = wish.endTime().isEmpty()
                 && moment.filter(gateway.now()::isAfter).isPresent();
         return isOver
@@ -85,7 +85,11 @@ public final class Waitlist {
                 : Result.ok(new Inputs.Fine());
     }
 
-    /** An entry with its user, and their place among those who wait for the same. @param place 0: no longer waits */
+    /**
+     * A waitlist entry with its user and its position in the queue.
+     *
+     * @param place the position; 0 if the user is no longer waiting
+     */
     public record Waiting(WaitlistEntry entry, User user, int place) {
 
         public static Waiting of(SeatState state, WaitlistEntry entry) {
@@ -93,7 +97,11 @@ public final class Waitlist {
         }
     }
 
-    /** Those who wait in a branch or have an offer there, oldest first, for staff. @param after only later entries */
+    /**
+     * Returns a branch's entries that are waiting or have an offer, oldest first, for staff.
+     *
+     * @param after only later entries are returned
+     */
     public CompletableFuture<Result<List<Waiting>>> inBranch(Call call, String typed, WaitlistId after, int max) {
         return gateway.read(
                         call,
@@ -105,7 +113,7 @@ public final class Waitlist {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
-    /** The removed entry. */
+    /** Adds the user to an entry that was just removed from the waitlist. */
     public CompletableFuture<Result<Waiting>> left(Call call, Result<WaitlistEntry> left) {
         return gateway.readAfter(
                 call,
@@ -113,7 +121,7 @@ public final class Waitlist {
                 (state, entry) -> new Waiting(entry, state.accounts().orErased(entry.user()), 0));
     }
 
-    /** What somebody has just begun to wait for, with their place. */
+    /** Adds the user and the queue position to an entry that was just created. */
     public CompletableFuture<Result<Waiting>> placed(Call call, Result<WaitlistEntry> joined) {
         return gateway.readAfter(
                 call,
@@ -122,7 +130,7 @@ public final class Waitlist {
                         Waiting.of(state, state.waitlistEntry(entry.id()).orElse(entry.notifiedAt(entry.created()))));
     }
 
-    /** The same of all that a user waits for, newest first; what they were told of too. */
+    /** Returns a user's entries with their queue positions, newest first, including those already notified. */
     public CompletableFuture<Result<List<Waiting>>> placesOf(Call call, UserId user) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .then(fine -> gateway.read(
@@ -133,7 +141,7 @@ public final class Waitlist {
                                 .toList()));
     }
 
-    /** A user's entries, newest first; those that were told too. */
+    /** Returns a user's entries, newest first, including those already notified. */
     public CompletableFuture<Result<List<WaitlistEntry>>> ofUser(Call call, UserId user) {
         return Inputs.check(Inputs.mayAskFor(call, user))
                 .then(fine -> gateway.read(
@@ -149,10 +157,10 @@ public final class Waitlist {
     }
 
     /**
-     * Tells whoever has waited longest for the seat, or for its branch.
+     * Notifies the user who has waited longest for the seat or its branch.
      *
-     * @param message empty: the usual text
-     * @return empty: nobody waits
+     * @param message the text to send; empty for the default
+     * @return the notified user, or empty if nobody is waiting
      */
     public CompletableFuture<Result<Optional<Told>>> tell(Call call, SeatId seat, String message) {
         return Inputs.check(Inputs.text(TextRule.MESSAGE, message))
@@ -172,13 +180,13 @@ public final class Waitlist {
                 : Optional.empty();
     }
 
-    /** An end needs a start. */
+    /** Builds the command to join the waitlist. An end time requires a desired time. */
     private Result<SeatCommand.JoinWaitlist> command(UserId user, Wish wish) {
         if (wish.desiredTime().isEmpty() && !wish.endTime().isEmpty()) {
             return Result.failed(Failure.Invalid.of(
                     Failure.Flaw.BAD_VALUE, "desired_time", "desired_time must be given where desired_end_time is"));
         }
-        // During an upgrade people wait for the whole branch, as before it.
+        // Until the upgrade to level 2 is complete, ignore the area and wait for the whole branch.
         String area = gateway.tooNew(Level.TWO).isEmpty() ? wish.area() : "";
         return time("desired_time", wish.desiredTime())
                 .flatMap(from -> time("desired_end_time", wish.endTime())

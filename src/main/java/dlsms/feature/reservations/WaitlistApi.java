@@ -23,7 +23,7 @@ import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.Optional;
 
-/** dlsms.v1.WaitlistService. */
+/** Implements the gRPC service dlsms.v1.WaitlistService. */
 public final class WaitlistApi extends WaitlistServiceGrpc.WaitlistServiceImplBase {
 
     private static final int PAGE_MAX = 1_000;
