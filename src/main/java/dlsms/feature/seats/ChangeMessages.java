@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What requests want to change about branches, areas and seats. */
+/** Converts API requests to changes of branches, areas and seats. */
 final class ChangeMessages {
 
-    /** When a seat is closed that isn't. */
+    /** An empty closure period, which means that the seat is open. */
     private static final Slot OPEN = new Slot(Instant.EPOCH, Instant.EPOCH);
 
     private ChangeMessages() {}
@@ -48,7 +48,7 @@ final class ChangeMessages {
                 .with(localNames(request));
     }
 
-    /** A name of nothing but spaces counts as empty, because nobody could read it. */
+    /** Reads the translated names and strips them, so that a name of only spaces counts as empty. */
     private static SortedMap<LocalName, String> localNames(Message request) {
         SortedMap<LocalName, String> names = NamedFieldCodec.read(LocalName.values(), request);
         names.replaceAll((language, name) -> name.strip());
@@ -71,7 +71,7 @@ final class ChangeMessages {
                         NamedFieldCodec.read(SeatText.values(), request)));
     }
 
-    /** What there is to say of a new seat besides. */
+    /** Returns the details of a new seat that the command to add it cannot carry. */
     static SeatChange details(CreateSeatRequest request) {
         SortedMap<SeatFeature, Boolean> features = new TreeMap<>();
         request.getFeaturesList().stream()

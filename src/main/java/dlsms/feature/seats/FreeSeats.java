@@ -19,10 +19,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** Counts the free seats of each branch and area. One count serves all callers for a while. Any thread. */
+/** Counts the free seats of each branch and area. The result is cached briefly for all callers. Thread-safe. */
 public final class FreeSeats {
 
-    private static final Duration KEPT = Duration.ofSeconds(5);
+    private static final Duration CACHE_TTL = Duration.ofSeconds(5);
 
     private final Gateway gateway;
     private Optional<Count> latest = Optional.empty();
@@ -31,25 +31,29 @@ public final class FreeSeats {
         this.gateway = gateway;
     }
 
-    /** A branch with its areas, or an area. @param seats those that are neither closed nor lent */
+    /**
+     * The seat counts of an area, or of a branch with its areas.
+     *
+     * @param seats the number of seats that are neither closed nor lent
+     */
     public record Place(String id, PlaceDetails details, int seats, int free, boolean open, List<Place> areas) {}
 
     private record Count(Slot valid, CompletableFuture<Result<List<Place>>> branches) {}
 
     private record Moment(Timetable seats, Calendars calendars, PlaceTable<PlaceDetails> details) {}
 
-    /** The branches, by id. They come from this node's state, so they are there without a majority too. */
+    /** Returns the counts of all branches, ordered by id. Reads the local state, so it works without a majority. */
     public synchronized CompletableFuture<Result<List<Place>>> now() {
         Instant now = gateway.now();
         if (latest.filter(count -> count.valid().contains(now)).isEmpty()) {
             CompletableFuture<Result<List<Place>>> counted = gateway.read(
-                            Call.bySystem("", KEPT).here(0),
+                            Call.bySystem("", CACHE_TTL).here(0),
                             state -> new Moment(
                                     state.timetable(),
                                     state.calendars(),
                                     state.places().details()))
                     .thenCompose(result -> gateway.aside(() -> result.map(moment -> count(moment, now))));
-            latest = Optional.of(new Count(new Slot(now, now.plus(KEPT)), counted));
+            latest = Optional.of(new Count(new Slot(now, now.plus(CACHE_TTL)), counted));
         }
         return latest.orElseThrow().branches();
     }

@@ -11,10 +11,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Which places are open for a window, or now. Asked for each seat, worked out once for each place. One thread. */
+/** Determines whether seats' places are open now or during a window, and caches that per place. Not thread-safe. */
 final class Openings {
 
-    /** What comes later is looked at again. */
+    /** How far ahead to search for the next opening or closing. Results expire after that time. */
     private static final Duration LOOK_AHEAD = Duration.ofDays(1);
 
     private final Calendars calendars;
@@ -23,7 +23,7 @@ final class Openings {
     private final Map<Scope, Boolean> known = new HashMap<>();
     private Instant until = Instant.MAX;
 
-    /** @param window absent: now */
+    /** @param window the period to check; empty for now */
     Openings(Calendars calendars, Instant now, Optional<Slot> window) {
         this.calendars = calendars;
         this.now = now;
@@ -47,7 +47,7 @@ final class Openings {
         return open;
     }
 
-    /** The first moment at which a place that was asked about opens or closes. */
+    /** Returns the earliest time at which any of the queried places opens or closes. */
     Instant until() {
         return until;
     }

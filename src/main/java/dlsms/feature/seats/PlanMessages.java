@@ -4,7 +4,7 @@ import dlsms.wire.v1.AreaPlan;
 import dlsms.wire.v1.PlanShape;
 import java.util.List;
 
-/** Converts the shapes on an area's plan to messages and back. */
+/** Converts the shapes of an area's floor plan to and from API messages. */
 final class PlanMessages {
 
     private PlanMessages() {}
@@ -21,7 +21,7 @@ final class PlanMessages {
         return message.build();
     }
 
-    /** A shape of no kind is a wall. */
+    /** Converts a floor plan from its message. A shape without a kind becomes a wall. */
     static List<dlsms.core.seat.PlanShape> plan(AreaPlan message) {
         return message.getShapesList().stream()
                 .map(shape -> new dlsms.core.seat.PlanShape(

@@ -51,10 +51,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** dlsms.v1.SeatService. */
+/** Implements the gRPC service dlsms.v1.SeatService. */
 public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
 
-    /** The number of seats on one page, which is also the longest list that is sent at once. */
+    /** The default and maximum number of seats on one page. */
     private static final int PAGE_MAX = 5_000;
 
     private static final String ALL_BRANCHES = "-";
@@ -62,16 +62,16 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                     Stream.of(SeatMessages.POWER, SeatMessages.MONITOR),
                     Stream.of(SeatFeature.values()).map(SeatFeature::field))
             .toList();
-    private static final int REMEMBERED = 16;
+    private static final int CACHED_MAX = 16;
 
     private final Seats seats;
     private final Places places;
     private final SeatFeed feed;
     private final NoticeFeed notices;
     private final IdentityCache<List<Seats.SeatView>, ListSeatsResponse> lists =
-            new IdentityCache<>(REMEMBERED, SeatApi::list);
+            new IdentityCache<>(CACHED_MAX, SeatApi::list);
     private final IdentityCache<SeatFeed.Change, SeatsChange> changes =
-            new IdentityCache<>(REMEMBERED, SeatApi::change);
+            new IdentityCache<>(CACHED_MAX, SeatApi::change);
 
     public SeatApi(Seats seats, Places places, SeatFeed feed, NoticeFeed notices) {
         this.seats = seats;
@@ -109,7 +109,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                 branch -> branch);
     }
 
-    /** One whose seats are all retired is in no list. */
+    /** Returns the changed branch from the list, or builds it: a branch with only retired seats is not listed. */
     private static Branch changed(List<Branch> found, PlaceDetails set) {
         String id = set.scope().branch();
         return found.stream()
@@ -175,7 +175,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
                         .then(window -> known(call, filter.branch(), seats.timed(call, filter, window))));
     }
 
-    // Where nothing is found, the branch may not be there at all.
+    // Turns an empty list of seats into a refusal if the branch does not exist.
     private CompletableFuture<Result<List<Seats.SeatView>>> known(
             Call call, String branch, CompletableFuture<Result<List<Seats.SeatView>>> seatsFound) {
         return seatsFound.thenCompose(found -> found.then(list -> list.isEmpty() && !branch.isEmpty()
@@ -196,7 +196,7 @@ public final class SeatApi extends SeatServiceGrpc.SeatServiceImplBase {
         return Page.of(request.getPageSize(), request.getPageToken(), PAGE_MAX, PAGE_MAX);
     }
 
-    // That the page is one was checked before the seats were looked for.
+    // Returns the requested page of the seats. The page size and token were validated before the search.
     private static ListSeatsResponse page(ListSeatsRequest request, List<Seats.SeatView> found) {
         if (!(page(request) instanceof Result.Ok<Page>(Page page, var ignored)
                 && page.afterNumber() instanceof Result.Ok<Integer>(Integer after, var alsoIgnored))) {

@@ -29,32 +29,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells those who watch a branch which of its seats have changed. Several changes that follow each other quickly are
- * told as one, so that a rush costs no more than {@link #PACE} allows. All watchers of a branch are given the same
- * object, which is then encoded once. Its own thread does all of this; methods may be called from any.
+ * Notifies the watchers of a branch when its seats change. Changes in quick succession are coalesced, so that even a
+ * rush causes at most one update per {@link #PACE}. All watchers of a branch get the same object, so it is encoded only
+ * once. All work runs on the feed's own thread. Thread-safe.
  *
- * <p>What is told is the present state of each seat that has changed, never a difference. So a watcher who comes back
- * needs only the index of what they know, whichever node told them.
+ * <p>An update holds the current state of each changed seat, never a delta. So a watcher can resume on any node with
+ * only the index of its last update.
  */
 public final class SeatFeed implements AutoCloseable {
 
-    /** A change is told at once, and what follows within this time together. */
+    /** The minimum interval between updates. The first change is sent at once, and later ones are coalesced. */
     static final Duration PACE = Duration.ofMillis(100);
 
     private static final int WATCHERS_PER_MILLI = 40;
 
-    /** No change waits longer for those who are still told of the one before. */
+    /** The longest that an update waits for watchers that are still receiving the previous update. */
     private static final Duration PACE_MAX = Duration.ofMillis(500);
 
-    private static final int AGAIN_MILLIS = 10;
+    private static final int RETRY_MILLIS = 10;
 
-    /** So many, and one of so many, may always be slow to read. */
+    /** Up to 20 watchers, plus one in 20, may lag without slowing the feed. */
     private static final int FEW = 20;
 
-    /** The same while nobody watches: only so that who comes from another node is told little. */
+    /**
+     * The update interval without watchers. Changes are still tracked, so that a watcher from another node can resume.
+     */
     private static final Duration PACE_UNWATCHED = Duration.ofSeconds(2);
 
-    /** Changes of single seats that are remembered for watchers who come back; who missed more begins anew. */
+    /** The number of seat changes kept for watchers that reconnect. A watcher that missed more gets all seats again. */
     static final int REMEMBERED_MAX = 50_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SeatFeed.class);
@@ -63,12 +65,12 @@ public final class SeatFeed implements AutoCloseable {
     private final ScheduledThreadPoolExecutor thread;
     private final AtomicBoolean awake = new AtomicBoolean();
     private final AtomicInteger watchers = new AtomicInteger();
-    private final AtomicLong lookedNanos = new AtomicLong(System.nanoTime());
+    private final AtomicLong lastReadNanos = new AtomicLong(System.nanoTime());
 
-    /** How many were told of the last change. */
-    private volatile int told;
+    /** The number of watchers that the last update was sent to. */
+    private volatile int lastRecipients;
 
-    // Only this feed's thread touches what follows.
+    // The watches of each branch. This field and those below are confined to the feed's thread.
     private final Map<String, SequencedSet<Watch>> watches = new HashMap<>();
     private final ArrayDeque<Remembered> remembered = new ArrayDeque<>();
     private int rememberedSeats;
@@ -83,21 +85,21 @@ public final class SeatFeed implements AutoCloseable {
         thread.setRemoveOnCancelPolicy(true);
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         gateway.machine().whenChanged(this::changed);
-        changed(); // who comes here from another node needs a state to compare with
+        changed(); // take a baseline, so that watchers from other nodes can resume
     }
 
     /**
-     * Seats of one branch that have changed.
+     * An update with the changed seats of one branch.
      *
-     * @param index of the last entry that is taken into account
-     * @param complete these are all seats of the branch
+     * @param index the last log entry that the update reflects
+     * @param complete whether the update contains all seats of the branch
      */
     public record Change(long index, boolean complete, List<Seats.SeatView> seats) {}
 
-    /** Receives the changes. Called on the feed's thread, so it must not wait. */
+    /** Receives seat updates. Called on the feed's thread, so it must not block. */
     public interface Watcher {
 
-        /** Whether it takes one more change now. If not, {@link Watch#ready} says when. */
+        /** Returns whether the watcher can take another update. If not, it calls {@link Watch#ready} once it can. */
         boolean isReady();
 
         void tell(Change change);
@@ -107,26 +109,30 @@ public final class SeatFeed implements AutoCloseable {
 
     private record Remembered(long index, List<SeatId> seats) {}
 
-    /** A watcher's request. Many come at once when another node has failed. @param after 0: all */
+    /**
+     * The cache key of a catch-up update. Many watchers request the same one when another node fails.
+     *
+     * @param after the watcher's last index; 0 for all seats
+     */
     private record Missed(String branch, long after) {}
 
-    /** One watcher of one branch. */
+    /** The subscription of one watcher to one branch. */
     public final class Watch implements AutoCloseable {
 
         private final String branch;
         private final Watcher watcher;
-        private long toldTo;
+        private long sentTo;
         private volatile boolean isBehind;
 
-        private Watch(String branch, Watcher watcher, long toldTo) {
+        private Watch(String branch, Watcher watcher, long sentTo) {
             this.branch = branch;
             this.watcher = watcher;
-            this.toldTo = toldTo;
+            this.sentTo = sentTo;
         }
 
-        /** It takes changes again: it is told what it has missed. */
+        /** Signals that the watcher can take updates again, so that it is sent what it missed. */
         public void ready() {
-            if (isBehind) { // most have missed nothing
+            if (isBehind) { // most watchers have missed nothing
                 run(this::catchUp);
             }
         }
@@ -146,27 +152,27 @@ public final class SeatFeed implements AutoCloseable {
 
         private void catchUp() {
             if (isBehind && watcher.isReady()) {
-                tell(since(branch, toldTo));
+                tell(since(branch, sentTo));
             }
         }
 
-        /** Also sent if nothing was missed, because it tells the watcher that the watch has begun. */
+        /** Sends the first update, even if it is empty, because it tells the watcher that the watch has begun. */
         private void begin(Change missed) {
-            toldTo = missed.index();
+            sentTo = missed.index();
             watcher.tell(missed);
         }
 
         private void next(Change change) {
             if (watcher.isReady()) {
-                tell(isBehind ? since(branch, toldTo) : change);
+                tell(isBehind ? since(branch, sentTo) : change);
             } else {
-                isBehind = true; // it is told when it is ready
-                catchUp(); // unless that was just now
+                isBehind = true; // it catches up when it is ready
+                catchUp(); // in case it became ready just now
             }
         }
 
         private void tell(Change change) {
-            toldTo = change.index();
+            sentTo = change.index();
             isBehind = false;
             if (change.complete() || !change.seats().isEmpty()) {
                 watcher.tell(change);
@@ -175,10 +181,10 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     /**
-     * Begins to tell {@code watcher} of a branch's changes: of all that have happened since {@code after}, where this
-     * node remembers them, else of all seats first.
+     * Subscribes a watcher to a branch. The first update has the changes since {@code after} if this node still has
+     * them, and otherwise all seats.
      *
-     * @param after the index of the last change that the watcher knows; 0: none
+     * @param after the index of the last update that the watcher received; 0 for none
      */
     public CompletableFuture<Result<Watch>> watch(Call call, String branch, long after, Watcher watcher) {
         return gateway.read(
@@ -202,63 +208,63 @@ public final class SeatFeed implements AutoCloseable {
         return watch;
     }
 
-    /** Watchers of all branches. */
+    /** Returns the number of watchers of all branches. */
     public int watchers() {
         return watchers.get();
     }
 
-    // The loop's thread: it does no more than to wake this one.
+    // Schedules a read on the feed's thread. Called on the main loop, so it does nothing else.
     private void changed() {
         if (awake.compareAndSet(false, true)) {
             try {
-                long sinceLook = System.nanoTime() - lookedNanos.get();
-                thread.schedule(this::look, paceMillis() * 1_000_000 - sinceLook, TimeUnit.NANOSECONDS);
+                long sinceRead = System.nanoTime() - lastReadNanos.get();
+                thread.schedule(this::readChanges, paceMillis() * 1_000_000 - sinceRead, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("event=seat-feed-is-over");
             }
         }
     }
 
-    // To tell thousands takes a while: more often than they can be told, they would only be told later.
+    // Returns the update interval. It grows with the number of watchers, because faster updates would only queue up.
     private long paceMillis() {
-        return watchers.get() == 0 ? PACE_UNWATCHED.toMillis() : PACE.toMillis() + told / WATCHERS_PER_MILLI;
+        return watchers.get() == 0 ? PACE_UNWATCHED.toMillis() : PACE.toMillis() + lastRecipients / WATCHERS_PER_MILLI;
     }
 
     private Set<Watch> watching(String branch) {
         return watches.getOrDefault(branch, new LinkedHashSet<>());
     }
 
-    private void look() {
-        if (isTelling() && System.nanoTime() - lookedNanos.get() < PACE_MAX.toNanos()) {
-            thread.schedule(this::look, AGAIN_MILLIS, TimeUnit.MILLISECONDS);
+    private void readChanges() {
+        if (isStillSending() && System.nanoTime() - lastReadNanos.get() < PACE_MAX.toNanos()) {
+            thread.schedule(this::readChanges, RETRY_MILLIS, TimeUnit.MILLISECONDS);
             return;
         }
-        lookedNanos.set(System.nanoTime());
-        awake.set(false); // before the look: what changes from now on is looked at the next time
+        lastReadNanos.set(System.nanoTime());
+        awake.set(false); // reset first, so that later changes trigger another read
         gateway.read(
                         Call.bySystem("", PACE.multipliedBy(10)).here(0),
                         state -> new Moment(state.timetable(), state.calendars(), gateway.appliedIndex()))
                 .thenAccept(result -> {
                     switch (result) {
                         case Result.Ok<Moment>(Moment moment, var ignored) -> run(() -> advance(moment));
-                        case Result.Failed<Moment> busy -> changed(); // the next look finds it all
+                        case Result.Failed<Moment> busy -> changed(); // retry: the next read sees all changes
                     }
                 });
     }
 
-    /** Whether the last change is still on its way to many: another one would only make both late. */
-    private boolean isTelling() {
-        int few = FEW + told / FEW;
-        return told > few
+    /** Returns whether many watchers are still receiving the last update, so that another would delay both. */
+    private boolean isStillSending() {
+        int few = FEW + lastRecipients / FEW;
+        return lastRecipients > few
                 && watches.values().stream()
-                                .flatMap(watching -> watching.reversed().stream()) // who was told last is found at once
+                                .flatMap(watching -> watching.reversed().stream()) // newest first: most likely to lag
                                 .filter(watch -> !watch.watcher.isReady())
                                 .limit(few)
                                 .count()
                         == few;
     }
 
-    /** Remembers and tells what has changed since the last moment. */
+    /** Records the changes since the previous read of the state, and sends them to the watchers. */
     private void advance(Moment now) {
         if (last.isEmpty()) {
             last = Optional.of(now);
@@ -273,10 +279,10 @@ public final class SeatFeed implements AutoCloseable {
         last = Optional.of(now);
         missed.clear();
         if (changed.isEmpty()) {
-            told = 0;
+            lastRecipients = 0;
             return;
         }
-        // Other nodes look at other moments: who comes from one may have been told what was so only in between.
+        // Record invisible changes too: a watcher from another node may have seen an intermediate state.
         remember(now.index(), changed);
         Map<String, List<SeatSchedule>> byBranch = new HashMap<>();
         visible(changed, before)
@@ -291,10 +297,10 @@ public final class SeatFeed implements AutoCloseable {
                 count += watching.size();
             }
         }
-        told = count;
+        lastRecipients = count;
     }
 
-    // A reservation behind those that are shown changes nothing for who watches: in a rush most are of that kind.
+    // Returns the seats whose visible data changed. In a rush, most reservations are beyond the few that are shown.
     private List<SeatSchedule> visible(List<SeatSchedule> changed, Moment before) {
         var views = new SeatViews(gateway.now(), last.orElseThrow().calendars());
         return changed.stream()
@@ -317,7 +323,7 @@ public final class SeatFeed implements AutoCloseable {
     }
 
     private Change since(String branch, long after) {
-        // An index that this cluster has not reached is of the time before a restore.
+        // An index beyond this node's dates from before a restore, so send all seats.
         boolean complete = after <= 0
                 || after < rememberedFrom
                 || after > last.orElseThrow().index();
@@ -341,7 +347,7 @@ public final class SeatFeed implements AutoCloseable {
                 complete,
                 views(seats.stream()
                         .filter(seat -> seat.seat().branch().equals(wanted.branch()))
-                        // Watchers that have the seat must learn that it is gone.
+                        // Keep retired seats in incremental updates, so that watchers learn of their removal.
                         .filter(seat -> !complete || !seat.seat().details().retired())
                         .toList()));
     }

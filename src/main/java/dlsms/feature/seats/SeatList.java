@@ -2,12 +2,12 @@ package dlsms.feature.seats;
 
 import java.util.List;
 
-/** An answer about many seats. */
+/** The result of a query about many seats. */
 public sealed interface SeatList {
 
-    /** By id. */
+    /** The matching seats, ordered by id. */
     record Found(List<Seats.SeatView> seats) implements SeatList {}
 
-    /** By name. */
+    /** The branches, ordered by name. */
     record Branches(List<Seats.Branch> branches) implements SeatList {}
 }

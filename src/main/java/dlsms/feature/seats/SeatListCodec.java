@@ -21,16 +21,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers about many seats as bytes. An area stands there once, with its branch: most of a seat's bytes are its names.
+ * Encodes seat lists for the cache. Each area is written once with its branch, because names would otherwise make up
+ * most of a seat's bytes.
  *
- * <p>Format (1), kind (1). Seats: areas (4) with branch and name, seats (4) with id (4), area (4), flags (1), status
- * (1), label, and where the flags say so details, as in the log with their length (2), and times. Times: held (1),
- * until (8), count (1), each with start (8), end (8) and reason (1), more from (8). Branches: count (4), each with name
- * and three numbers (4).
+ * <p>The layout, with sizes in bytes: format (1), kind (1). For seats: the number of areas (4), each with branch and
+ * name; the number of seats (4), each with id (4), area (4), flags (1), status (1), label and, if the flags say so,
+ * details (length (2), then as in the log) and times. Times: held (1), until (8), count (1), each with start (8), end
+ * (8) and reason (1), then moreFrom (8). For branches: count (4), each with name and three numbers (4 each).
  */
 public final class SeatListCodec implements Codec<SeatList> {
 
-    /** Another number, another meaning of the bytes: nodes of different releases share one Redis. */
+    /** The format version. Change it whenever the layout changes, because nodes of different releases share Redis. */
     private static final byte FORMAT = 6;
 
     private static final byte SEATS = 1;
@@ -43,7 +44,7 @@ public final class SeatListCodec implements Codec<SeatList> {
     private static final int TIMES = 16;
     private static final int DETAILS = 32;
 
-    /** In the place of an absent moment. */
+    /** The encoding of an absent time. */
     private static final long NEVER = Long.MIN_VALUE;
 
     private static final long LIST_HEAP_BYTES = 64;
@@ -163,8 +164,7 @@ public final class SeatListCodec implements Codec<SeatList> {
         }
     }
 
-    // Sizes come from bytes that a node of the cluster has signed; none is used to make room before what it counts is
-    // there.
+    // Reads a list of seats. The bytes are signed by a node, but counts are still never used to preallocate.
     private static SeatList readSeats(DataInputStream in) throws IOException {
         var areas = new ArrayList<Area>();
         for (int left = in.readInt(); left > 0; left--) {

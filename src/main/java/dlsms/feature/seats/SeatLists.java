@@ -17,9 +17,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Answers queries about many seats, from the cache or from the state. The read first waits until this node's state is
- * as fresh as the caller requires. Then the main loop's thread takes a {@link Moment} of the state, and other threads
- * find or compute the answer for that moment. Any thread may call this.
+ * Answers queries about many seats, from the cache or from the state. A read first waits until this node's state is as
+ * fresh as the caller requires. Then the main loop takes a {@link Moment} of the state, and other threads look up or
+ * compute the answer for it. Thread-safe.
  */
 final class SeatLists {
 
@@ -27,27 +27,31 @@ final class SeatLists {
     private static final int ON_IO_MAX = 200;
 
     /**
-     * The pause after a long list begins to be computed. Callers with enough time who ask for the same list meanwhile
-     * wait until its end and share the next answer. So lists of a busy place leave processor time for reservations.
+     * The minimum interval between computations of the same long list. Callers with enough time wait for the end of the
+     * interval and share the next result, which leaves processor time for reservations.
      */
     static final int PAUSE_MILLIS = 250;
 
-    /** Callers who have at least this much time left after the pause share one answer. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    /** The time that a caller must have left after the pause to share a read. Also that read's timeout. */
+    private static final Duration SHARED_READ_TIMEOUT = Duration.ofSeconds(1);
 
     private final Gateway gateway;
     private final AnswerCache<SeatList> cache;
     private final Executor afterPause;
     private final ConcurrentHashMap<SeatQuery, Pause> pauses = new ConcurrentHashMap<>();
 
-    /** @param afterPause runs what it is given {@link #PAUSE_MILLIS} later */
+    /** @param afterPause runs each task after a delay of {@link #PAUSE_MILLIS} */
     SeatLists(Gateway gateway, AnswerCache<SeatList> cache, Executor afterPause) {
         this.gateway = gateway;
         this.cache = cache;
         this.afterPause = afterPause;
     }
 
-    /** All that an answer depends on. @param cluster its id; without one the answer is not cached */
+    /**
+     * The parts of the state that an answer depends on.
+     *
+     * @param cluster the cluster's id; without it, the answer is not cached
+     */
     private record Moment(SeatQuery query, Timetable seats, long version, SeatViews views, Optional<String> cluster) {}
 
     CompletableFuture<Result<SeatList>> ask(Call call, SeatQuery query) {
@@ -56,17 +60,17 @@ final class SeatLists {
         return pause == null || !left.isPositive() ? askNow(call, query) : pause.next(call.within(left), query);
     }
 
-    /** The time until a list may be computed again. Callers who need the same freshness wait for one common read. */
+    /** The wait before a list may be recomputed. Callers who need the same freshness then share one read. */
     private final class Pause {
 
         private final CompletableFuture<Void> over = new CompletableFuture<>();
         private final Map<Call.Freshness, CompletableFuture<Result<SeatList>>> answers = new ConcurrentHashMap<>();
 
         CompletableFuture<Result<SeatList>> next(Call call, SeatQuery query) {
-            if (call.timeout().compareTo(PATIENCE) < 0) {
+            if (call.timeout().compareTo(SHARED_READ_TIMEOUT) < 0) {
                 return over.thenCompose(now -> askNow(call, query)); // a shared read may take too long
             }
-            var any = new Call(call.actor(), "", PATIENCE, call.freshness());
+            var any = new Call(call.actor(), "", SHARED_READ_TIMEOUT, call.freshness());
             return answers.computeIfAbsent(call.freshness(), fresh -> over.thenCompose(now -> askNow(any, query)));
         }
     }
@@ -77,7 +81,7 @@ final class SeatLists {
                         answer(moment, query).thenApply(answer -> new Result.Ok<>(answer.value(), result.index()))));
     }
 
-    /** The loop's thread. */
+    /** Captures the state for a query. Runs on the main loop. */
     private Moment moment(SeatState state, SeatQuery asked) {
         SeatQuery query = asked.with(state.places());
         return new Moment(

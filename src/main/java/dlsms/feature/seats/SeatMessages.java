@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Places as messages. The first name of a branch or an area is its id. */
+/** Converts seats, areas and branches to API messages. The id of a branch or an area is its original name. */
 public final class SeatMessages {
 
     static final String POWER = "power";
@@ -122,7 +122,7 @@ public final class SeatMessages {
         return message.build();
     }
 
-    /** Returns the names of a place by the codes of their languages. */
+    /** Returns the translated names of a place, keyed by language code. */
     public static Map<String, String> localNames(PlaceDetails place) {
         var names = new TreeMap<String, String>();
         place.localNames().forEach((local, name) -> names.put(local.language(), name));

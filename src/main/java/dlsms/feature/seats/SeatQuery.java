@@ -11,25 +11,28 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** What can be asked about many seats at once, and of what the answer depends. */
+/** A cacheable query about many seats, which also defines what its answer depends on. */
 sealed interface SeatQuery {
 
-    /** Longer texts are no names that a branch or an area can have: what asks for them is not worth being kept. */
+    /** The longest branch or area name in a cached query. Longer names cannot exist, so caching them is pointless. */
     int TEXT_CHARS_MAX = 200;
 
-    /** @param window absent: now @param times whether the answer has them */
+    /**
+     * @param window the period to check; empty for now
+     * @param times whether the answer includes each seat's {@link SeatTimes}
+     */
     record Find(Seats.Filter filter, Optional<Slot> window, boolean times) implements SeatQuery {}
 
     record Branches() implements SeatQuery {}
 
-    /** The same with the names that the places have, however they were typed. The original's lists compare exactly. */
+    /** Returns the query with place names in their stored spelling. The original system's queries match exactly. */
     default SeatQuery with(PlaceNames names) {
         return this instanceof Find find && find.times()
                 ? new Find(find.filter().with(names), find.window(), true)
                 : this;
     }
 
-    /** Which changes can change the answer. */
+    /** Returns the cache scope, which determines the changes that invalidate the answer. */
     default String scope() {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
@@ -38,7 +41,7 @@ sealed interface SeatQuery {
         };
     }
 
-    /** Index of the last entry that made such a change. The loop's thread only. */
+    /** Returns the index of the last log entry that invalidated the answer. Must be called on the main loop. */
     default long version(SeatMachine machine) {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
@@ -47,7 +50,7 @@ sealed interface SeatQuery {
         };
     }
 
-    /** Whether the answer may be kept at all. */
+    /** Returns whether the answer may be cached. */
     default boolean keepable() {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
@@ -56,7 +59,7 @@ sealed interface SeatQuery {
         };
     }
 
-    /** Equal texts, equal queries, however the caller wrote them. */
+    /** Returns the query's canonical text, for use in the cache key. */
     default String text() {
         return switch (this) {
             case Find(Seats.Filter filter, Optional<Slot> window, boolean times) ->
@@ -65,7 +68,7 @@ sealed interface SeatQuery {
         };
     }
 
-    /** The answer at a moment. Looks at all seats: not for the loop's thread. */
+    /** Computes the answer. It scans all seats, so it must not be called on the main loop. */
     default CachedAnswer<SeatList> answer(Timetable seats, SeatViews views, long version) {
         return switch (this) {
             case Find find -> views.find(seats, find, version);

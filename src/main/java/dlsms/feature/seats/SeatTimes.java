@@ -11,22 +11,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * When a seat is taken next. Whose it is then is nobody's business.
+ * The next times at which a seat is taken, without revealing by whom.
  *
- * @param held somebody has it now
- * @param until where the seat is available: somebody has it from then on; absent: nobody
- * @param taken by start, from now on
- * @param moreFrom the first start that is not in {@code taken}; absent: there is none
+ * @param held whether a reservation holds the seat now
+ * @param until if the seat is available, when it is next taken; empty if never
+ * @param taken the current and next periods in which it is taken, ordered by start
+ * @param moreFrom the start of the first period omitted from {@code taken}; empty if none is omitted
  */
 public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken, Optional<Instant> moreFrom) {
 
-    /** The number of reservations that are shown for a seat. */
+    /** The maximum number of taken periods that are shown for a seat. */
     public static final int TAKEN_MAX = 8;
 
-    /** Nobody has ever reserved it. */
+    /** The times of a seat that has no reservations. */
     static final SeatTimes NONE = new SeatTimes(false, Optional.empty(), List.of(), Optional.empty());
 
-    /** When nobody else can have the seat. */
+    /** A period in which the seat is not available to others. */
     public record Taken(Slot slot, Why why) {
 
         public static Taken of(Reservation reservation) {
@@ -36,16 +36,16 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
         }
     }
 
-    /** Why nobody else can have it. */
+    /** The reason why a seat is taken. */
     public enum Why {
         RESERVED,
         /** The holder has checked in. */
         PRESENT,
-        /** It is held for somebody who waits. */
+        /** The seat is held for a user on the waitlist. */
         OFFERED,
-        /** Staff have closed it. */
+        /** Staff have closed the seat. */
         CLOSED,
-        /** It is on long loan, or set aside for an allocation. */
+        /** The seat is on loan, or set aside for an allocation. */
         LENT;
 
         public boolean isReservation() {
@@ -53,7 +53,7 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
         }
     }
 
-    /** @param window absent: now */
+    /** @param window the period of interest; empty for now */
     static SeatTimes of(SeatSchedule seat, Instant now, Optional<Slot> window) {
         List<Taken> next = after(seat, now, TAKEN_MAX + 1);
         Instant free = window.map(Slot::end).orElse(now);
@@ -72,7 +72,7 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
                 next.size() > TAKEN_MAX ? Optional.of(next.getLast().slot().start()) : Optional.empty());
     }
 
-    // Only a window that lies far ahead needs a look of its own.
+    // Searches beyond the listed periods, which is needed only for a window far in the future.
     private static Optional<Instant> later(SeatSchedule seat, Instant free, List<Taken> next) {
         return next.size() <= TAKEN_MAX
                 ? Optional.empty()
@@ -87,7 +87,7 @@ public record SeatTimes(boolean held, Optional<Instant> until, List<Taken> taken
                 .toList();
     }
 
-    /** When nobody has reserved it, and nobody can. */
+    /** Returns the periods in which the seat is unavailable without a reservation: offered, closed or lent. */
     static Stream<Taken> blocked(SeatSchedule seat) {
         SeatDetails details = seat.seat().details();
         Stream<Taken> unreservable = Stream.concat(

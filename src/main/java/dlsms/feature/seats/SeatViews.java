@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** How seats look to a caller whose time is {@code now}. Any thread. */
+/** Computes the views of seats at the time {@code now}. Thread-safe. */
 record SeatViews(Instant now, Calendars calendars) {
 
-    /** Seats as they are now, with their times. */
+    /** Returns the current views of the seats, including their {@link SeatTimes}. */
     List<Seats.SeatView> timed(List<SeatSchedule> seats) {
         var open = new Openings(calendars, now, Optional.empty());
         return seats.stream()
@@ -51,7 +51,9 @@ record SeatViews(Instant now, Calendars calendars) {
         return occupied ? Seats.Status.OCCUPIED : Seats.Status.AVAILABLE;
     }
 
-    /** Those that fit, by id; right until one of them is taken or given back, or its place opens or closes. */
+    /**
+     * Returns the matching seats by id. The answer expires when a seat is taken or freed, or a place opens or closes.
+     */
     CachedAnswer<SeatList> find(Timetable all, SeatQuery.Find query, long version) {
         var found = new ArrayList<Seats.SeatView>();
         Instant from = Instant.MIN;
@@ -79,7 +81,7 @@ record SeatViews(Instant now, Calendars calendars) {
         return new CachedAnswer<>(new SeatList.Found(List.copyOf(found)), version, from, until);
     }
 
-    /** All of them, by name; right until a seat is added. */
+    /** Returns all branches, ordered by name. The answer is valid until a seat is added. */
     static CachedAnswer<SeatList> branches(Timetable all, long version) {
         SortedMap<String, Seats.Branch> branches = new TreeMap<>();
         for (SeatSchedule each : all.seats()) {

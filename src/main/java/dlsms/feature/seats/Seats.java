@@ -37,10 +37,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finding seats, and adding them. Any thread. */
+/** Finds, adds and changes seats. Thread-safe. */
 public final class Seats {
 
-    /** The next time at which a seat can be had is looked for in so many days. */
+    /** How far ahead to search for the next time at which a seat is free. */
     private static final Duration PLAN_AHEAD = Duration.ofDays(100);
 
     private static final Duration LABEL_TIMEOUT = Duration.ofSeconds(5);
@@ -48,13 +48,19 @@ public final class Seats {
     private final Gateway gateway;
     private final SeatLists lists;
 
-    /** @param cache of answers about many seats */
+    /** @param cache the cache for lists of seats */
     public Seats(Gateway gateway, AnswerCache<SeatList> cache) {
         this.gateway = gateway;
         this.lists = new SeatLists(gateway, cache, gateway.later(SeatLists.PAUSE_MILLIS));
     }
 
-    /** Which seats. @param branch empty: any @param area empty: any @param retired those, instead of all others */
+    /**
+     * A filter for lists of seats.
+     *
+     * @param branch empty for any branch
+     * @param area empty for any area
+     * @param retired whether to list the retired seats instead of the active ones
+     */
     public record Filter(
             String branch,
             String area,
@@ -85,27 +91,32 @@ public final class Seats {
         }
     }
 
-    /** How a seat stands now. */
+    /** The current status of a seat. */
     public enum Status {
         AVAILABLE,
         OCCUPIED,
         MAINTENANCE,
-        /** It is on long loan or set aside for an allocation, and not closed. */
+        /** The seat is on loan or set aside for an allocation, and not closed. */
         LENT
     }
 
     /**
-     * A seat as it is shown.
+     * A seat as it is shown to callers.
      *
-     * @param available in the whole window that was asked for, or now
-     * @param times absent where nobody asked for them
+     * @param available whether the seat is free for the whole requested window, or now if there is none
+     * @param times empty if the times were not requested
      */
     public record SeatView(Seat seat, Status status, boolean available, Optional<SeatTimes> times) {}
 
-    /** Whether a seat is free. @param window absent: now @param conflicts what is in the way, by start */
+    /**
+     * Whether a seat is free.
+     *
+     * @param window the requested period; empty for now
+     * @param conflicts the overlapping reservations, ordered by start
+     */
     public record Availability(SeatId seat, boolean available, Optional<Slot> window, List<Reservation> conflicts) {}
 
-    /** A branch and how many seats it has. */
+    /** A branch with its numbers of seats. */
     public record Branch(String name, int seats, int withPower, int withMonitor) {
 
         Branch and(Seat seat) {
@@ -114,12 +125,20 @@ public final class Seats {
         }
     }
 
-    /** Seats by id. @param start empty, with {@code end}: available means now */
+    /**
+     * Returns the matching seats, ordered by id.
+     *
+     * @param start the start of the window; if it and {@code end} are empty, availability refers to now
+     */
     public CompletableFuture<Result<List<SeatView>>> find(Call call, Filter filter, String start, String end) {
         return Inputs.window(start, end).then(window -> find(call, new SeatQuery.Find(filter, window, false)));
     }
 
-    /** Seats by id, with their times. @param window absent: available means now */
+    /**
+     * Returns the matching seats with their {@link SeatTimes}, ordered by id.
+     *
+     * @param window the period to check; if empty, availability refers to now
+     */
     public CompletableFuture<Result<List<SeatView>>> timed(Call call, Filter filter, Optional<Slot> window) {
         var found = new SeatQuery.Find(filter, window, true);
         return window.map(asked -> reservable(call, new Scope(filter.branch(), filter.area()), asked)
@@ -127,7 +146,7 @@ public final class Seats {
                 .orElseGet(() -> find(call, found));
     }
 
-    // For a time that the user can never reserve, no seat must look free.
+    // Refuses a window that the user could never reserve, so that no seat appears free for it.
     private CompletableFuture<Result<Slot>> reservable(Call call, Scope scope, Slot window) {
         return gateway.read(call, state -> refused(state, call.actor(), scope, window))
                 .thenApply(result -> result.flatMap(refused -> unless(refused, () -> window)));
@@ -153,15 +172,15 @@ public final class Seats {
         return lists.ask(call, query).thenApply(result -> result.map(Seats::seats));
     }
 
-    /** One seat, with its times. */
+    /** Returns one seat with its {@link SeatTimes}. */
     public CompletableFuture<Result<SeatView>> get(Call call, SeatId id) {
-        return look(call, id)
+        return readSeat(call, id)
                 .thenApply(result -> result.map(found -> new SeatViews(gateway.now(), found.calendars())
                         .timed(List.of(found.seat()))
                         .getFirst()));
     }
 
-    /** Returns what is written on a desk. Anybody may ask, so it comes from this node's state and costs no messages. */
+    /** Returns a seat's label. Anybody may call this, so it reads the local state without contacting other nodes. */
     public CompletableFuture<Result<String>> label(SeatId id) {
         return gateway.read(
                         Call.bySystem("", LABEL_TIMEOUT).here(0),
@@ -169,45 +188,46 @@ public final class Seats {
                 .thenApply(result -> result.flatMap(Seats::known).map(Seat::shown));
     }
 
-    /** Whether a seat is free in a window, and when it is. */
+    /** Returns whether a seat is free in a window, and the next time at which it is. */
     public CompletableFuture<Result<Plan>> plan(Call call, SeatId id, Slot window) {
         return gateway.read(
                         call,
                         state -> state.schedule(id)
                                 .map(seat -> new Asked(
-                                        new Look(seat, state.calendars()),
+                                        new SeatWithHours(seat, state.calendars()),
                                         refused(state, call.actor(), Scope.of(seat.seat()), window))))
                 .thenApply(result -> result.flatMap(Seats::known)
                         .flatMap(asked -> unless(asked.refused(), () -> Plan.of(asked.look(), window))));
     }
 
-    /** A seat as it was at one moment, and the opening hours. */
-    private record Look(SeatSchedule seat, Calendars calendars) {
+    /** A seat's schedule and the opening hours, as read from the state. */
+    private record SeatWithHours(SeatSchedule seat, Calendars calendars) {
 
         Calendar calendar() {
             return calendars.at(seat.seat());
         }
     }
 
-    /** @param refused why whoever asks can't have the seat for such a time at all */
-    private record Asked(Look look, Optional<Outcome.Rejected> refused) {}
+    /** @param refused why the rules forbid the caller this window, even if the seat is free */
+    private record Asked(SeatWithHours look, Optional<Outcome.Rejected> refused) {}
 
-    private CompletableFuture<Result<Look>> look(Call call, SeatId id) {
-        return gateway.read(call, state -> state.schedule(id).map(seat -> new Look(seat, state.calendars())))
+    private CompletableFuture<Result<SeatWithHours>> readSeat(Call call, SeatId id) {
+        return gateway.read(call, state -> state.schedule(id).map(seat -> new SeatWithHours(seat, state.calendars())))
                 .thenApply(result -> result.flatMap(Seats::known));
     }
 
     /**
-     * How a window fits a seat.
+     * The availability of a seat in a window.
      *
-     * @param conflicts what is in the way, by start
-     * @param blocked when nobody has reserved it, and nobody can
-     * @param nextFree the first start at which the seat can be had for as long; absent: not in the next months
+     * @param conflicts the overlapping reservations, ordered by start
+     * @param blocked the periods in which the seat is offered, closed or lent
+     * @param nextFree the earliest start at which the seat is free for the window's length; empty if there is none in
+     *     the next months
      */
     public record Plan(
             Seat seat, List<Reservation> conflicts, List<SeatTimes.Taken> blocked, Optional<Instant> nextFree) {
 
-        private static Plan of(Look look, Slot window) {
+        private static Plan of(SeatWithHours look, Slot window) {
             SeatSchedule schedule = look.seat();
             List<Reservation> conflicts = schedule.after(window.start(), SeatTimes.TAKEN_MAX).stream()
                     .filter(each -> each.slot().start().isBefore(window.end()))
@@ -224,7 +244,7 @@ public final class Seats {
                     seat.maintenance() ? Optional.empty() : nextFree(look, window, window));
         }
 
-        /** When the place is closed within the window, for the first time. */
+        /** Returns the first period within the window in which the place is closed. */
         private static Optional<SeatTimes.Taken> closed(Calendar calendar, Slot window) {
             Instant from = calendar.openUntil(window.start(), window.end());
             if (!from.isBefore(window.end())) {
@@ -235,8 +255,12 @@ public final class Seats {
             return Optional.of(new SeatTimes.Taken(new Slot(from, until), SeatTimes.Why.CLOSED));
         }
 
-        /** Free and open for as long. @param from as long as {@code wanted}, and not before it */
-        private static Optional<Instant> nextFree(Look look, Slot wanted, Slot from) {
+        /**
+         * Returns the earliest start at which the seat is free and the place is open for the wanted length.
+         *
+         * @param from the first slot to try; as long as {@code wanted}, and not before it
+         */
+        private static Optional<Instant> nextFree(SeatWithHours look, Slot wanted, Slot from) {
             Instant free = look.seat().nextFree(from);
             return look.calendar()
                     .openFor(wanted.length(), free)
@@ -251,28 +275,28 @@ public final class Seats {
         }
     }
 
-    /** @param start empty, with {@code end}: now */
+    /** @param start the start of the window; if it and {@code end} are empty, availability refers to now */
     public CompletableFuture<Result<Availability>> availability(Call call, SeatId id, String start, String end) {
         return Inputs.window(start, end)
-                .then(window -> look(call, id).thenApply(result -> result.map(seat -> availability(seat, window))));
+                .then(window -> readSeat(call, id).thenApply(result -> result.map(seat -> availability(seat, window))));
     }
 
-    private Availability availability(Look schedule, Optional<Slot> window) {
+    private Availability availability(SeatWithHours schedule, Optional<Slot> window) {
         Instant now = gateway.now();
         Plan plan = Plan.of(schedule, window.orElseGet(() -> new Slot(now, now.plus(1, ChronoUnit.MICROS))));
         return new Availability(plan.seat().id(), plan.available(), window, plan.conflicts());
     }
 
-    /** By name. */
+    /** Returns the branches, ordered by name. */
     public CompletableFuture<Result<List<Branch>>> branches(Call call) {
         return lists.ask(call, new SeatQuery.Branches()).thenApply(result -> result.map(Seats::branches));
     }
 
     /**
-     * Adds a seat.
+     * Adds a seat with details.
      *
-     * @param details what else there is to say of it. That is an entry of its own: where it fails, the seat is there
-     *     without, and the same request id does the rest
+     * @param details the seat's further attributes. They are written in a second log entry; if that fails, the seat
+     *     exists without them, and a retry with the same request id adds them
      */
     public CompletableFuture<Result<SeatView>> add(Call call, SeatCommand.AddSeat command, SeatChange details) {
         if (details.equals(SeatChange.NONE)) {
@@ -282,7 +306,7 @@ public final class Seats {
                 ? ""
                 : UUID.nameUUIDFromBytes((call.requestId() + "details").getBytes(StandardCharsets.UTF_8))
                         .toString();
-        return wrong(details)
+        return validate(details)
                 .or(() -> gateway.tooNew(details.since()))
                 .<CompletableFuture<Result<SeatView>>>map(
                         failure -> CompletableFuture.completedFuture(Result.failed(failure)))
@@ -291,7 +315,6 @@ public final class Seats {
                                 change(call.as(part), added.seat().id(), details, SeatCommand.WhenReserved.REFUSE))));
     }
 
-    /** Adds a seat. */
     public CompletableFuture<Result<SeatView>> add(Call call, SeatCommand.AddSeat command) {
         return Inputs.check(
                         Inputs.required(TextRule.BRANCH, command.branch()),
@@ -299,11 +322,15 @@ public final class Seats {
                 .then(fine -> gateway.propose(call, command, Outcome.SeatAdded.class, added -> view(added.seat())));
     }
 
-    /** Changes a seat. @param reserved what becomes of the reservations of a seat that is closed by it */
+    /**
+     * Changes a seat.
+     *
+     * @param reserved what to do with existing reservations if the change closes the seat
+     */
     public CompletableFuture<Result<SeatView>> change(
             Call call, SeatId id, SeatChange change, SeatCommand.WhenReserved reserved) {
         String reason = change.closing().map(SeatDetails.Closing::reason).orElse("");
-        return Inputs.check(wrong(change))
+        return Inputs.check(validate(change))
                 .then(fine -> gateway.propose(
                         call.actor().reason().isEmpty() ? call.because(reason) : call,
                         new SeatCommand.ChangeSeat(id, change, reserved),
@@ -312,7 +339,7 @@ public final class Seats {
                 .thenCompose(result -> result.thenShow(changed -> get(call.here(result.index()), id)));
     }
 
-    private static Optional<Failure> wrong(SeatChange change) {
+    private static Optional<Failure> validate(SeatChange change) {
         return change.label()
                 .flatMap(label -> Inputs.text(TextRule.LABEL, label))
                 .or(() -> change.area().flatMap(area -> Inputs.required(TextRule.AREA, area)))
@@ -334,7 +361,7 @@ public final class Seats {
         return Failure.Invalid.of(Failure.Flaw.BAD_VALUE, field, text + " 1 to " + max);
     }
 
-    // A seat that was just added is nobody's yet.
+    // Returns the view of a newly added seat, which has no reservations yet.
     private static SeatView view(Seat added) {
         return new SeatView(
                 added,
@@ -357,7 +384,7 @@ public final class Seats {
         };
     }
 
-    /** Absent: there is no such seat. */
+    /** Returns the value, or the refusal SEAT_UNKNOWN if it is empty. */
     public static <T> Result<T> known(Optional<T> found) {
         return Result.of(found, Refusal.SEAT_UNKNOWN);
     }

@@ -11,8 +11,8 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.util.Optional;
 
 /**
- * One caller who watches a branch, and is told in between what concerns them alone. To be made while the call's handler
- * runs.
+ * One caller's stream of a branch's seat updates, interleaved with the caller's own notices. Must be created in the
+ * call's gRPC handler.
  */
 final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
 
@@ -33,13 +33,13 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
         to.setOnCloseHandler(this::end);
     }
 
-    /** From now on this is what it is told of seats by. */
+    /** Attaches the subscription that delivers seat updates. */
     synchronized WatchSeatsApi by(SeatFeed.Watch begun) {
         watch = Optional.of(begun);
         return begun();
     }
 
-    /** The same of the caller's own. */
+    /** Attaches the subscription that delivers the caller's notices. */
     synchronized WatchSeatsApi by(NoticeFeed.Listening begun) {
         listening = Optional.of(begun);
         return begun();
@@ -49,7 +49,7 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
         if (isOver) {
             end();
         } else {
-            ready(); // nobody heard it if it was said before
+            ready(); // a ready signal may have come before the subscription
         }
         return this;
     }
@@ -77,9 +77,9 @@ final class WatchSeatsApi implements SeatFeed.Watcher, NoticeFeed.Listener {
     }
 
     @Override
-    public void begins(NoticeId id, UserId user) {} // who comes back looks at the list of notices
+    public void begins(NoticeId id, UserId user) {} // a reconnecting client reloads its notices
 
-    // With the index of before: whoever comes back with it misses no seat.
+    // Sends a notice with the index of the last seat update, so that a client that resumes from it misses no seat.
     @Override
     public synchronized void tell(PersonalNotice notice) {
         send(SeatsChange.newBuilder()
