@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** dlsms.v1.BookingRulesService. Each rule has a field with its name. */
+/** Implements the gRPC service dlsms.v1.BookingRulesService. Each rule maps to the message field of the same name. */
 public final class BookingRulesApi extends BookingRulesServiceImplBase {
 
     private final BookingSettings settings;

@@ -24,10 +24,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/** What staff have set for booking: for all seats, a branch or an area. Any thread. */
+/** Reads and sets the booking rules of the library, a branch or an area. Thread-safe. */
 public final class BookingSettings {
 
-    /** Nodes know only the first half of a caller's IPv6 address. */
+    /** The longest network prefix allowed, because nodes keep only the first half of a caller's IPv6 address. */
     private static final int PREFIX_BITS_MAX = 64;
 
     private final Gateway gateway;
@@ -36,16 +36,16 @@ public final class BookingSettings {
         this.gateway = gateway;
     }
 
-    /** Everything that is set, place by place. */
+    /** Returns the booking rules that are set, for each place. */
     public CompletableFuture<Result<List<BookingRules>>> all(Call call) {
         return gateway.read(call, state -> List.copyOf(state.rules().all()));
     }
 
     /**
-     * What counts there, wherever it was set.
+     * Returns the rules in effect at a place, including inherited ones.
      *
-     * @param scope without a group: for the caller's own
-     * @param day absent: today
+     * @param scope the place and user group; without a group, the caller's own group is used
+     * @param day empty for today
      */
     public CompletableFuture<Result<RuleBook.InEffect>> at(Call call, Scope scope, Optional<LocalDate> day) {
         return gateway.read(
@@ -64,12 +64,12 @@ public final class BookingSettings {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
-    /** Sets all rules of a place at once. Those that are left out are as in the wider place. */
+    /** Replaces all rules of a place. Omitted rules are inherited from the enclosing place. */
     public CompletableFuture<Result<BookingRules>> set(Call call, SeatCommand.SetBookingRules typed) {
         return checked(typed).then(command -> gateway.change(call, command, BookingRules.class));
     }
 
-    /** Returns the command with its texts as they are stored, or why it can't be carried out. */
+    /** Validates the command and returns it with normalized texts. */
     static Result<SeatCommand.SetBookingRules> checked(SeatCommand.SetBookingRules typed) {
         RuleTerms terms = typed.terms();
         var texts = new TreeMap<BookingRule, String>();

@@ -23,10 +23,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Closes places on the holidays of a calendar file. Any thread. */
+/** Closes places on the holidays of a calendar file. Thread-safe. */
 public final class Holidays {
 
-    /** Days: people reserve a year ahead, and calendars are published for a year or two. */
+    /** How many days of a calendar are read. People reserve a year ahead, and calendars cover a year or two. */
     private static final int AHEAD_DAYS = 800;
 
     private final Gateway gateway;
@@ -38,18 +38,18 @@ public final class Holidays {
     }
 
     /**
-     * Whole days of a calendar, from today on.
+     * The all-day events of a calendar, from today on.
      *
-     * @param leftOut so many events begin or end within a day
+     * @param leftOut the number of events skipped because they do not cover whole days
      */
     public record Found(List<Day> days, int leftOut) {}
 
     /**
-     * A day of a calendar.
+     * A day with an event in a calendar.
      *
-     * @param kind what it probably is, by its name in the API
+     * @param kind the guessed kind of event, as named in the API
      * @param looksClosed whether libraries are usually closed on such a day
-     * @param closes whether the place would be closed then if nobody chose: not where staff have set some hours
+     * @param closes whether the day is closed by default; false if staff have set opening hours for it
      */
     public record Day(LocalDate date, String reason, String kind, boolean looksClosed, boolean closes) {
 
@@ -63,7 +63,7 @@ public final class Holidays {
         }
     }
 
-    /** Looks only. */
+    /** Returns the possible holidays in a calendar file, without changing anything. */
     public CompletableFuture<Result<Found>> find(Call call, Scope scope, byte[] calendar) {
         return Inputs.check(Inputs.place(scope))
                 .then(fine -> gateway.read(call, state -> here(state, scope))
@@ -71,13 +71,13 @@ public final class Holidays {
                                 .then(here -> gateway.aside(() -> read(here, calendar)))));
     }
 
-    /** @param opened special days with hours */
-    private record Here(Calendar calendar, Set<LocalDate> opened) {}
+    /** @param opened the special days for which staff have set opening hours */
+    private record PlaceCalendar(Calendar calendar, Set<LocalDate> opened) {}
 
-    private static Optional<Here> here(SeatState state, Scope typed) {
+    private static Optional<PlaceCalendar> here(SeatState state, Scope typed) {
         return state.places()
                 .find(typed)
-                .map(scope -> new Here(
+                .map(scope -> new PlaceCalendar(
                         state.calendars().at(scope),
                         state.calendars().get(scope).stream()
                                 .flatMap(set -> set.hours().special().entrySet().stream())
@@ -86,7 +86,7 @@ public final class Holidays {
                                 .collect(Collectors.toSet())));
     }
 
-    private Result<Found> read(Here here, byte[] calendar) {
+    private Result<Found> read(PlaceCalendar here, byte[] calendar) {
         LocalDate today = here.calendar().day(gateway.now());
         var window = new HolidayFile.Window(
                 today, today.plusDays(AHEAD_DAYS), here.calendar().zone());
@@ -108,10 +108,11 @@ public final class Holidays {
     }
 
     /**
-     * Closes a place.
+     * Closes a place on days of a calendar.
      *
-     * @param dates of the calendar; empty: those that probably are holidays, except where staff have set some hours
-     * @param cancelReservations of these days; else it is refused where there are any
+     * @param dates the days to close; if empty, all probable holidays for which staff have set no opening hours
+     * @param cancelReservations whether to cancel reservations on these days; otherwise any such reservation causes a
+     *     refusal
      */
     public CompletableFuture<Result<OpeningHours>> close(
             Call call, Scope scope, byte[] calendar, SortedSet<LocalDate> dates, boolean cancelReservations) {

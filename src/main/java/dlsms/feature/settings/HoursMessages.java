@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Opening hours as messages, and back. */
+/** Converts opening hours to and from API messages. */
 public final class HoursMessages {
 
     private HoursMessages() {}
@@ -60,7 +60,7 @@ public final class HoursMessages {
         return message.build();
     }
 
-    /** Days with the same hours together. */
+    /** Groups the weekdays by opening period. */
     private static Map<OpenSpan, List<Weekday>> week(SortedMap<DayOfWeek, List<OpenSpan>> week) {
         var together = new LinkedHashMap<OpenSpan, List<Weekday>>();
         week.forEach((day, spans) -> OpenSpan.inOrder(spans)
@@ -76,10 +76,10 @@ public final class HoursMessages {
                 .build();
     }
 
-    /** A time of opening, and on which days. */
+    /** An opening period and the weekdays on which it applies. */
     private record Weekly(OpenSpan open, List<Weekday> days) {}
 
-    /** Days without a time of opening are absent, unless all are closed. */
+    /** Reads the weekly hours from a message. Closed days are omitted from the result, unless all days are closed. */
     static Result<SortedMap<DayOfWeek, List<OpenSpan>>> week(OpeningHours hours) {
         if (hours.getClosedAllWeek() && hours.getWeekCount() > 0) {
             return Convert.badValue(
@@ -153,7 +153,7 @@ public final class HoursMessages {
                                 : Result.ok(OpenSpan.of(from, until))));
     }
 
-    /** A time of day, in minutes after midnight. */
+    /** Parses a time of day into minutes after midnight. */
     static Result<Integer> time(String field, String text) {
         OptionalInt minutes = ClockTime.minutes(text);
         return minutes.isPresent()
@@ -161,7 +161,7 @@ public final class HoursMessages {
                 : Convert.badValue(field, "'" + text + "' is no time of day, such as 08:30");
     }
 
-    /** A date that may be left out. */
+    /** Parses an optional date. An empty text gives an empty result. */
     public static Result<Optional<LocalDate>> optionalDate(String field, String text) {
         return text.isEmpty() ? Result.ok(Optional.empty()) : date(field, text).map(Optional::of);
     }

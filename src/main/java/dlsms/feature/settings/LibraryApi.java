@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** dlsms.v1.LibraryService. */
+/** Implements the gRPC service dlsms.v1.LibraryService. */
 public final class LibraryApi extends LibraryServiceGrpc.LibraryServiceImplBase {
 
     private final Places places;

@@ -24,10 +24,10 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** dlsms.v1.OpeningHoursService. */
+/** Implements the gRPC service dlsms.v1.OpeningHoursService. */
 public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
 
-    private static final int DAYS_USUAL = 7;
+    private static final int DAYS_DEFAULT = 7;
     private static final int DAYS_MAX = 62;
 
     private final OpeningSettings settings;
@@ -49,7 +49,7 @@ public final class OpeningHoursApi extends OpeningHoursServiceImplBase {
 
     @Override
     public void listOpenDays(ListOpenDaysRequest request, StreamObserver<ListOpenDaysResponse> to) {
-        int days = request.getDayCount() == 0 ? DAYS_USUAL : request.getDayCount();
+        int days = request.getDayCount() == 0 ? DAYS_DEFAULT : request.getDayCount();
         Replies.send(
                 to,
                 incoming -> days < 1 || days > DAYS_MAX

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** When places are open. Any thread. */
+/** Reads and sets the opening hours of places. Thread-safe. */
 public final class OpeningSettings {
 
     private static final int SPANS_MAX = 12;
@@ -36,20 +36,24 @@ public final class OpeningSettings {
         this.gateway = gateway;
     }
 
-    /** Closes places on the holidays of a calendar file. */
+    /** Returns the use cases that import holidays from a calendar file. */
     public Holidays holidays() {
         return new Holidays(gateway, this);
     }
 
-    /** Everything that is set, place by place. */
+    /** Returns the opening hours that are set, for each place. */
     public CompletableFuture<Result<List<OpeningHours>>> all(Call call) {
         return gateway.read(call, state -> List.copyOf(state.calendars().all()));
     }
 
-    /** The calendar of a place, and which day it is there. */
+    /** The calendar of a place, and its current local date. */
     public record Here(Calendar calendar, LocalDate today) {}
 
-    /** What counts there, wherever it was set. @param area empty: what counts in the whole branch */
+    /**
+     * Returns the opening hours in effect at a place, including inherited ones.
+     *
+     * @param area empty for the whole branch
+     */
     public CompletableFuture<Result<Here>> at(Call call, String branch, String area) {
         return gateway.read(
                         call,
@@ -60,13 +64,14 @@ public final class OpeningSettings {
                 .thenApply(result -> result.flatMap(found -> Result.of(found, Refusal.BRANCH_UNKNOWN)));
     }
 
-    /** @param zone empty: as in the wider place */
+    /** @param zone the time zone; empty to inherit it from the enclosing place */
     public record Usual(String zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
 
     /**
-     * Sets zone and week of a place at once.
+     * Sets a place's time zone, weekly hours and special days.
      *
-     * @param cancelReservations that fall into closed times by it; else it is refused where there are any
+     * @param cancelReservations whether to cancel reservations at times that become closed; otherwise any such
+     *     reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> set(
             Call call, Scope scope, Usual usual, SortedMap<LocalDate, SpecialDay> special, boolean cancelReservations) {
@@ -91,10 +96,11 @@ public final class OpeningSettings {
     }
 
     /**
-     * Days that are not like others of their weekday. Those that were set before stay.
+     * Sets special days, whose hours differ from the weekly hours. Other special days are kept.
      *
-     * @param usualAgain these days are like others again
-     * @param cancelReservations that fall into closed times by it; else it is refused where there are any
+     * @param usualAgain the days that revert to the weekly hours
+     * @param cancelReservations whether to cancel reservations at times that become closed; otherwise any such
+     *     reservation causes a refusal
      */
     public CompletableFuture<Result<OpeningHours>> setSpecial(
             Call call,

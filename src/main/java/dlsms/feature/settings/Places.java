@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What staff say of the library, its branches and areas. Any thread. */
+/** Reads and changes the details of the library, its branches and its areas. Thread-safe. */
 public final class Places {
 
     private final Gateway gateway;
@@ -30,14 +30,14 @@ public final class Places {
         this.gateway = gateway;
     }
 
-    /** By place; those that are absent have nothing but their ids. */
+    /** Returns the details of each place. Places that have only an id are omitted. */
     public CompletableFuture<Result<Map<Scope, PlaceDetails>>> all(Call call) {
         return gateway.read(call, state -> state.places().details().all())
                 .thenApply(result -> result.map(
                         all -> all.stream().collect(Collectors.toMap(PlaceDetails::scope, Function.identity()))));
     }
 
-    private static Optional<Failure> wrong(List<PlanShape> plan) {
+    private static Optional<Failure> validate(List<PlanShape> plan) {
         if (plan.size() > PlanShape.SHAPES_MAX) {
             return Optional.of(new Failure.Invalid(
                     Failure.Flaw.BAD_VALUE,
@@ -65,32 +65,35 @@ public final class Places {
         return Inputs.check(
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
-                        wrong(change.library()))
+                        validate(change.library()))
                 .then(fine -> gateway.change(call, new SeatCommand.ChangePlace(Scope.ALL, change), PlaceDetails.class));
     }
 
-    private static Optional<Failure> wrong(Map<LibraryDetail, String> library) {
+    private static Optional<Failure> validate(Map<LibraryDetail, String> library) {
         return library.entrySet().stream()
                 .flatMap(each -> each.getKey().problem(each.getValue()).stream().map(text -> (Failure)
                         Failure.Invalid.of(Failure.Flaw.BAD_VALUE, each.getKey().field(), text)))
                 .findFirst();
     }
 
-    private static Optional<Failure> wrongName(Map<LocalName, String> names) {
+    private static Optional<Failure> validateNames(Map<LocalName, String> names) {
         return names.entrySet().stream()
                 .flatMap(each -> Inputs.text(TextRule.BRANCH, each.getValue()).stream()
                         .map(failure -> about(each.getKey(), failure)))
                 .findFirst();
     }
 
-    /** The rule for names knows only the field {@code branch}, but the caller must learn which name is wrong. */
+    /**
+     * Rewrites a validation failure to name the translated name's field, because the rule always reports {@code
+     * branch}.
+     */
     private static Failure about(LocalName name, Failure failure) {
         return failure instanceof Failure.Invalid(Failure.Flaw flaw, String field, String text, OptionalLong max)
                 ? new Failure.Invalid(flaw, name.field(), text.replace(field, name.field()), max)
                 : failure;
     }
 
-    /** Changes what is said of a branch or an area. */
+    /** Changes the details of a branch or an area. */
     public CompletableFuture<Result<PlaceDetails>> change(Call call, Scope scope, PlaceDetails.Change change) {
         if (scope.branch().isEmpty()) {
             return CompletableFuture.completedFuture(
@@ -99,10 +102,10 @@ public final class Places {
         return Inputs.check(
                         Inputs.place(scope),
                         change.name().flatMap(text -> Inputs.text(TextRule.BRANCH, text)),
-                        wrongName(change.localNames()),
+                        validateNames(change.localNames()),
                         change.floor().flatMap(text -> Inputs.text(TextRule.FLOOR, text)),
                         change.contact().flatMap(text -> Inputs.text(TextRule.CONTACT, text)),
-                        change.plan().flatMap(Places::wrong))
+                        change.plan().flatMap(Places::validate))
                 .then(fine -> gateway.change(call, new SeatCommand.ChangePlace(scope, change), PlaceDetails.class));
     }
 }

@@ -35,16 +35,16 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** What rules for booking would have changed in the past weeks. Any thread. */
+/** Simulates what proposed booking rules would have changed in recent weeks. Thread-safe. */
 public final class RuleTrials {
 
-    /** Looked back so far at most. */
+    /** The maximum number of past days that a trial covers. */
     public static final int DAYS_MAX = 100;
 
-    /** Where the caller doesn't say how far to look back. */
-    private static final int DAYS_USUAL = 28;
+    /** The default number of past days that a trial covers. */
+    private static final int DAYS_DEFAULT = 28;
 
-    /** The number of the newest reservations that are tried. */
+    /** The maximum number of past reservations that a trial replays, newest first. */
     static final int TRIED_MAX = 100_000;
 
     private static final int PROPOSALS_MAX = 101;
@@ -56,12 +56,12 @@ public final class RuleTrials {
     }
 
     /**
-     * What came of it. Reservations that were cancelled are in no number.
+     * The result of a trial. Cancelled reservations are not counted.
      *
-     * @param since no older ones were looked at
-     * @param minutes of all {@code reservations}
-     * @param freed minutes of those that would have been refused
-     * @param reasons how often each
+     * @param since the start of the trial's period
+     * @param minutes the total minutes of all {@code reservations}
+     * @param freed the total minutes of the reservations that would have been refused
+     * @param reasons the number of refusals for each reason
      */
     public record Trial(
             Instant since, int reservations, long minutes, long freed, SortedMap<Refusal, Integer> reasons) {
@@ -71,12 +71,15 @@ public final class RuleTrials {
         }
     }
 
-    /** @param proposals are tried together @param days looked back; 0: four weeks */
+    /**
+     * @param proposals the rules to try, all together
+     * @param days the number of past days to cover; 0 for four weeks
+     */
     public CompletableFuture<Result<Trial>> run(Call call, List<SeatCommand.SetBookingRules> proposals, int days) {
         return Result.each(proposals, BookingSettings::checked)
                 .flatMap(checked ->
                         Inputs.check(tooMany(checked), outOfRange(days)).map(fine -> checked))
-                .then(checked -> gateway.read(call, Moment::of)
+                .then(checked -> gateway.read(call, TrialInput::of)
                         .thenCompose(result -> result.then(moment -> gateway.aside(() -> run(moment, checked, days)))));
     }
 
@@ -96,11 +99,16 @@ public final class RuleTrials {
                         Failure.Flaw.BAD_VALUE, "day_count", "day_count is 1 to " + DAYS_MAX + ", or 0 for 28"));
     }
 
-    /** The input of a trial from the state. @param places rules, hours @param last the newest reservation's number */
-    private record Moment(List<User> users, Timetable seats, List<PlaceRecord> places, Level level, int last) {
+    /**
+     * The parts of the state that a trial needs.
+     *
+     * @param places the booking rules and opening hours of all places
+     * @param last the newest reservation's number
+     */
+    private record TrialInput(List<User> users, Timetable seats, List<PlaceRecord> places, Level level, int last) {
 
-        static Moment of(SeatState state) {
-            return new Moment(
+        static TrialInput of(SeatState state) {
+            return new TrialInput(
                     List.copyOf(state.users()),
                     state.timetable(),
                     Stream.<PlaceRecord>concat(state.rules().all().stream(), state.calendars().all().stream())
@@ -110,7 +118,7 @@ public final class RuleTrials {
         }
     }
 
-    private Result<Trial> run(Moment moment, List<SeatCommand.SetBookingRules> proposals, int days) {
+    private Result<Trial> run(TrialInput moment, List<SeatCommand.SetBookingRules> proposals, int days) {
         var state = new SeatState(gateway.machine().policy());
         state.restore(moment.level());
         moment.seats().seats().forEach(seat -> state.restore(seat.seat()));
@@ -126,11 +134,11 @@ public final class RuleTrials {
             decision.events().forEach(state::apply);
             scopes.add(state.places().find(proposal.scope()).orElseThrow());
         }
-        Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_USUAL : days));
+        Instant since = gateway.now().minus(Duration.ofDays(days == 0 ? DAYS_DEFAULT : days));
         return Result.ok(run(state, scopes, made(moment, since), since));
     }
 
-    /** As if they had never reserved anything. */
+    /** Returns a copy of the user without any reservation history. */
     private static User fresh(User user) {
         String group = user.standing().group();
         var standing = new AccountStanding(
@@ -147,8 +155,8 @@ public final class RuleTrials {
         return new User(user.id(), user.studentId(), "", "", user.role(), user.created(), standing);
     }
 
-    /** In the order in which they were made. */
-    private List<Reservation> made(Moment moment, Instant since) {
+    /** Returns the reservations made since the given time, in order of creation. */
+    private List<Reservation> made(TrialInput moment, Instant since) {
         var found = new TreeMap<Integer, Reservation>();
         moment.seats().seats().stream()
                 .flatMap(seat -> seat.after(Instant.EPOCH, Integer.MAX_VALUE).stream())
@@ -174,7 +182,7 @@ public final class RuleTrials {
         long freed = 0;
         for (Reservation each : made) {
             Optional<Outcome.Rejected> refused = trial.refused(each);
-            if (scopes.stream().anyMatch(scope -> isMeant(state, scope, each))) {
+            if (scopes.stream().anyMatch(scope -> isInScope(state, scope, each))) {
                 number += 1;
                 minutes += each.slot().length().toMinutes();
                 if (refused.isPresent()) {
@@ -186,8 +194,8 @@ public final class RuleTrials {
         return new Trial(since, number, minutes, freed, reasons);
     }
 
-    /** Whether it is one for which the proposed rules would count. */
-    private static boolean isMeant(SeatState state, Scope scope, Reservation reservation) {
+    /** Returns whether the proposed rules apply to the reservation. */
+    private static boolean isInScope(SeatState state, Scope scope, Reservation reservation) {
         Optional<Seat> seat = state.seat(reservation.seat());
         String group = User.groupOf(state.user(reservation.user()));
         return seat.filter(scope::has).isPresent()

@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tables of time zones from this node's Java, for the state has none of its own. The leader renews those in use, years
- * before they end or when it has newer time-zone data. One thread looks.
+ * Builds tables of time zone offsets from this node's JDK, because the state machine has no time zone data of its own.
+ * The leader renews the tables in use years before they end, or when it has newer data. Only one thread may call {@link
+ * #look}.
  */
 public final class TimeZones {
 
@@ -37,7 +38,11 @@ public final class TimeZones {
         this.gateway = gateway;
     }
 
-    /** From the begin of last year on. Empty: there is no such zone. @param typed its id, in whatever letter case */
+    /**
+     * Returns a zone's offsets from the start of last year on, or empty if the zone is unknown.
+     *
+     * @param typed the zone's id, in any letter case
+     */
     public static Optional<ZoneOffsets> table(String typed, Instant now) {
         return ZoneId.getAvailableZoneIds().stream()
                 .filter(id -> id.equalsIgnoreCase(typed.strip()))
@@ -65,7 +70,7 @@ public final class TimeZones {
         return LocalDate.of(year, 1, 1).atStartOfDay(ZoneOffset.UTC).toInstant();
     }
 
-    /** To be called again and again. */
+    /** Renews outdated time zone tables, at most once an hour and only on the leader. Must be called periodically. */
     public void look() {
         if (!gateway.node().leads() || gateway.now().isBefore(next)) {
             return;
