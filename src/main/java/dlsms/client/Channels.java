@@ -32,7 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The connections to the nodes, one for each, opened at the first use. */
+/** The connections to the nodes, one per node, opened on first use. */
 final class Channels implements AutoCloseable {
 
     private static final Metadata.Key<String> AUTHORIZATION =
@@ -43,8 +43,8 @@ final class Channels implements AutoCloseable {
     private static final long CLOSE_MILLIS_MAX = 1_000;
 
     /**
-     * The thread of all connections, which ends with them. gRPC's shared threads live for another second, and a JVM
-     * that ends waits 0.3 s for them, which is as long as a whole command takes.
+     * The I/O thread of all connections, shut down with them. gRPC's shared threads linger for a second, and an exiting
+     * JVM waits 0.3 s for them, which is as long as a whole command takes.
      */
     private final EventLoopGroup thread =
             new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("client", true), NioIoHandler.newFactory());
@@ -52,7 +52,7 @@ final class Channels implements AutoCloseable {
     private final ChannelCredentials credentials;
     private final Map<NodeAddress, ManagedChannel> channels;
 
-    /** @throws IllegalArgumentException if the authority's file is invalid */
+    /** @throws IllegalArgumentException if the CA certificate file is invalid */
     Channels(List<NodeAddress> nodes, Optional<Path> authority) {
         credentials = authority.map(Channels::tls).orElseGet(InsecureChannelCredentials::create);
         channels = nodes.stream().distinct().collect(Collectors.toMap(Function.identity(), this::open));
@@ -72,13 +72,13 @@ final class Channels implements AutoCloseable {
         return NettyChannelBuilder.forAddress(node.host(), node.port(), credentials)
                 .eventLoopGroup(thread)
                 .channelType(NioSocketChannel.class)
-                // Ignores the machine's proxy settings for the web.
+                // Ignores the system's HTTP proxy settings.
                 .proxyDetector(address -> null)
                 .build();
     }
 
     /**
-     * Tries a call once at one node.
+     * Makes a single attempt of a call at one node.
      *
      * @throws ClusterError if it fails
      */
@@ -112,7 +112,9 @@ final class Channels implements AutoCloseable {
         }
     }
 
-    /** Tries a streaming call once at one node. The node sends only as much as is consumed. */
+    /**
+     * Makes a single attempt of a streaming call at one node. The node sends only as fast as the results are consumed.
+     */
     <Q, A> Iterator<A> stream(NodeAddress node, MethodDescriptor<Q, A> method, Q request, Caller caller) {
         return ClientCalls.blockingServerStreamingCall(channel(node, caller), method, options(caller), request);
     }
@@ -128,7 +130,8 @@ final class Channels implements AutoCloseable {
         return CallOptions.DEFAULT.withDeadlineAfter(caller.timeout().toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    // A node that was down may be up again. The usual back-off would hide that for minutes.
+    // Returns the channel to a node, and resets its back-off after a failure. The node may be up again, which gRPC's
+    // back-off would hide for minutes.
     private ManagedChannel channel(NodeAddress node) {
         ManagedChannel channel = channels.get(node);
         if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
@@ -152,6 +155,6 @@ final class Channels implements AutoCloseable {
         }
     }
 
-    /** The caller's token, the request id and the time limit. */
+    /** The caller's token, the request id and the timeout of a call. */
     record Caller(Optional<String> token, Optional<String> requestId, Duration timeout) {}
 }

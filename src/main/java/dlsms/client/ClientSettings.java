@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The nodes to ask, the caller's token and the time limits.
+ * The nodes to call, the caller's token and the timeouts.
  *
  * @param token called for every request, because the token may be renewed
- * @param timeout limit of a call with all its attempts
- * @param tryTimeout longest limit of one attempt at one node; the first attempts have shorter ones
- * @param authority file with the certificate of the nodes' authority; empty for unencrypted calls
+ * @param timeout the timeout of a call, including all retries
+ * @param tryTimeout the maximum timeout of one attempt at one node; the first attempts have shorter timeouts
+ * @param authority file with the CA certificate of the nodes; empty for unencrypted calls
  */
 public record ClientSettings(
         List<NodeAddress> nodes,

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The cluster refused a call, or no node could be reached. */
+/** Thrown if the cluster refuses a call, or no node can be reached. */
 public final class ClusterError extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
     /** The text that Java's gRPC servers send for an exception in a service. */
     private static final String SERVICE_FAILED = "Application error processing RPC";
-    /** Only errors about a missing majority have this detail. */
+    /** The key of a detail that only errors about a lost majority have. */
     private static final String NEEDED = "needed";
 
     private static final String NOT_DONE = "NO_MAJORITY";
@@ -43,9 +43,9 @@ public final class ClusterError extends RuntimeException {
     }
 
     /**
-     * The details of an error besides code and text.
+     * The details of an error besides its code and message.
      *
-     * @param retryNanos negative if the error says nothing about it
+     * @param retryNanos the suggested retry delay; negative if there is none
      * @param sent whether the request may have left this process
      */
     private record Details(
@@ -71,21 +71,24 @@ public final class ClusterError extends RuntimeException {
         return new ClusterError(code, detailsOf(failure, sent), textOf(failure), failure);
     }
 
-    /** Converts a probe's answer to an error if it says that too few nodes answer. */
+    /** Converts the answer to SubmitOperation into an error if it reports a lost majority. */
     static Optional<ClusterError> of(OperationResponse answer) {
         var info = ErrorInfo.newBuilder().setReason(answer.getReason()).putAllMetadata(answer.getDetailsMap());
         return Optional.of(new ClusterError("UNAVAILABLE", Details.of(info.build(), -1, true), answer.getWhy(), null))
                 .filter(ClusterError::lacksMajority);
     }
 
-    /** Returns this error for a request whose earlier attempt may have been executed. */
+    /**
+     * Returns a copy of this error that reports an unknown outcome, because an earlier attempt may have been executed.
+     */
     ClusterError afterUnknown() {
         var details = new Details(reason.equals(NOT_DONE) ? UNKNOWN : reason, retryNanos, lacksMajority, true, named);
         String text = getMessage().replaceFirst("^Not done:", "It may have been done or not:");
         return new ClusterError(code, details, text, this);
     }
 
-    // If a connection fails, the description is just "io exception"; the cause has the details.
+    // Returns the most informative message. If a connection fails, gRPC's description is just "io exception", and the
+    // cause has the details.
     private static String textOf(StatusRuntimeException failure) {
         String text = failure.getStatus().getDescription();
         Throwable cause = failure.getStatus().getCause();
@@ -95,41 +98,47 @@ public final class ClusterError extends RuntimeException {
         return text == null ? failure.getStatus().getCode().name() : text;
     }
 
-    /** The name of the gRPC status code. */
+    /** Returns the name of the gRPC status code. */
     public String code() {
         return code;
     }
 
     /**
-     * The reason in the domain {@code dlsms}, in upper case with {@code _} between words; empty if no node of the
+     * Returns the error's reason in the domain {@code dlsms}, such as {@code NOT_LEADER}; empty if no node of the
      * cluster answered.
      */
     public String reason() {
         return reason;
     }
 
-    /** Further details of the error, such as {@code start_time} of a conflicting reservation. */
+    /** Returns further details of the error, such as {@code start_time} of a conflicting reservation. */
     public Map<String, String> named() {
         return named;
     }
 
-    /** Whether too few nodes answer each other. {@link #reason} says whether the request may have been executed. */
+    /**
+     * Returns whether the cluster has lost its majority. {@link #reason} says whether the request may have been
+     * executed.
+     */
     public boolean lacksMajority() {
         return lacksMajority;
     }
 
-    /** Whether no node could be reached. */
+    /** Returns whether no node could be reached. */
     public boolean unreachable() {
         return reason.isEmpty() && retryAfter().isEmpty() && mayPass();
     }
 
-    /** The delay after which the request may be repeated, if there was too much load. It was not executed. */
+    /**
+     * Returns the delay after which the request may be retried, if it was refused because of overload. Such a request
+     * was not executed.
+     */
     public Optional<Duration> retryAfter() {
         boolean said = code.equals("RESOURCE_EXHAUSTED") && retryNanos >= 0;
         return said ? Optional.of(Duration.ofNanos(retryNanos)) : Optional.empty();
     }
 
-    /** Whether another node, or a later attempt, may succeed. */
+    /** Returns whether the error is transient, so that another node or a later attempt may succeed. */
     boolean mayPass() {
         return code.equals("UNAVAILABLE")
                 || timedOut()
@@ -137,18 +146,18 @@ public final class ClusterError extends RuntimeException {
                 || retryAfter().isPresent();
     }
 
-    /** Whether it was certainly not executed here, and another node may do it. */
+    /** Returns whether this node did not execute the request, so that it can be sent to another node. */
     boolean goesToAnotherNode() {
         return reason.equals("NOT_LEADER") || reason.equals(NOT_DONE) || unreachable() && !timedOut();
     }
 
-    /** Whether it is unknown if it was executed. */
+    /** Returns whether the request may have been executed despite the error. */
     boolean maybeDone() {
         return reason.equals(UNKNOWN) || sent && (timedOut() || unreachable());
     }
 
-    // gRPC uses this code if a connection breaks during a call, for example because the node was killed. It uses the
-    // same code if the service threw an exception, which would happen at the next node too.
+    // Returns whether the connection broke during the call, for example because the node was killed. gRPC reports this
+    // as UNKNOWN. It uses the same code if the service threw an exception, which a retry would not fix.
     private boolean cutOff() {
         return code.equals("UNKNOWN") && reason.isEmpty() && !SERVICE_FAILED.equals(getMessage());
     }

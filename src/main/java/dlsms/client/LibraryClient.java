@@ -46,33 +46,39 @@ import java.util.function.Function;
  * A client of the cluster that works with any node. Thread-safe.
  *
  * <p>If a node can't answer, the next one is tried until the timeout. All attempts of a call have the same request id,
- * so a write is executed once. If there is too much load, the call is repeated after the suggested delay, lengthened by
- * up to half at random, so that callers that were refused together don't return together. If too few nodes answer each
- * other, the call ends as soon as all nodes in the list were asked without success.
+ * so a write is executed only once. After an overload error, the call is retried after the suggested delay plus up to
+ * 50% of random jitter, so that callers that were refused together don't retry together. If the cluster has lost its
+ * majority, the call fails as soon as all listed nodes were tried.
  */
 public final class LibraryClient implements AutoCloseable {
 
     private static final long PAUSE_NANOS_MIN = 25_000_000;
     private static final long PAUSE_NANOS_MAX = 400_000_000;
-    /** Longer than an election, so that a node without a leader gets one meanwhile. */
-    private static final Duration FIRST_TRY = Duration.ofSeconds(1);
+    /**
+     * The timeout of the first attempt. It is longer than an election, so that a node without a leader has time to find
+     * one.
+     */
+    private static final Duration FIRST_ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
 
-    /** After this many timeouts the call itself may need more time. */
+    /** The number of attempts with a short timeout. If they all time out, the call itself may need more time. */
     private static final int SHORT_TRIES = 2;
 
-    /** The suggested delay is lengthened by at most this part. */
-    private static final double LATER_MAX = 0.5;
+    /** The maximum jitter added to a suggested retry delay, as a fraction of the delay. */
+    private static final double JITTER_MAX = 0.5;
 
     private static final long LEADER_PAUSE_NANOS = 100_000_000;
 
-    /** For methods that read everything: a node with millions of reservations needs minutes to send them all. */
+    /**
+     * The timeout of methods that read the whole state. A node with millions of reservations needs minutes to send them
+     * all.
+     */
     private static final Duration LONG_TIMEOUT = Duration.ofHours(1);
 
     private final ClientSettings settings;
     private final Channels channels;
     private final AtomicInteger preferred = new AtomicInteger();
 
-    /** @throws IllegalArgumentException if the authority's file is invalid */
+    /** @throws IllegalArgumentException if the CA certificate file is invalid */
     public LibraryClient(ClientSettings settings) {
         this.settings = settings;
         this.channels = new Channels(settings.nodes(), settings.authority());
@@ -88,8 +94,8 @@ public final class LibraryClient implements AutoCloseable {
     }
 
     /**
-     * Calls a method that may take as long as the timeout, such as an import. Repeating it early would only cause more
-     * work, so a node that answers gets all the remaining time.
+     * Calls a method that may take the whole timeout, such as an import. An early retry would only cause more work, so
+     * a healthy node gets all the remaining time.
      */
     public <Q, A> A callLong(MethodDescriptor<Q, A> method, Q request) {
         return call(method, request, answer -> Optional.empty(), 0);
@@ -100,7 +106,7 @@ public final class LibraryClient implements AutoCloseable {
         return call(method, request, refusal, SHORT_TRIES);
     }
 
-    /** @param shortTries number of timeouts before a working node gets all the remaining time */
+    /** @param shortTries number of timeouts after which a healthy node gets all the remaining time */
     private <Q, A> A call(
             MethodDescriptor<Q, A> method, Q request, Function<A, Optional<ClusterError>> refusal, int shortTries) {
         Optional<String> requestId = Optional.of(UUID.randomUUID().toString());
@@ -112,15 +118,15 @@ public final class LibraryClient implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             int turn = preferred.get();
             try {
-                Duration patience = majority.isSaid()
-                        ? FIRST_TRY
-                        : timeouts >= shortTries && serves(nodeAt(turn)) ? settings.timeout() : patience(attempt);
-                var caller = caller(requestId, deadline, patience);
+                Duration attemptTimeout = majority.isSaid()
+                        ? FIRST_ATTEMPT_TIMEOUT
+                        : timeouts >= shortTries && serves(nodeAt(turn)) ? settings.timeout() : attemptTimeout(attempt);
+                var caller = caller(requestId, deadline, attemptTimeout);
                 return unlessRefused(channels.call(nodeAt(turn), method, request, caller), refusal);
             } catch (ClusterError error) {
                 majority.heard(error);
                 timeouts += error.timedOut() ? 1 : 0;
-                // If the last attempt just ran out of time, the previous failure says more.
+                // If the last attempt merely timed out, the previous failure is more informative.
                 why = why.filter(earlier -> error.timedOut()).or(() -> Optional.of(error));
                 long waitNanos = waitNanos(error);
                 if (!error.mayPass() || System.nanoTime() + waitNanos - deadline >= 0) {
@@ -152,7 +158,7 @@ public final class LibraryClient implements AutoCloseable {
     private static long waitNanos(ClusterError error) {
         return error.retryAfter()
                 .map(after -> (long) (after.toNanos()
-                        * (1 + LATER_MAX * ThreadLocalRandom.current().nextDouble())))
+                        * (1 + JITTER_MAX * ThreadLocalRandom.current().nextDouble())))
                 .orElse(0L);
     }
 
@@ -177,21 +183,21 @@ public final class LibraryClient implements AutoCloseable {
         return channels.call(node, method, request, caller(Optional.empty(), deadline, settings.tryTimeout()));
     }
 
-    /** The same as {@link #callAt} of a method that may take up to an hour. */
+    /** Like {@link #callAt}, for a method that may take up to an hour. */
     public <Q, A> A callLongAt(NodeAddress node, MethodDescriptor<Q, A> method, Q request) {
         return channels.call(
                 node, method, request, new Channels.Caller(settings.token().get(), Optional.empty(), LONG_TIMEOUT));
     }
 
-    // The first limits are short, because a node may hang. They grow, because all nodes may be slow, and early
-    // repetitions would only cause more work.
-    private Duration patience(int attempt) {
-        Duration longer = FIRST_TRY.multipliedBy(attempt);
+    // Returns the timeout of an attempt. The first timeouts are short, because a node may hang. They grow, because all
+    // nodes may be slow, and early retries would only cause more work.
+    private Duration attemptTimeout(int attempt) {
+        Duration longer = FIRST_ATTEMPT_TIMEOUT.multipliedBy(attempt);
         return longer.compareTo(settings.tryTimeout()) < 0 ? longer : settings.tryTimeout();
     }
 
-    private Channels.Caller caller(Optional<String> requestId, long deadline, Duration patience) {
-        long left = Math.max(1, Math.min(deadline - System.nanoTime(), patience.toNanos()));
+    private Channels.Caller caller(Optional<String> requestId, long deadline, Duration attemptTimeout) {
+        long left = Math.max(1, Math.min(deadline - System.nanoTime(), attemptTimeout.toNanos()));
         return new Channels.Caller(settings.token().get(), requestId, Duration.ofNanos(left));
     }
 
@@ -199,7 +205,7 @@ public final class LibraryClient implements AutoCloseable {
         return settings.nodes();
     }
 
-    /** Whether the node reaches a leader. Also false if the node can't be asked. */
+    /** Returns whether the node is in contact with a leader; false if the node itself is unreachable. */
     public boolean serves(NodeAddress node) {
         try {
             var answer = callAt(node, HealthGrpc.getCheckMethod(), HealthCheckRequest.getDefaultInstance());
@@ -220,7 +226,7 @@ public final class LibraryClient implements AutoCloseable {
         return callAt(node, OperatorServiceGrpc.getTailLogMethod(), request);
     }
 
-    /** @throws ClusterError also if too few nodes answer each other, which this method reports in its answer */
+    /** @throws ClusterError also if the answer reports that the cluster has lost its majority */
     public OperationResponse submit(String text) {
         var request = OperationRequest.newBuilder().setOperation(text).build();
         return call(OperationServiceGrpc.getSubmitOperationMethod(), request, ClusterError::of);
@@ -237,7 +243,7 @@ public final class LibraryClient implements AutoCloseable {
     /**
      * Transfers leadership.
      *
-     * @param to empty for the most up-to-date other node
+     * @param to the new leader; empty for the most up-to-date other node
      */
     public TransferLeadershipResponse transfer(String to) {
         var request = TransferLeadershipRequest.newBuilder().setTo(to).build();
@@ -248,7 +254,7 @@ public final class LibraryClient implements AutoCloseable {
         return call(OperatorServiceGrpc.getListMembersMethod(), ListMembersRequest.getDefaultInstance());
     }
 
-    /** Makes one change of the members. It has no request id, so it isn't repeated if it may have been executed. */
+    /** Makes one membership change. The call has no request id, so it isn't retried if it may have been executed. */
     public ChangeMemberResponse changeMember(ChangeMemberRequest request) {
         return callLeader(OperatorServiceGrpc.getChangeMemberMethod(), request);
     }
@@ -264,13 +270,13 @@ public final class LibraryClient implements AutoCloseable {
         return call(OperatorServiceGrpc.getSetRetentionMethod(), request).getDays();
     }
 
-    /** Sets the state's time to the one on which the clocks agree, if it lies in the future. */
+    /** Sets the state's time back to the time on which the clocks agree, if the state's time is in the future. */
     public SetTimeBackResponse setTimeBack() {
         return call(OperatorServiceGrpc.getSetTimeBackMethod(), SetTimeBackRequest.getDefaultInstance());
     }
 
     /**
-     * Writes all rows in PostgreSQL again.
+     * Rebuilds all rows in PostgreSQL.
      *
      * @param adopt whether to do so even if the rows belong to another cluster
      */
@@ -298,10 +304,10 @@ public final class LibraryClient implements AutoCloseable {
     }
 
     /**
-     * Fetches the whole state as the bytes of a file from one node, with a single attempt.
+     * Downloads a backup of the whole state from one node, with a single attempt.
      *
-     * @param piece receives the bytes in order on this thread
-     * @throws ClusterError if it is refused or breaks off
+     * @param piece receives the bytes of the file in order, on this thread
+     * @throws ClusterError if the call is refused or interrupted
      */
     public void backup(NodeAddress node, Consumer<ByteBuffer> piece) {
         try {
@@ -316,7 +322,10 @@ public final class LibraryClient implements AutoCloseable {
         }
     }
 
-    /** Calls a method that only the leader can execute: asks each node until one leads or the timeout has passed. */
+    /**
+     * Calls a method that only the leader can execute. Tries each node until the leader is found or the timeout has
+     * passed.
+     */
     private <Q, A> A callLeader(MethodDescriptor<Q, A> method, Q request) {
         long deadline = System.nanoTime() + settings.timeout().toNanos();
         Optional<ClusterError> why = Optional.empty();

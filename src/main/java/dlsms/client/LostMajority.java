@@ -3,15 +3,15 @@ package dlsms.client;
 import java.util.Optional;
 
 /**
- * Finds out whether too few nodes answer each other: one node says so, and no other one contradicts. That node may be
- * cut off from the rest, so all are asked. For one call; not thread-safe.
+ * Detects that the cluster has lost its majority: one node reports this, and no other node contradicts it. The
+ * reporting node may itself be cut off, so all nodes are asked. Used for a single call; not thread-safe.
  */
 final class LostMajority {
 
     private final int nodes;
-    private int agreeing; // consecutive attempts
+    private int agreeing; // consecutive attempts that found no majority or no node
     private boolean maybeDone;
-    private Optional<ClusterError> said = Optional.empty();
+    private Optional<ClusterError> reportedError = Optional.empty();
 
     /** @param nodes number of nodes that are asked in turn */
     LostMajority(int nodes) {
@@ -22,23 +22,25 @@ final class LostMajority {
     void heard(ClusterError error) {
         maybeDone |= error.maybeDone();
         if (error.lacksMajority()) {
-            said = Optional.of(error);
+            reportedError = Optional.of(error);
         }
         if (error.lacksMajority() || error.unreachable()) {
             agreeing += 1;
         } else {
             agreeing = 0;
-            said = Optional.empty();
+            reportedError = Optional.empty();
         }
     }
 
-    /** Whether a node reported a lost majority. Then the others are still asked, but with shorter limits. */
+    /**
+     * Returns whether a node has reported a lost majority. The remaining nodes are then tried with a shorter timeout.
+     */
     boolean isSaid() {
-        return said.isPresent();
+        return reportedError.isPresent();
     }
 
-    /** Returns the error for the caller when all nodes have been asked. */
+    /** Returns the lost-majority error once all nodes have been tried. */
     Optional<ClusterError> certain() {
-        return said.filter(error -> agreeing >= nodes).map(error -> maybeDone ? error.afterUnknown() : error);
+        return reportedError.filter(error -> agreeing >= nodes).map(error -> maybeDone ? error.afterUnknown() : error);
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 /** The address of a node's public gRPC port: {@code HOST:PORT} or {@code [::1]:PORT}. */
 public record NodeAddress(String host, int port) {
 
-    /** @throws IllegalArgumentException if the text has another form */
+    /** @throws IllegalArgumentException if the text is not a valid address */
     public static NodeAddress parse(String text) {
         int colon = text.lastIndexOf(':');
         String port = text.substring(colon + 1);
@@ -16,7 +16,7 @@ public record NodeAddress(String host, int port) {
         return new NodeAddress(text.substring(0, colon), Integer.parseInt(port));
     }
 
-    /** @throws IllegalArgumentException if one of them has another form */
+    /** @throws IllegalArgumentException if any of the addresses is invalid */
     public static List<NodeAddress> parseAll(String commaSeparated) {
         return Stream.of(commaSeparated.split(",", -1))
                 .map(String::strip)

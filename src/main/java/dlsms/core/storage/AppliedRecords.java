@@ -38,7 +38,7 @@ final class AppliedRecords {
                         record.getLastSeatId(),
                         record.getLastReservationId(),
                         record.getLastWaitlistId()),
-                // Records written before retention existed have 0, which means that nothing has been dropped.
+                // Records written before retention existed contain 0, which means that nothing has been deleted.
                 new Retention(
                         record.getRetentionDays(),
                         Math.max(1, record.getNextKeptReservationId()),
@@ -49,8 +49,8 @@ final class AppliedRecords {
     }
 
     /**
-     * Above level 0 the first release must not read this record. It would ignore the level, and its state would then
-     * differ from the other nodes'.
+     * Frames the record so that, above level 0, a level 0 release rejects it. That release would ignore the level, and
+     * its state would diverge from the other nodes.
      */
     static byte[] framed(AppliedRecord record) {
         return record.getLevel() == Level.ZERO.number()

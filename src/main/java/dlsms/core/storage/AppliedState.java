@@ -10,12 +10,12 @@ import dlsms.engine.raft.LogPosition;
  * How far the state has applied the log. Always written in the same batch as the changes that it covers.
  *
  * @param position last applied entry
- * @param stampMicros newest time stamp seen, in microseconds since 1970; it only goes back through {@code setBack}
+ * @param stampMicros newest time stamp seen, in microseconds since 1970; only {@code setBack} decreases it
  * @param eventsHash rolling hash of all events so far
- * @param retention how long history is kept, and how much was already dropped
+ * @param retention how long history is kept, and how much was already deleted
  * @param level the cluster's level
- * @param upgradeHold newest hold that this node knows; may differ between nodes
- * @param setBack the last time that the state's time was set back
+ * @param upgradeHold newest upgrade hold that this node knows; may differ between nodes
+ * @param setBack the most recent reset of the state's time
  */
 public record AppliedState(
         LogPosition position,
@@ -30,7 +30,7 @@ public record AppliedState(
     /** The state before the first entry. */
     public static final AppliedState NONE = new AppliedState(LogPosition.NONE, 0, 0, new LastIds(0, 0, 0, 0));
 
-    /** Creates a state as the first release wrote it. */
+    /** Creates a state as a level 0 release writes it. */
     public AppliedState(LogPosition position, long stampMicros, long eventsHash, LastIds lastIds, Retention retention) {
         this(
                 position,

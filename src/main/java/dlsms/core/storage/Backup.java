@@ -8,8 +8,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * A backup of a running node's whole state, as it was when the backup was opened. It is read as the bytes of a file,
- * piece by piece. Not thread-safe, and not for the loop's thread, because it reads from the disk.
+ * A backup of a running node's whole state, as of the moment when it was opened. It is read piece by piece, as the
+ * bytes of a file. Not thread-safe; must not be used on the main loop's thread, because it reads from disk.
  */
 public final class Backup implements AutoCloseable {
 
@@ -29,7 +29,7 @@ public final class Backup implements AutoCloseable {
     }
 
     /**
-     * Opens a backup of the present state.
+     * Opens a backup of the current state.
      *
      * @throws IllegalStateException if there is no cluster yet, or too many snapshots are being read
      */
@@ -54,14 +54,14 @@ public final class Backup implements AutoCloseable {
     }
 
     /**
-     * Returns the next bytes of the file; empty after the last ones.
+     * Returns the next piece of the file; empty at the end.
      *
      * @throws CorruptDataException if a record can't be read
      */
     public Optional<byte[]> next() {
         if (!begun) {
             begun = true;
-            return Optional.of(counted(header()));
+            return Optional.of(digested(header()));
         }
         if (ended) {
             return Optional.empty();
@@ -69,10 +69,10 @@ public final class Backup implements AutoCloseable {
         Optional<byte[]> chunk = reader.chunk(chunks);
         if (chunk.isPresent()) {
             chunks += 1;
-            return chunk.map(Backup::block).map(this::counted);
+            return chunk.map(Backup::block).map(this::digested);
         }
         ended = true;
-        byte[] end = counted(ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
+        byte[] end = digested(ByteBuffer.allocate(Integer.BYTES + Long.BYTES)
                 .putInt(0)
                 .putLong(chunks)
                 .array());
@@ -82,7 +82,7 @@ public final class Backup implements AutoCloseable {
                 .array());
     }
 
-    private byte[] counted(byte[] piece) {
+    private byte[] digested(byte[] piece) {
         digest.update(piece);
         return piece;
     }

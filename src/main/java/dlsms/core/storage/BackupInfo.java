@@ -14,7 +14,7 @@ import java.time.Instant;
  *
  * @param cluster id of the cluster
  * @param node the node that made the backup
- * @param snapshot number in all its chunks
+ * @param snapshot the snapshot id that all its chunks carry
  * @param base last entry that it contains
  * @param made when it was made, by the node's clock
  * @param members the cluster's members at that time

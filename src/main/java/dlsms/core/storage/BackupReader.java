@@ -11,14 +11,14 @@ import java.security.DigestInputStream;
 import java.util.Arrays;
 import java.util.zip.DataFormatException;
 
-/** Reads a backup and verifies all of it. Not thread-safe; for one use. */
+/** Reads and verifies a backup. Single use; not thread-safe. */
 public final class BackupReader {
 
     private final DigestInputStream digested;
     private final DataInputStream input;
     private final BackupInfo info;
 
-    /** Receives the chunks in order. Exceptions about a chunk are reported for the whole backup. */
+    /** Receives the chunks in order. An exception for an invalid chunk fails the whole backup. */
     interface Taker {
         void take(SnapshotChunk chunk);
     }
@@ -35,7 +35,7 @@ public final class BackupReader {
         info = reading(this::readInfo);
     }
 
-    /** The backup's description, which is verified only when {@link #check} has returned. */
+    /** Returns the backup's description. It is verified only once {@link #check} has returned. */
     public BackupInfo info() {
         return info;
     }
@@ -51,7 +51,7 @@ public final class BackupReader {
         return read(chunk -> {});
     }
 
-    /** Does the same as {@link #check}, and passes each chunk to {@code taker} before the whole backup is verified. */
+    /** Like {@link #check}, but also passes each chunk to {@code taker}, before the whole backup has been verified. */
     long read(Taker taker) {
         return reading(() -> readChunks(taker));
     }
@@ -94,8 +94,8 @@ public final class BackupReader {
             taker.take(chunk);
             chunks += 1;
         }
-        long said = input.readLong();
-        require(said == chunks, chunks + " chunks are there, " + said + " were written");
+        long declared = input.readLong();
+        require(declared == chunks, chunks + " chunks are there, " + declared + " were written");
         byte[] expected = digested.getMessageDigest().digest();
         digested.on(false);
         byte[] found = bytes(BackupFormat.DIGEST_BYTES, BackupFormat.DIGEST_BYTES);

@@ -8,13 +8,13 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * Writes that RocksDB applies together or not at all. The batch is encoded here in RocksDB's own format and passed in
- * one call, because a native call for each write would cost more than the write itself. Not thread-safe.
+ * Writes that RocksDB applies atomically. The batch is encoded here in RocksDB's own format and passed in one call,
+ * because a native call for each write would cost more than the write itself. Not thread-safe.
  *
- * <p>The format: a sequence number (8 bytes; 0, as RocksDB sets it), the number of writes (4, little-endian), then for
- * each write its kind (1), the family's id, the key, and the record or the end of the range, each with its length
- * before it. Ids and lengths are varints. Journals have the same format, so it stays valid as long as RocksDB can read
- * them.
+ * <p>The format: a sequence number (8 bytes; 0, because RocksDB sets it), the number of writes (4, little-endian), then
+ * for each write its kind (1), the column family's id, the key, and the record or the end of the range, each prefixed
+ * by its length. Ids and lengths are varints. The write-ahead log has the same format, so it stays valid as long as
+ * RocksDB can read old logs.
  */
 final class Batch {
 
@@ -43,7 +43,7 @@ final class Batch {
         append(record);
     }
 
-    /** Writes a message with its frame. */
+    /** Writes a protobuf message as a framed record. */
     void put(ColumnFamily family, byte[] key, MessageLite message) {
         int payloadBytes = message.getSerializedSize();
         begin(PUT, family, key, Frame.HEADER_BYTES + payloadBytes);
@@ -89,7 +89,7 @@ final class Batch {
         size += recordBytes;
     }
 
-    /** Begins a write and reserves space for {@code moreBytes} after the key and their length. */
+    /** Begins a write, and reserves space after the key for a length-prefixed value of {@code moreBytes}. */
     private void begin(byte kind, ColumnFamily family, byte[] key, int moreBytes) {
         begin(kind, family, key);
         reserve(VARINT_BYTES_MAX + moreBytes);

@@ -3,7 +3,7 @@ package dlsms.core.storage;
 import dlsms.core.codec.CorruptDataException;
 import java.nio.ByteBuffer;
 
-/** Encodes numbers as big-endian keys, so that keys sort like their numbers, none of which is negative. */
+/** Encodes non-negative numbers as big-endian keys, so that the keys sort in numeric order. */
 final class BigEndianKeys {
 
     private BigEndianKeys() {}
@@ -16,7 +16,7 @@ final class BigEndianKeys {
         return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
     }
 
-    /** @throws CorruptDataException if the key has another length */
+    /** @throws CorruptDataException if the key is not 8 bytes long */
     static long index(ColumnFamily family, byte[] key) {
         if (key.length != Long.BYTES) {
             throw new CorruptDataException(family.label() + " has a key of " + key.length + " bytes, expected 8");

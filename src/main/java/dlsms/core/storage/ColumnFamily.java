@@ -6,26 +6,26 @@ import java.util.Optional;
 
 /** RocksDB's column families. Their names are stored on disk. */
 enum ColumnFamily {
-    /** Single records, see {@link MetaKey}. */
+    /** Metadata and small collections of records; see {@link MetaKey}. */
     META("meta", 1, 2, false),
     /** Maps an index to its log entry. */
     LOG("log", 2, 8, false),
-    /** Maps a number to a user. */
+    /** Maps a user id to the account. */
     USERS("users", 3, 2, true),
-    /** Maps a number to a seat. */
+    /** Maps a seat id to the seat. */
     SEATS("seats", 4, 2, true),
-    /** Maps a number to a reservation that can still influence a decision. */
+    /** Maps a reservation id to a reservation that can still influence a decision. */
     LIVE("live", 5, 4, true),
-    /** Reservations that are over: maps user and number to the reservation, and a number to its user. */
+    /** Past reservations: maps user id and reservation id to the reservation, and a reservation id to its user. */
     PAST("past", 6, 4, true),
-    /** Maps a number to a waitlist entry. */
+    /** Maps an id to its waitlist entry. */
     WAITLIST("waitlist", 7, 2, true),
     /** Maps the index of an applied entry to its request id and answer. */
     REQUESTS("requests", 8, 4, true),
     /** Maps the index of an entry to its events. */
     EVENTS("events", 9, 4, true);
 
-    /** The families in a snapshot, in order. */
+    /** The column families in a snapshot, in order. */
     static final List<ColumnFamily> STATE = List.of(META, USERS, SEATS, LIVE, PAST, WAITLIST, REQUESTS, EVENTS);
 
     private final String label;
@@ -44,19 +44,19 @@ enum ColumnFamily {
         return label;
     }
 
-    /** The family's number in snapshots and backups. */
+    /** Returns the number that identifies this column family in snapshots and backups. */
     byte wireNumber() {
         return (byte) wireNumber;
     }
 
-    /** Finds a family that a snapshot may contain. */
+    /** Returns the column family with this number, if a snapshot may contain it. */
     static Optional<ColumnFamily> ofState(byte wireNumber) {
         return STATE.stream()
                 .filter(family -> family.wireNumber() == wireNumber)
                 .findFirst();
     }
 
-    /** Whether the record at {@code key} belongs to the state, which is the same on all nodes. */
+    /** Returns whether the record at {@code key} belongs to the replicated state, which is the same on all nodes. */
     boolean isState(byte[] key) {
         return STATE.contains(this) && (this != META || MetaKey.isState(key));
     }
@@ -74,10 +74,10 @@ enum ColumnFamily {
     }
 
     /**
-     * The number of new tables that are collected before they are merged into the next level; also as many as hold
-     * eight write buffers. Each merge rewrites most of that level: with RocksDB's default of four, merging took a
-     * quarter of a node's processor time with 256 clients, nearly five times as much. The log merges earlier: its
-     * tables hardly overlap, and only tables in the lower levels can be deleted as whole files.
+     * Returns the number of new (level 0) tables that triggers a RocksDB compaction. Each compaction rewrites most of
+     * the next level, which holds about eight write buffers. With RocksDB's default of four, compaction took a quarter
+     * of a node's processor time with 256 clients, nearly five times as much as with this value. The log compacts
+     * earlier: its tables hardly overlap, and only tables in the lower levels can be deleted as whole files.
      */
     int newTablesMerged() {
         return this == LOG ? 4 : 12;

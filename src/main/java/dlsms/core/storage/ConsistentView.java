@@ -11,10 +11,9 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
- * A read-only view of the whole state at one moment, including history, while the loop continues. Consumers may be
+ * A read-only view of the whole state at one moment, including history, while the main loop continues. Consumers may be
  * slow, because no lock is held while they work. If the database is reopened or a snapshot installed, the view becomes
- * invalid, and each use throws IllegalStateException. Data that was deleted since stays on disk while a view is open.
- * Not thread-safe.
+ * invalid, and each use throws IllegalStateException. An open view keeps deleted data on disk. Not thread-safe.
  */
 public final class ConsistentView implements AutoCloseable {
 
@@ -31,7 +30,7 @@ public final class ConsistentView implements AutoCloseable {
     }
 
     /**
-     * Opens a view of the present state. Any thread.
+     * Opens a view of the current state. Thread-safe.
      *
      * @throws IllegalStateException if {@link RocksSnapshots#READERS_MAX} views are open
      */
@@ -49,26 +48,26 @@ public final class ConsistentView implements AutoCloseable {
         }
     }
 
-    /** How far the state had applied the log. */
+    /** Returns how far the state had applied the log when the view was opened. */
     public AppliedState applied() {
         return applied;
     }
 
-    /** The cluster's id; empty if the cluster is not founded yet. */
+    /** Returns the cluster's id; empty if the cluster is not founded yet. */
     public Optional<String> cluster() {
         return cluster;
     }
 
     /**
-     * Passes all records to the consumer, in lists of at most {@code chunk} records of one kind, without the hashes of
-     * passwords. A record comes after those to which it refers. Records are ordered by number. Reservations that are
-     * over follow the live ones, ordered by user.
+     * Passes all records to the consumer, without password hashes, in lists of at most {@code chunk} records of one
+     * kind. A record comes after the records to which it refers. Records are ordered by id. Past reservations follow
+     * the live ones, ordered by user.
      */
     public void each(int chunk, Consumer<List<StateRecord>> consumer) {
         for (RecordKind<?, ?> kind : RecordKind.ALL) {
             each(kind.family(), kind.prefix(), chunk, (key, record) -> withoutHash(kind.read(key, record)), consumer);
             if (kind == RecordKind.RESERVATION) {
-                // Reads only the records by user; the entries by number just point to them.
+                // Read only the records keyed by user; the entries keyed by id just point to them.
                 each(ColumnFamily.PAST, new byte[] {PastRecords.BY_USER}, chunk, PastRecords::decode, consumer);
             }
         }
@@ -98,7 +97,7 @@ public final class ConsistentView implements AutoCloseable {
         }
     }
 
-    /** Returns the key where the next list begins; empty if there is none. */
+    /** Fills one list of records, and returns the key at which the next list begins; empty at the end. */
     private static Optional<byte[]> fill(
             List<StateRecord> found,
             int chunk,

@@ -49,9 +49,9 @@ final class Cursor implements AutoCloseable {
     }
 
     /**
-     * Whether the cursor is at a record.
+     * Returns whether the cursor is at a record.
      *
-     * @throws CorruptDataException if it stopped at a record that can't be read instead of at the end
+     * @throws CorruptDataException if it stopped at an unreadable record rather than at the end
      */
     boolean valid() {
         if (iterator.isValid()) {

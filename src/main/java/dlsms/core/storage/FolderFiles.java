@@ -16,17 +16,17 @@ import java.util.stream.Stream;
 /** Durable operations on files and folders. Failures are reported as {@link DiskException}. Thread-safe. */
 final class FolderFiles {
 
-    /** The prefix for folders that are being deleted. */
+    /** The name prefix of folders that are being deleted. */
     static final String DISCARDED = "discarded-";
 
     private FolderFiles() {}
 
-    /** Tests whether the disk accepts writes, with a small durable file that is deleted again. */
+    /** Tests whether the disk accepts writes, by syncing a small file and deleting it. */
     static void tryWrite(Path folder) {
         delete(prepare(folder.resolve("probe"), "probe\n"));
     }
 
-    /** Writes a new version of {@code file} beside it, durably. {@link #move} then replaces the file. */
+    /** Durably writes a new version of {@code file} under a temporary name. {@link #move} then replaces the file. */
     static Path prepare(Path file, String text) {
         Path prepared = file.resolveSibling(file.getFileName() + ".new");
         try {
@@ -47,7 +47,7 @@ final class FolderFiles {
         }
     }
 
-    /** Makes the folder's list of files durable. */
+    /** Syncs the folder itself, which makes its directory entries durable. */
     static void syncFolder(Path folder) {
         try {
             sync(folder, StandardOpenOption.READ);
@@ -63,8 +63,8 @@ final class FolderFiles {
     }
 
     /**
-     * Durably renames the folder before deleting it, so that a crash can't leave a part of it under its name. Does
-     * nothing if the folder doesn't exist.
+     * Deletes a folder, if it exists. The folder is durably renamed first, so that a crash can't leave a partly deleted
+     * folder under the original name.
      */
     static void discard(Path folder) {
         if (Files.notExists(folder)) {
@@ -90,7 +90,7 @@ final class FolderFiles {
         }
     }
 
-    /** Lists the files by name. */
+    /** Lists the files in a folder, sorted by name. */
     static List<Path> list(Path folder) {
         try (Stream<Path> files = Files.list(folder)) {
             return files.sorted().toList();
@@ -99,7 +99,7 @@ final class FolderFiles {
         }
     }
 
-    /** The number of bytes that can still be written there. */
+    /** Returns the free space of the folder's file system, in bytes. */
     static long usableBytes(Path folder) {
         try {
             return Files.getFileStore(folder).getUsableSpace();

@@ -5,11 +5,10 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The owner and the disk number that a data folder's database records.
+ * The owner and the disk id recorded in a data folder's database.
  *
  * @param owner name of the node; empty in a new folder
- * @param disk the folder's own number, above 0; empty in a new folder and in one that was made before folders had
- *     numbers
+ * @param disk the folder's id, greater than 0; empty in a new folder, or one created before folders had ids
  */
 record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
 
@@ -20,7 +19,7 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
                 folder.get(ColumnFamily.META, MetaKey.DISK).map(record -> MetaRecords.number(MetaKey.DISK, record)));
     }
 
-    /** Whether both are present. */
+    /** Returns whether both the owner and the disk id are present. */
     boolean isWhole() {
         return owner.isPresent() && disk.isPresent();
     }
@@ -34,9 +33,10 @@ record FolderIdentity(Optional<String> owner, Optional<Long> disk) {
     }
 
     /**
-     * Checks that this is the disk {@code known}, because everything that this process has promised is on that disk.
+     * Checks that this is the disk {@code known}, which stores all the votes and entries that this process has
+     * acknowledged.
      *
-     * @throws WrongDataFolderException if it is another disk
+     * @throws WrongDataFolderException if it is a different disk
      */
     void requireDisk(long known, Path dataDir) {
         if (!isWhole() || disk.get() != known) {

@@ -15,8 +15,8 @@ final class FolderLock implements AutoCloseable {
 
     private static final String FILE = "lock";
 
-    // The operating system's lock belongs to the process, and is released when any of its channels to the file is
-    // closed. So the file of a folder in this set must not even be opened.
+    // The folders that this process has locked. The operating system releases a process's lock when any of its channels
+    // to the file is closed, so the lock file of such a folder must not even be opened again.
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path held;
@@ -78,7 +78,7 @@ final class FolderLock implements AutoCloseable {
         }
     }
 
-    /** Also gives the files that this process wrote to the folder's owner. */
+    /** Releases the lock, after changing the owner of this process's files to the folder's owner. */
     @Override
     public void close() {
         FolderOwner.keep(held);

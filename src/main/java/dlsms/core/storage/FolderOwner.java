@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Gives files in a data folder to the folder's owner. Operators run the tools as root, but the node runs as its own
- * user, which must be able to write these files. Thread-safe.
+ * Changes the owner of files in a data folder to the folder's owner. Operators run the tools as root, but the node runs
+ * as its own user, which must be able to write these files. Thread-safe.
  */
 public final class FolderOwner {
 
@@ -31,7 +31,7 @@ public final class FolderOwner {
         Path there = existing(folder);
         making.make();
         for (Path made = folder.toAbsolutePath(); !made.equals(there); made = made.getParent()) {
-            give(made, there);
+            copyOwner(made, there);
         }
     }
 
@@ -40,23 +40,28 @@ public final class FolderOwner {
         void make() throws IOException;
     }
 
-    /** Gives files of root in the folder to the folder's owner, if this process runs as root and is allowed to. */
+    /**
+     * Changes the owner of root's files in the folder to the folder's owner, if this process runs as root and is
+     * permitted to.
+     */
     static void keep(Path dataDir) {
         if (!ROOT.equals(USER)) {
             return;
         }
         try (Stream<Path> files = Files.walk(dataDir)) {
             for (Path file : files.toList()) {
-                give(file, dataDir);
+                copyOwner(file, dataDir);
             }
         } catch (IOException | UncheckedIOException e) {
-            // The work itself is done. If the node can't use a file, it names the file and its owner.
+            // Ignored, because the tool's own work is done. If the node can't use a file, it reports the file and its
+            // owner.
             return;
         }
     }
 
-    // The folder's owner could have put a symbolic link there, so links are not followed.
-    private static void give(Path file, Path like) throws IOException {
+    // Changes the owner of {@code file} to that of {@code like}. Symbolic links are not followed, because the folder's
+    // owner could have planted one.
+    private static void copyOwner(Path file, Path like) throws IOException {
         if (!ROOT.equals(USER)) {
             return;
         }
@@ -80,21 +85,21 @@ public final class FolderOwner {
     /** Returns the failure, or a clearer one if a file in the folder belongs to another user and can't be used. */
     public static RuntimeException explain(Path dataDir, RuntimeException failure) {
         return failure instanceof DiskException
-                ? complaint(dataDir)
+                ? describeOwnerProblem(dataDir)
                         .<RuntimeException>map(why -> new DiskException(why, failure))
                         .orElse(failure)
                 : failure;
     }
 
-    /** Describes the first unusable file of another user: its owner and how to change that. */
-    private static Optional<String> complaint(Path dataDir) {
+    /** Describes the first file that is unusable because another user owns it, and how to fix that. */
+    private static Optional<String> describeOwnerProblem(Path dataDir) {
         Path there = existing(dataDir);
         var search = new Search();
         try {
             int depth = there.equals(dataDir.toAbsolutePath()) ? Integer.MAX_VALUE : 0;
             Files.walkFileTree(there, Set.of(), depth, search);
         } catch (IOException e) {
-            return Optional.empty(); // the disk itself fails
+            return Optional.empty(); // the disk itself is failing
         }
         return search.found.map(found -> "data folder " + dataDir + " can't be used: " + found
                 + ", and this process runs as " + USER + " (as root: chown -R " + USER + ": " + dataDir + ")");
@@ -107,20 +112,20 @@ public final class FolderOwner {
 
         @Override
         public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-            return look(folder);
+            return inspect(folder);
         }
 
         @Override
         public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-            return look(file);
+            return inspect(file);
         }
 
         @Override
         public FileVisitResult visitFileFailed(Path file, IOException why) throws IOException {
-            return look(file);
+            return inspect(file);
         }
 
-        private FileVisitResult look(Path file) throws IOException {
+        private FileVisitResult inspect(Path file) throws IOException {
             if (Files.isSymbolicLink(file) || Files.isReadable(file) && Files.isWritable(file)) {
                 return FileVisitResult.CONTINUE;
             }

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Deletes the databases in a stopped node's data folder. At its next start the node gets a new disk number, and the
- * cluster sends it the state. Other files stay.
+ * Deletes the databases in a stopped node's data folder, and keeps other files. At its next start the node gets a new
+ * disk id, and the cluster sends it the state.
  */
 public final class FolderRebuild {
 

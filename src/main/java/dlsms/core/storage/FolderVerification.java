@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
-/** Verifies everything that a stopped node has on disk, and changes nothing. Not thread-safe; for one use. */
+/** Verifies all data of a stopped node without changing it. Single use; not thread-safe. */
 public final class FolderVerification {
 
-    /** The most problems that a report lists; further ones are only counted. */
+    /** The maximum number of problems that a report lists; further problems are only counted. */
     public static final int PROBLEMS_MAX = 100;
 
     private FolderVerification() {}
 
     /**
-     * A problem.
+     * A problem that the verification found.
      *
      * @param where the column family, or the part of the folder
      * @param key key of the record in hexadecimal digits; a name if it is not a record
@@ -35,17 +35,17 @@ public final class FolderVerification {
     }
 
     /**
-     * The results.
+     * The result of a verification.
      *
      * @param counts what was checked, by name
-     * @param problems the first {@value #PROBLEMS_MAX}
-     * @param problemsFound number of all problems
+     * @param problems the first {@value #PROBLEMS_MAX} problems
+     * @param problemsFound the total number of problems
      * @param leftovers harmless remains, such as an incomplete snapshot
      */
     public record Report(
             SortedMap<String, Long> counts, List<Problem> problems, long problemsFound, List<String> leftovers) {
 
-        /** Whether there are no problems. */
+        /** Returns whether no problems were found. */
         public boolean sound() {
             return problemsFound == 0;
         }
@@ -89,7 +89,7 @@ public final class FolderVerification {
     private static List<String> look(Path dataDir, Findings findings, Consumer<byte[]> readable) {
         try {
             LiveFolder folders = LiveFolder.asItIs(dataDir);
-            lookThrough(folders.live(), findings, readable);
+            verifyDatabase(folders.live(), findings, readable);
             return folders.leftovers();
         } catch (CorruptDataException e) {
             findings.problem("folder", dataDir.toString(), e.getMessage());
@@ -97,7 +97,7 @@ public final class FolderVerification {
         }
     }
 
-    private static void lookThrough(Path live, Findings findings, Consumer<byte[]> readable) {
+    private static void verifyDatabase(Path live, Findings findings, Consumer<byte[]> readable) {
         Path messages = temporary();
         try (RocksFolder folder = RocksFolder.readOnly(live, messages)) {
             try {
@@ -113,7 +113,8 @@ public final class FolderVerification {
         }
     }
 
-    // RocksDB writes log messages even when it only reads. They must not go to the folder that is verified.
+    // Creates a temporary folder for RocksDB's info log. RocksDB logs even in read-only mode, and must not write to the
+    // folder being verified.
     static Path temporary() {
         try {
             return Files.createTempDirectory("dlsms-verify");

@@ -17,7 +17,7 @@ final class Frame {
 
     private static final byte VERSION = 1;
 
-    /** The version of records in {@link ColumnFamily#META} that the first release must not read. It rejects them. */
+    /** The format version of records in {@link ColumnFamily#META} that a level 0 release must reject. */
     private static final byte BEYOND_FIRST_RELEASE = 2;
 
     private Frame() {}
@@ -30,7 +30,7 @@ final class Frame {
         return record;
     }
 
-    /** Frames a payload that the first release must not read. */
+    /** Frames a payload so that a level 0 release rejects it. */
     static byte[] wrapBeyondFirstRelease(byte[] key, byte[] payload) {
         byte[] record = wrap(key, payload);
         record[0] = BEYOND_FIRST_RELEASE;
@@ -38,8 +38,8 @@ final class Frame {
     }
 
     /**
-     * Fills in the header of a record at {@code at} in {@code bytes}, whose payload is already there after
-     * {@link #HEADER_BYTES}.
+     * Fills in the header of the record at offset {@code at}. The payload must already be in place, {@link
+     * #HEADER_BYTES} after that offset.
      */
     static void seal(byte[] key, byte[] bytes, int at, int recordBytes) {
         bytes[at] = VERSION;

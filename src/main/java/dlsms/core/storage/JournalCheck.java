@@ -13,16 +13,17 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * Checks RocksDB's journals before RocksDB reads them. If a record's length reaches beyond the end of the file, RocksDB
- * assumes a write that a crash cut off, and silently ignores it and everything after it. So one flipped bit in a length
- * could remove synced entries. This check accepts such an end only if it looks like an interrupted write: no valid
- * record follows, and none matches the remaining bytes. See docs/contributing/decisions.md.
+ * Checks RocksDB's journals (write-ahead log and manifest) before RocksDB reads them. If a record's length reaches
+ * beyond the end of the file, RocksDB assumes a torn write, and silently ignores it and everything after it. So one
+ * flipped bit in a length could remove synced entries. This check accepts such an end only if it really looks like a
+ * torn write: no valid record follows, and the remaining bytes don't match the record's checksum. See
+ * docs/contributing/decisions.md.
  */
 final class JournalCheck {
 
-    // The format of the write-ahead log and the manifest: blocks of a fixed size with records. A record begins with a
-    // masked CRC32C over type and payload (4 bytes), the payload's length (2) and the type (1). A rest of a block that
-    // is too short for this header stays unused.
+    // The block size of the write-ahead log and the manifest. Each record in a block begins with a masked CRC32C over
+    // type and payload (4 bytes), the payload's length (2) and the type (1). The end of a block stays unused if it is
+    // too short for this header.
     private static final int BLOCK_BYTES = 32_768;
     private static final int HEADER_BYTES = 7;
     private static final int TYPE_AT = 6;
@@ -84,7 +85,10 @@ final class JournalCheck {
         return true;
     }
 
-    /** Returns whether the records end within this block, although the file may continue. */
+    /**
+     * Checks the records of the current block. Returns whether the records end within it, although the file may
+     * continue.
+     */
     private boolean checkBlock(boolean whole) {
         int at = 0;
         while (at + HEADER_BYTES <= block.limit()) {

@@ -15,28 +15,28 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Finds the people who were erased after a backup was made, in a newer data folder of the same cluster. A file in the
- * restored folder lists their numbers until the new cluster has erased them again.
+ * Finds the accounts that were erased after a backup was made, using a newer data folder of the same cluster. A file in
+ * the restored folder lists their ids until the new cluster has erased them again.
  */
 public final class LaterErasures {
 
     private static final String FILE = "erase-again";
 
     private final int lastUser;
-    private final SortedSet<Integer> living;
+    private final SortedSet<Integer> unerased;
 
-    private LaterErasures(int lastUser, SortedSet<Integer> living) {
+    private LaterErasures(int lastUser, SortedSet<Integer> unerased) {
         this.lastUser = lastUser;
-        this.living = living;
+        this.unerased = unerased;
     }
 
     /**
-     * Reads the folder of a stopped node. The result is absent if the folder is empty, belongs to another cluster, or
-     * is older than the backup. A restored or recovered cluster counts as another one: it may lack accounts that nobody
-     * has erased.
+     * Reads the folder of a stopped node. Returns empty if the folder has no data, belongs to another cluster, or is
+     * older than the backup. A restored or recovered cluster counts as another cluster, because it may lack accounts
+     * that were never erased.
      *
      * @throws DataFolderLockedException if a node is running there
-     * @throws CorruptDataException if it can't be read
+     * @throws CorruptDataException if the folder can't be read
      */
     public static Optional<LaterErasures> knownTo(Path dataDir, BackupInfo backup) {
         if (!LiveFolder.holdsData(dataDir)) {
@@ -48,7 +48,7 @@ public final class LaterErasures {
                     .filter(cluster -> cluster.getClusterId().equals(backup.cluster()))
                     .filter(cluster ->
                             applied.position().index() >= backup.base().index())
-                    .map(cluster -> new LaterErasures(applied.lastIds().user(), living(folder)));
+                    .map(cluster -> new LaterErasures(applied.lastIds().user(), unerased(folder)));
         });
     }
 
@@ -64,7 +64,7 @@ public final class LaterErasures {
         });
     }
 
-    private static SortedSet<Integer> living(RocksFolder folder) {
+    private static SortedSet<Integer> unerased(RocksFolder folder) {
         var numbers = new TreeSet<Integer>();
         try (Cursor cursor = folder.cursor(ColumnFamily.USERS).first()) {
             for (; cursor.valid(); cursor.next()) {
@@ -77,10 +77,10 @@ public final class LaterErasures {
         return numbers;
     }
 
-    /** Lists in a restored folder whom it has to erase again, and returns how many people these are. */
+    /** Writes the list of accounts to erase again into a restored folder, and returns their number. */
     public int noteIn(Path restored) {
-        List<String> numbers = reading(restored, LaterErasures::living).stream()
-                .filter(number -> number <= lastUser && !living.contains(number))
+        List<String> numbers = reading(restored, LaterErasures::unerased).stream()
+                .filter(number -> number <= lastUser && !unerased.contains(number))
                 .map(Object::toString)
                 .toList();
         if (!numbers.isEmpty()) {
@@ -91,7 +91,7 @@ public final class LaterErasures {
         return numbers.size();
     }
 
-    /** Returns whom the cluster still has to erase again. */
+    /** Returns the accounts that the cluster must still erase again. */
     public static List<UserId> pending(Path dataDir) {
         try {
             return Files.readAllLines(dataDir.resolve(FILE)).stream()
@@ -104,7 +104,7 @@ public final class LaterErasures {
         }
     }
 
-    /** Deletes the list. */
+    /** Deletes the list of accounts to erase again. */
     public static void forget(Path dataDir) {
         FolderFiles.discard(dataDir.resolve(FILE));
     }

@@ -1,11 +1,11 @@
 package dlsms.core.storage;
 
 /**
- * The newest entry that set the state's time back. Records with a later time stamp from before that entry count as
- * stamped at that moment.
+ * The newest log entry that set the state's time back. Records written before that entry with a later time stamp are
+ * treated as stamped at the new time.
  *
  * @param index index of the entry; 0 if the time was never set back
- * @param stampMicros the time from that entry on
+ * @param stampMicros the new time that the entry set
  */
 public record LatestTimeReset(long index, long stampMicros) {
 

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Selects the live database in a data folder. A small file names it. The next one, {@link #staged}, can be built beside
- * it until {@link #switchOver} makes it the live one. Only the loop's thread switches; any thread may ask.
+ * Tracks which database in a data folder is live, by a small pointer file. The next database, {@link #staged}, can be
+ * built alongside until {@link #switchOver} makes it live. Only the main loop's thread switches; any thread may read.
  */
 final class LiveFolder {
 
@@ -24,13 +24,13 @@ final class LiveFolder {
     private final Path dataDir;
     private volatile long number;
 
-    /** {@link #confirm} must be called to determine the live database. */
+    /** Creates an instance that doesn't know the live database until {@link #confirm} is called. */
     LiveFolder(Path dataDir) {
         this.dataDir = dataDir;
     }
 
     /**
-     * Reads the present selection without writing anything.
+     * Determines the live database without writing anything.
      *
      * @throws CorruptDataException in the same cases as {@link #confirm}
      */
@@ -59,8 +59,8 @@ final class LiveFolder {
     }
 
     /**
-     * Like {@link #asItIs}, but also works if the live database can't be determined: the next one gets a higher number
-     * than all existing ones.
+     * Like {@link #asItIs}, but also works if the live database can't be determined: the staged database gets a higher
+     * number than all existing ones.
      */
     static LiveFolder forReplacing(Path dataDir) {
         var folders = new LiveFolder(dataDir);
@@ -71,7 +71,7 @@ final class LiveFolder {
         return folders;
     }
 
-    /** Whether a node has written data there. */
+    /** Returns whether the folder contains a node's data. */
     static boolean holdsData(Path dataDir) {
         return Files.isDirectory(dataDir)
                 && FolderFiles.list(dataDir).stream()
@@ -79,7 +79,7 @@ final class LiveFolder {
                         .anyMatch(name -> name.equals(POINTER) || numberOf(name) >= 0);
     }
 
-    /** The names of everything besides the live database. */
+    /** Returns the names of leftover databases and temporary files. */
     List<String> leftovers() {
         return FolderFiles.list(dataDir).stream()
                 .map(file -> file.getFileName().toString())
@@ -104,12 +104,12 @@ final class LiveFolder {
         return names;
     }
 
-    /** The live database. */
+    /** Returns the path of the live database. */
     Path live() {
         return dataDir.resolve(name(number));
     }
 
-    /** The database that can become the live one. */
+    /** Returns the path of the staged database, which can become the live one. */
     Path staged() {
         return dataDir.resolve(name(number + 1));
     }
@@ -118,7 +118,7 @@ final class LiveFolder {
         return number == 0 ? FIRST : FIRST + "-" + number;
     }
 
-    /** Returns -1 if this is not the name of a database. */
+    /** Returns the number in a database's name, or -1 if this is not the name of a database. */
     private static long numberOf(String name) {
         var matcher = NAME.matcher(name);
         if (!matcher.matches()) {
@@ -127,9 +127,9 @@ final class LiveFolder {
         return matcher.group(1) == null ? 0 : Long.parseLong(matcher.group(1));
     }
 
-    /** Writes the new pointer for {@link #commit}. The old database is still the live one. */
+    /** Writes the new pointer file for {@link #commit}, without switching yet. */
     Path prepare() {
-        FolderOwner.keep(dataDir); // if a tool is killed after the switch, the node must not find files of root
+        FolderOwner.keep(dataDir); // if a tool is killed after the switch, it must leave no files owned by root
         FolderFiles.syncFolder(staged());
         return FolderFiles.prepare(dataDir.resolve(POINTER), name(number + 1) + "\n");
     }
@@ -137,18 +137,18 @@ final class LiveFolder {
     /** Switches to the staged database, atomically. */
     void commit(Path prepared) {
         FolderFiles.move(prepared, dataDir.resolve(POINTER));
-        // set before the sync, which may fail: the database that is now selected must not be treated as staged
+        // Incremented before the sync, which may fail: the newly live database must not be treated as staged.
         number += 1;
         FolderFiles.syncFolder(dataDir);
     }
 
-    /** Makes the staged database the live one. The old one stays until {@link #clean}. */
+    /** Makes the staged database live. The old database is kept until {@link #clean}. */
     void switchOver() {
         commit(prepare());
     }
 
     /**
-     * Determines the live database and durably writes the pointer again, because an earlier write may have become
+     * Determines the live database and durably rewrites the pointer file, because an earlier write may have become
      * visible and then failed.
      *
      * @throws CorruptDataException if the pointer names no database or a missing one, or has disappeared

@@ -13,19 +13,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A summary of the log that makes it unnecessary to read the log itself. Immutable: a write creates a new one, which is
- * used as soon as the write is durable.
+ * A summary of the log's bounds, terms and memberships, which avoids reading the log itself. Immutable: each write
+ * creates a new summary, which is used as soon as the write is durable.
  *
  * @param base position before the oldest entry
- * @param lastIndex index of the newest entry, or the base's if there is none
- * @param terms for each term in the log the position of its first entry, in order
- * @param memberships the newest one at or before the base and all later ones, in order
+ * @param lastIndex index of the newest entry, or of the base if the log is empty
+ * @param terms the position of the first entry of each term in the log, in order
+ * @param memberships the newest membership at or before the base and all later ones, in order
  */
 record LogOutline(LogBase base, long lastIndex, List<LogPosition> terms, List<MembershipAt> memberships) {
 
     static final LogOutline EMPTY = new LogOutline(LogBase.NONE, 0, List.of(), List.of());
 
-    /** The newest membership; empty if the founders are not known. */
+    /** Returns the newest membership; empty if the founders are not known. */
     Optional<MembershipAt> membership() {
         return memberships.isEmpty() ? Optional.empty() : Optional.of(memberships.getLast());
     }
@@ -36,7 +36,7 @@ record LogOutline(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
             return base.position().term();
         }
         if (!terms.isEmpty() && index >= terms.getLast().index()) {
-            return terms.getLast().term(); // each append asks for the last entry
+            return terms.getLast().term(); // fast path: each append asks for the last entry's term
         }
         int at = Collections.binarySearch(
                 terms, new LogPosition(0, index), Comparator.comparingLong(LogPosition::index));
@@ -45,8 +45,8 @@ record LogOutline(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
     }
 
     /**
-     * Returns the summary after {@code entries} were appended. Entries at the first one's index and after it are
-     * truncated first.
+     * Returns the summary after appending {@code entries}. Existing entries at or after the first new index are
+     * truncated.
      *
      * @throws IllegalArgumentException if there would be a gap, a compacted index or a decreasing term
      */
@@ -94,7 +94,8 @@ record LogOutline(LogBase base, long lastIndex, List<LogPosition> terms, List<Me
         return new LogOutline(base, index, joined(terms, begun), joined(memberships, changed));
     }
 
-    // Most appends have no new term or members. Then the lists remain the same objects, which need no comparison.
+    // Concatenates two lists. Returns {@code old} itself if nothing is added, as in most appends, so that callers can
+    // skip comparing the lists.
     private static <T> List<T> joined(List<T> old, List<T> more) {
         if (more.isEmpty()) {
             return old;

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/** Stores a {@link LogOutline} as records in {@link ColumnFamily#META}, so that a start needn't read the log. */
+/** Stores a {@link LogOutline} as records in {@link ColumnFamily#META}, so that startup needn't read the log. */
 final class LogOutlineRecords {
 
     private LogOutlineRecords() {}
@@ -81,19 +81,19 @@ final class LogOutlineRecords {
             batch.put(ColumnFamily.META, MetaKey.BASE, MetaRecords.encode(after.base()));
         }
         if (after.terms() != before.terms()) {
-            gone(before.terms(), after.terms())
+            difference(before.terms(), after.terms())
                     .forEach(run -> batch.delete(ColumnFamily.META, MetaKey.term(run.term())));
-            gone(after.terms(), before.terms()).forEach(run -> putTerm(batch, run));
+            difference(after.terms(), before.terms()).forEach(run -> putTerm(batch, run));
         }
         if (after.memberships() != before.memberships()) {
-            gone(before.memberships(), after.memberships())
+            difference(before.memberships(), after.memberships())
                     .forEach(each -> batch.delete(ColumnFamily.META, MetaKey.members(each.index())));
-            gone(after.memberships(), before.memberships()).forEach(each -> putMembership(batch, each));
+            difference(after.memberships(), before.memberships()).forEach(each -> putMembership(batch, each));
         }
     }
 
     /** Returns the elements that are in {@code from} but not in {@code to}. */
-    private static <T> List<T> gone(List<T> from, List<T> to) {
+    private static <T> List<T> difference(List<T> from, List<T> to) {
         var kept = new HashSet<>(to);
         return from.stream().filter(each -> !kept.contains(each)).toList();
     }

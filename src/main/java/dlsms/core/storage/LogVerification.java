@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Verifies each log entry from the base to the last one, and the records about the log. Not thread-safe. */
+/** Verifies each entry of the log, and the log's metadata. Not thread-safe. */
 final class LogVerification {
 
     private final RocksFolder folder;
@@ -21,7 +21,7 @@ final class LogVerification {
     private final List<LogPosition> terms = new ArrayList<>();
     private final List<MembershipAt> memberships = new ArrayList<>();
 
-    // Empty after an unreadable entry, because the next one can't be compared with it.
+    // The position and hash of the previous entry; empty if that entry was unreadable.
     private Optional<LogBase> before;
     private long index;
     private long lastTerm;
@@ -37,7 +37,7 @@ final class LogVerification {
         this.lastTerm = base.position().term();
     }
 
-    // An unreadable base is already reported by the check of its family.
+    // Reads the log's base. An unreadable base is ignored here, because {@link MetaVerification} reports it.
     private LogBase base() {
         try {
             return folder.get(ColumnFamily.META, MetaKey.BASE)
@@ -116,10 +116,10 @@ final class LogVerification {
             throw new CorruptDataException(
                     "the terms are said to begin at " + outline.terms() + ", but begin at " + terms);
         }
-        List<MembershipAt> said = outline.memberships().stream()
+        List<MembershipAt> recorded = outline.memberships().stream()
                 .filter(each -> each.index() > outline.base().index())
                 .toList();
-        if (!said.equals(memberships)) {
+        if (!recorded.equals(memberships)) {
             throw new CorruptDataException("the members are not those of their entries");
         }
     }

@@ -10,7 +10,7 @@ import dlsms.wire.command.MessageRecord;
 import dlsms.wire.command.WebhookRecords;
 import java.nio.charset.StandardCharsets;
 
-/** Stores messages to people, each under its id. */
+/** Stores outgoing messages (emails, push notifications and webhooks), each under its id. */
 final class MessageRecords {
 
     private MessageRecords() {}

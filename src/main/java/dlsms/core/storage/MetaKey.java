@@ -12,10 +12,10 @@ final class MetaKey {
     /** Term and vote in one record, so that a crash can't separate them. */
     static final byte[] HARD_STATE = text("hard-state");
 
-    /** The owner of the folder. */
+    /** The name of the node that owns the folder. */
     static final byte[] IDENTITY = text("identity");
 
-    /** The folder's own number, which tells it from an emptied folder of the same node. */
+    /** The folder's disk id, which distinguishes it from an earlier or later folder of the same node. */
     static final byte[] DISK = text("disk");
 
     /** The position before the log's oldest entry. Absent if nothing was ever deleted from the log. */
@@ -26,26 +26,26 @@ final class MetaKey {
     /** How far the state has applied the log. */
     static final byte[] APPLIED = text("applied");
 
-    /** The contents of the outbox. Shows whether an empty outbox was emptied or never held anything. */
+    /** The extent of the outbox, which also shows whether an empty outbox was trimmed or never held anything. */
     static final byte[] OUTBOX = text("outbox");
 
-    /** Written to test the disk. */
+    /** A record that is written only to test the disk. */
     static final byte[] PROBE = text("probe");
 
-    /** Which snapshot is being collected in this database, and how far it is. */
+    /** The snapshot that is being staged in this database, and its progress. */
     static final byte[] STAGING = text("staging");
 
     /** The parts received so far of a record that is split over several chunks. */
     static final byte[] STAGING_PART = text("staging-part");
 
-    /** The prefix of {@link #term} keys. With them a start knows the terms of the whole log without reading it. */
+    /** The prefix of {@link #term} keys, which give the terms of the whole log at startup without reading it. */
     static final byte[] TERMS = text("term/");
 
     /** The prefix of {@link #members} keys. They are deleted together with the log entries that set the members. */
     static final byte[] MEMBERS = text("members/");
 
     /**
-     * The prefix of booking rules. They have no column family of their own because they are few, and the first release
+     * The prefix of booking rules. They have no column family of their own because they are few, and a level 0 release
      * could not open an additional family.
      */
     static final byte[] BOOKING_RULES = text("booking-rules/");
@@ -53,19 +53,19 @@ final class MetaKey {
     /** The prefix of opening hours. */
     static final byte[] OPENING_HOURS = text("opening-hours/");
 
-    /** The prefix of the details of places. */
+    /** The prefix of place details. */
     static final byte[] PLACE_DETAILS = text("place-details/");
 
-    // These four are the prefixes of the records about long loans.
+    // This and the next three constants are the prefixes of loan records.
     static final byte[] LOAN_PLACES = text("loan-place/");
     static final byte[] LOANS = text("loan/");
     static final byte[] ALLOCATIONS = text("allocation/");
     static final byte[] APPLICATIONS = text("application/");
 
-    /** The prefix of messages to people. */
+    /** The prefix of outgoing messages. */
     static final byte[] MESSAGES = text("message/");
 
-    /** The prefix of the records of who has been told of a step of staff. */
+    /** The prefix of announcements, which record who has been notified of a staff action. */
     static final byte[] ANNOUNCEMENTS = text("announcement/");
 
     static final byte[] MESSAGE_PROGRESS = text("message-progress");
@@ -86,13 +86,13 @@ final class MetaKey {
 
     private MetaKey() {}
 
-    /** Whether the record belongs to the state, which is sent to other nodes in snapshots and stored in backups. */
+    /** Returns whether the record belongs to the replicated state, which is included in snapshots and backups. */
     static boolean isState(byte[] key) {
         return STATE.stream().anyMatch(each -> Arrays.equals(each, key))
                 || STATE_PREFIXES.stream().anyMatch(prefix -> startsWith(prefix, key));
     }
 
-    /** Whether the record is about messages to people. */
+    /** Returns whether the record concerns outgoing messages. */
     static boolean isOfMessages(byte[] key) {
         return Arrays.equals(MESSAGE_PROGRESS, key) || startsWith(MESSAGES, key) || startsWith(ANNOUNCEMENTS, key);
     }
@@ -101,12 +101,12 @@ final class MetaKey {
         return key.length >= prefix.length && Arrays.equals(prefix, Arrays.copyOf(key, prefix.length));
     }
 
-    /** The key for a term's first index in the log. */
+    /** Returns the key that stores a term's first index in the log. */
     static byte[] term(long term) {
         return numbered(TERMS, term);
     }
 
-    /** The key for the members of the entry at {@code index}; 0 for the founders. */
+    /** Returns the key of the membership that the entry at {@code index} sets; index 0 is the founders. */
     static byte[] members(long index) {
         return numbered(MEMBERS, index);
     }

@@ -16,7 +16,7 @@ final class MetaRecords {
 
     private MetaRecords() {}
 
-    /** The term, followed by the vote. */
+    /** Encodes the term, followed by the vote. */
     static byte[] encode(HardState state) {
         byte[] vote = state.vote().map(NodeId::value).orElse("").getBytes(StandardCharsets.US_ASCII);
         byte[] payload = ByteBuffer.allocate(Long.BYTES + vote.length)
@@ -33,7 +33,7 @@ final class MetaRecords {
         return new HardState(term, vote.isEmpty() ? Optional.empty() : Optional.of(new NodeId(vote)));
     }
 
-    /** Term, index and chain. */
+    /** Encodes the term, the index and the rolling hash. */
     static byte[] encode(LogBase base) {
         byte[] payload = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(base.position().term())

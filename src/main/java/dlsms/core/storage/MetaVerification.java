@@ -6,7 +6,10 @@ import dlsms.wire.command.ClusterRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Verifies the single records: each must be readable, and the required ones must exist. Not thread-safe. */
+/**
+ * Verifies the records in {@link ColumnFamily#META}: each must be readable, and the required ones must exist. Not
+ * thread-safe.
+ */
 final class MetaVerification {
 
     private final RocksFolder folder;

@@ -13,22 +13,19 @@ import dlsms.wire.command.RequestRecord;
 
 /**
  * Creates the database of a new cluster from the state of an old one. Whatever the old cluster did after that state was
- * read is lost, but clients may have seen it. So the new cluster skips the numbers and log indexes that the old one may
- * have used since. All indexes in the state move up by the same distance, so their relative ages stay the same. Not
- * thread-safe; for one use.
+ * read is lost, but clients may have seen it. So the new cluster skips the ids and log indexes that the old one may
+ * have used since. All indexes in the state are shifted by the same amount, so their relative ages stay the same.
+ * Single use; not thread-safe.
  */
 final class NewClusterDatabase {
 
     /** The number of skipped log indexes: more than 100 days at 11,000 entries per second. */
     static final long INDEXES_SKIPPED = 100_000_000_000L;
 
-    /** The most numbers skipped for each kind: users, seats, reservations and waitlist entries. */
+    /** The maximum number of ids skipped for each of users, seats, reservations and waitlist entries. */
     static final int NUMBERS_SKIPPED_MAX = 10_000_000;
 
-    /**
-     * At most one in this many of the remaining numbers is skipped. So numbers remain however often a state is
-     * restored.
-     */
+    /** At most 1/100 of the remaining ids are skipped, so that ids never run out however often a state is restored. */
     private static final int SHARE_SKIPPED = 100;
 
     private final RocksFolder staged;
@@ -38,7 +35,7 @@ final class NewClusterDatabase {
         this.staged = staged;
     }
 
-    /** Returns how many numbers are skipped. The next number is {@code last} + 1 + this. */
+    /** Returns how many ids to skip after {@code last}. */
     static int skippedAfter(int last) {
         return Math.min(NUMBERS_SKIPPED_MAX, (Integer.MAX_VALUE - last) / SHARE_SKIPPED);
     }
@@ -68,7 +65,7 @@ final class NewClusterDatabase {
                 batch.put(family, BigEndianKeys.ofIndex(index), moved);
             }
             case META -> {
-                // The old cluster may have sent these messages after the backup.
+                // Drop pending messages, because the old cluster may have sent them after the backup.
                 if (!MetaKey.isOfMessages(key)) {
                     batch.put(family, key, record);
                 }
@@ -78,11 +75,11 @@ final class NewClusterDatabase {
     }
 
     /**
-     * Completes the new cluster's database after all chunks were taken.
+     * Completes the new cluster's database after all chunks were added.
      *
      * @param expected last entry that the state must have applied
      * @return base of the new cluster's log
-     * @throws CorruptDataException if the state ends elsewhere
+     * @throws CorruptDataException if the state ends at a different entry
      */
     LogBase finish(LogBase expected, ClusterRecord cluster) {
         LogPosition applied = AppliedRecords.read(staged).position();
@@ -95,30 +92,31 @@ final class NewClusterDatabase {
         staged.get(ColumnFamily.META, MetaKey.APPLIED)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.APPLIED, record, AppliedRecord.parser()))
                 .ifPresent(
-                        record -> batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(later(record))));
+                        record -> batch.put(ColumnFamily.META, MetaKey.APPLIED, AppliedRecords.framed(shifted(record))));
         staged.get(ColumnFamily.META, MetaKey.OUTBOX)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.OUTBOX, record, OutboxRecord.parser()))
-                .ifPresent(record -> batch.put(ColumnFamily.META, MetaKey.OUTBOX, later(record)));
+                .ifPresent(record -> batch.put(ColumnFamily.META, MetaKey.OUTBOX, shifted(record)));
         staged.write(batch);
         return new LogBase(new LogPosition(applied.term(), applied.index() + INDEXES_SKIPPED), expected.chain());
     }
 
-    // Modifies the record itself instead of its decoded form, so that fields of later releases are preserved.
-    private static AppliedRecord later(AppliedRecord applied) {
+    // Shifts the index and the last ids. Modifies the stored record rather than its decoded form, so that fields of
+    // later releases are preserved.
+    private static AppliedRecord shifted(AppliedRecord applied) {
         return applied.toBuilder()
                 .setIndex(applied.getIndex() + INDEXES_SKIPPED)
-                .setLastUserId(later(applied.getLastUserId()))
-                .setLastSeatId(later(applied.getLastSeatId()))
-                .setLastReservationId(later(applied.getLastReservationId()))
-                .setLastWaitlistId(later(applied.getLastWaitlistId()))
+                .setLastUserId(shifted(applied.getLastUserId()))
+                .setLastSeatId(shifted(applied.getLastSeatId()))
+                .setLastReservationId(shifted(applied.getLastReservationId()))
+                .setLastWaitlistId(shifted(applied.getLastWaitlistId()))
                 .build();
     }
 
-    private static int later(int last) {
+    private static int shifted(int last) {
         return last + skippedAfter(last);
     }
 
-    private OutboxRecord later(OutboxRecord outbox) {
+    private OutboxRecord shifted(OutboxRecord outbox) {
         return outbox.toBuilder()
                 .setCompleteAfter(outbox.getCompleteAfter() + INDEXES_SKIPPED)
                 .setBytes(eventsBytes)

@@ -8,8 +8,8 @@ import dlsms.engine.raft.SnapshotMeta;
 import java.util.Optional;
 
 /**
- * The records that belong to one node and not to the shared state: its identity, its term and vote, and the beginning
- * of its log. They are added to a staged state before it becomes the live one.
+ * The records that belong to one node rather than to the replicated state: its identity, its term and vote, and the
+ * base of its log. They are added to a staged database before it becomes live.
  *
  * @param owner name of the node; empty if the first node that opens the folder becomes its owner
  */
@@ -29,8 +29,8 @@ record NodeMetadata(Optional<String> owner, long disk, HardState hardState, LogB
                 meta.membership());
     }
 
-    // The node would refuse to start if its log had a later term than it has seen. A later term without a vote promises
-    // nothing.
+    // Raises the stored term to at least {@code term}, because a node refuses to start if its log has a later term than
+    // its hard state. This is safe, since a later term without a vote promises nothing.
     private static HardState atLeast(HardState held, long term) {
         return held.term() >= term ? held : new HardState(term, Optional.empty());
     }

@@ -16,7 +16,6 @@ public final class Outbox {
 
     private final RocksDatabase database;
 
-    /** @param database an open database */
     public Outbox(RocksDatabase database) {
         this.database = database;
     }
@@ -25,10 +24,9 @@ public final class Outbox {
      * All events of the entries {@code after + 1} to {@code through}.
      *
      * @param entries the entries that have events, in order
-     * @param after the requested index; greater if the outbox no longer has all requested events, so that the caller
-     *     has missed those up to this index
-     * @param through last applied entry, or the last one of {@code entries} if a limit was reached; less than
-     *     {@code after} if this node hasn't yet applied what the caller has already seen
+     * @param after the requested index, or a greater index if the outbox has already deleted the events up to it
+     * @param through last applied entry, or the last one of {@code entries} if a limit was reached; less than {@code
+     *     after} if this node hasn't yet applied what the caller has already seen
      */
     public record Batch(List<OutboxEntry> entries, long after, long through) {}
 
@@ -41,11 +39,11 @@ public final class Outbox {
     public record Size(long entries, long bytes) {}
 
     /**
-     * Returns the events after the entry {@code index}, as of one moment.
+     * Returns a consistent batch of the events after the entry {@code index}.
      *
      * @param index 0 to start from the beginning
-     * @param entriesMax the most entries to return, at least 1
-     * @param bytesMax the most uncompressed bytes to return; a larger first entry is returned nevertheless
+     * @param entriesMax the maximum number of entries, at least 1
+     * @param bytesMax the maximum uncompressed size; the first entry is returned even if it is larger
      * @throws CorruptDataException if a record can't be read
      */
     public Batch after(long index, int entriesMax, long bytesMax) {
@@ -56,8 +54,9 @@ public final class Outbox {
     }
 
     private static Batch read(RocksFolder folder, long index, int entriesMax, long bytesMax) {
-        // The loop keeps writing. The applied index is read before the cursor is opened, so the cursor has all events
-        // up to it. The extent is read after that, because the cursor may still have events that were deleted since.
+        // The main loop keeps writing, so the order matters. Read the applied index before opening the cursor, so that
+        // the cursor has all events up to it. Read the extent afterwards, because the cursor may still see events that
+        // have been deleted since.
         long applied = AppliedRecords.read(folder).position().index();
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS)) {
             long after = Math.max(index, OutboxExtent.read(folder).completeAfter());
@@ -83,9 +82,9 @@ public final class Outbox {
     }
 
     /**
-     * Returns the entries with events from {@code index} backwards, the newest first. It is empty if no more are kept.
+     * Returns the entries with events at or before {@code index}, newest first; empty if none are kept.
      *
-     * @param bytesMax the most uncompressed bytes to return; a larger first entry is returned nevertheless
+     * @param bytesMax the maximum uncompressed size; the first entry is returned even if it is larger
      * @throws CorruptDataException if a record can't be read
      */
     public List<OutboxEntry> backwardsFrom(long index, long bytesMax) {
@@ -112,12 +111,12 @@ public final class Outbox {
         return EventCodec.decode(Frame.unwrap(ColumnFamily.EVENTS, key, record, EventsRecord.parser()));
     }
 
-    /** The outbox has the events of all applied entries above this index. */
+    /** Returns the index above which the outbox has the events of all applied entries. */
     public long completeAfter() {
         return extent().completeAfter();
     }
 
-    /** The size after the newest write. */
+    /** Returns the size of the outbox as of the latest write. */
     public Size size() {
         OutboxExtent extent = extent();
         return new Size(extent.entries(), extent.bytes());

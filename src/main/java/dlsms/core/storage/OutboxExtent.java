@@ -3,7 +3,7 @@ package dlsms.core.storage;
 import dlsms.wire.command.OutboxRecord;
 
 /**
- * The contents of the outbox.
+ * The range and size of the outbox.
  *
  * @param completeAfter the outbox has the events of all applied entries above this index
  * @param entries number of entries with events
@@ -11,14 +11,15 @@ import dlsms.wire.command.OutboxRecord;
  */
 record OutboxExtent(long completeAfter, long entries, long bytes) {
 
-    /** Reads the contents after the newest write. */
+    /** Reads the extent as of the latest write. */
     static OutboxExtent read(RocksFolder folder) {
         return folder.get(ColumnFamily.META, MetaKey.OUTBOX)
                 .map(OutboxExtent::decode)
                 .orElseGet(() -> counted(folder));
     }
 
-    // For folders written before this record existed. Events before the oldest one are unknown and count as missing.
+    // Computes the extent by scanning the outbox, for folders written before it was stored. Events before the oldest
+    // one are unknown and count as missing.
     private static OutboxExtent counted(RocksFolder folder) {
         var counted = new OutboxExtent(AppliedRecords.read(folder).position().index(), 0, 0);
         try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).first()) {
@@ -33,7 +34,7 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
         return counted;
     }
 
-    // Written by hand for the same reason as in NodeId.
+    // Implemented explicitly, because generating a record's method at the first call slows down startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof OutboxExtent extent
@@ -60,12 +61,12 @@ record OutboxExtent(long completeAfter, long entries, long bytes) {
                 .build();
     }
 
-    /** Returns the contents after an addition. */
+    /** Returns the extent after entries were added. */
     OutboxExtent and(int moreEntries, long moreBytes) {
         return new OutboxExtent(completeAfter, entries + moreEntries, bytes + moreBytes);
     }
 
-    /** Returns the contents without the oldest entry. */
+    /** Returns the extent after the oldest entry was deleted. */
     OutboxExtent without(byte[] record) {
         return new OutboxExtent(completeAfter, entries - 1, bytes - record.length);
     }

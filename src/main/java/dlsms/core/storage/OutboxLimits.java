@@ -1,13 +1,13 @@
 package dlsms.core.storage;
 
 /**
- * When the oldest events are deleted. Many are deleted at once, because each deleted range slows down all readers until
- * it is compacted.
+ * The limits above which the oldest events are deleted. Many are deleted at once, because each deleted range slows down
+ * all readers until it is compacted.
  *
- * @param entriesMax events are kept for this many entries of the log
- * @param entriesStep the oldest are deleted when there are this many more
- * @param bytesMax the most uncompressed bytes of all records
- * @param bytesStep if that is exceeded, records are deleted until this much less than the maximum is left
+ * @param entriesMax the number of log entries whose events are kept
+ * @param entriesStep deletion starts when {@code entriesMax} is exceeded by this many
+ * @param bytesMax the maximum uncompressed size of all records
+ * @param bytesStep when {@code bytesMax} is exceeded, records are deleted until the size is this far below it
  */
 record OutboxLimits(long entriesMax, long entriesStep, long bytesMax, long bytesStep) {
 

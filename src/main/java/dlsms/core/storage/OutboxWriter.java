@@ -4,22 +4,22 @@ import dlsms.wire.command.EventsRecord;
 import java.util.List;
 
 /**
- * Adds events to the outbox and deletes the oldest ones, in the same batch as the resulting state. Only for the loop's
- * thread.
+ * Adds events to the outbox and deletes the oldest ones, in the same batch as the resulting state. Confined to the main
+ * loop's thread.
  */
 final class OutboxWriter {
 
-    /** One write deletes at most this many entries for their age. The following writes delete the rest. */
+    /** The maximum number of expired entries that one write deletes. Later writes delete the rest. */
     private static final int OLD_ENTRIES_PER_WRITE_MAX = 10_000;
 
     private final RocksDatabase database;
     private final OutboxLimits limits;
     private OutboxExtent extent = new OutboxExtent(0, 0, 0);
 
-    // Whether the disk has the record of the contents. A new folder lacks it, as does one written before this record
-    // existed.
-    private boolean said;
-    private long noneBeforeMicros; // no entry has an earlier stamp
+    // Whether the extent is stored on disk. A new folder lacks that record, as does a folder from before it was
+    // introduced.
+    private boolean extentStored;
+    private long noneBeforeMicros; // no entry in the outbox has an earlier time stamp
 
     OutboxWriter(RocksDatabase database, OutboxLimits limits) {
         this.database = database;
@@ -30,10 +30,13 @@ final class OutboxWriter {
     private void reread() {
         noneBeforeMicros = 0;
         extent = database.reading(OutboxExtent::read);
-        said = database.get(ColumnFamily.META, MetaKey.OUTBOX).isPresent();
+        extentStored = database.get(ColumnFamily.META, MetaKey.OUTBOX).isPresent();
     }
 
-    /** Deletes the oldest entries if their stamps are earlier than that. The caller must call {@link #write} next. */
+    /**
+     * Deletes the oldest entries that were stamped before {@code stampMicros}. The caller must call {@link #write}
+     * next.
+     */
     void dropBefore(Batch batch, long stampMicros) {
         if (stampMicros <= noneBeforeMicros) {
             return;
@@ -53,7 +56,7 @@ final class OutboxWriter {
         }
         if (found > 0) {
             deleteOldest(batch, last, Long.MAX_VALUE);
-            said = false;
+            extentStored = false;
         } else {
             noneBeforeMicros = stampMicros;
         }
@@ -76,9 +79,9 @@ final class OutboxWriter {
                     payload -> payload.put(encoded));
         }
         extent = extent.and(events.size(), more);
-        if (!said || !extent.equals(before)) {
+        if (!extentStored || !extent.equals(before)) {
             batch.put(ColumnFamily.META, MetaKey.OUTBOX, extent.encode());
-            said = true;
+            extentStored = true;
         }
     }
 

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reservations that are over. They are stored by user, so that a user's history can be read sequentially. A second
- * entry maps the reservation's number to the user. Records never change, and both are deleted together, so readers need
- * no lock against the writer. Any thread may read.
+ * Stores past reservations by user, so that a user's history can be read sequentially. A second entry maps the
+ * reservation id to the user. Records never change, and both are deleted together, so readers need no lock against the
+ * writer. Any thread may read.
  */
 final class PastRecords {
 
@@ -28,7 +28,7 @@ final class PastRecords {
         this.database = database;
     }
 
-    /** Moves a reservation from the live ones to history. */
+    /** Moves a live reservation to the history. */
     void move(Batch batch, ReservationRecord reservation) {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.getId()));
         var id = new ReservationId(reservation.getId());
@@ -38,7 +38,7 @@ final class PastRecords {
         batch.put(ColumnFamily.PAST, byNumber(id), Integer.BYTES, payload -> payload.putInt(user.value()));
     }
 
-    /** Deletes a reservation from history or from the live ones. */
+    /** Deletes a reservation, whether live or past. */
     void drop(Batch batch, Reservation reservation) {
         batch.delete(ColumnFamily.LIVE, BigEndianKeys.ofNumber(reservation.id().value()));
         batch.delete(ColumnFamily.PAST, byUser(reservation.user(), reservation.id()));
@@ -50,7 +50,7 @@ final class PastRecords {
         return database.get(ColumnFamily.PAST, byNumber).flatMap(record -> find(byNumber, record));
     }
 
-    /** Finds the reservation to which a number's entry points. */
+    /** Returns the reservation to which an entry of the id index points. */
     private Optional<Reservation> find(byte[] byNumber, byte[] record) {
         ReservationId id = numberOf(byNumber);
         UserId user = userOf(byNumber, record);
@@ -81,9 +81,9 @@ final class PastRecords {
     }
 
     /**
-     * Returns reservations of all users, newest number first.
+     * Returns at most {@code max} reservations of all users, in descending order of id.
      *
-     * @param last the highest number
+     * @param last the highest id to return
      */
     List<Reservation> upTo(ReservationId last, int max) {
         var found = new ArrayList<Reservation>();
@@ -97,7 +97,7 @@ final class PastRecords {
         return found;
     }
 
-    /** Returns reservations of all users by number, both bounds included. */
+    /** Returns the reservations of all users in a range of ids, both bounds included. */
     List<Reservation> between(ReservationId first, ReservationId last) {
         var found = new ArrayList<Reservation>();
         byte[] lastKey = byNumber(last);
@@ -114,7 +114,7 @@ final class PastRecords {
         return ReservationCodec.decode(Frame.unwrap(ColumnFamily.PAST, key, record, ReservationRecord.parser()));
     }
 
-    /** Returns the user of the reservation with this number. */
+    /** Decodes the user from an entry of the id index. */
     static UserId userOf(byte[] byNumber, byte[] record) {
         ByteBuffer payload = Frame.open(ColumnFamily.PAST, byNumber, record);
         if (payload.remaining() != Integer.BYTES) {

@@ -21,9 +21,9 @@ final class ReadView implements AutoCloseable {
     }
 
     /**
-     * Opens a snapshot of the present data.
+     * Opens a snapshot of the current data.
      *
-     * @throws IllegalStateException if {@link RocksSnapshots#READERS_MAX} are open
+     * @throws IllegalStateException if {@link RocksSnapshots#READERS_MAX} snapshots are open
      */
     static ReadView now(RocksDatabase database) {
         return database.reading(folder -> {
@@ -35,19 +35,19 @@ final class ReadView implements AutoCloseable {
     }
 
     Optional<byte[]> get(ColumnFamily family, byte[] key) {
-        return here(open -> open.get(family, key, snapshot));
+        return withOpenFolder(open -> open.get(family, key, snapshot));
     }
 
-    /** Runs {@code question} with a cursor over the family. It must be quick. */
+    /** Runs {@code question}, which must be quick, with a cursor over the column family. */
     <R> R over(ColumnFamily family, Function<Cursor, R> question) {
-        return here(open -> {
+        return withOpenFolder(open -> {
             try (Cursor cursor = open.cursor(family, snapshot)) {
                 return question.apply(cursor);
             }
         });
     }
 
-    private <R> R here(Function<RocksFolder, R> question) {
+    private <R> R withOpenFolder(Function<RocksFolder, R> question) {
         return database.watched(() -> database.reading(open -> {
             if (open != folder) {
                 throw new IllegalStateException("the database was opened anew: the moment that was read is gone");
@@ -56,7 +56,7 @@ final class ReadView implements AutoCloseable {
         }));
     }
 
-    /** Closing twice has no effect. */
+    /** Releases the snapshot. Closing twice has no effect. */
     @Override
     public void close() {
         database.release(folder, snapshot);

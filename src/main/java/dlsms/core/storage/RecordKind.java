@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How each kind of record is stored: under its number, as protobuf. Store, snapshots, backups and verification are
- * based on this.
+ * Describes how each kind of record is stored: as protobuf, keyed by its id. The store, snapshots, backups and
+ * verification all use this description.
  */
 final class RecordKind<R extends StateRecord, M extends Message> {
 
@@ -40,7 +40,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
     static final RecordKind<Seat, SeatRecord> SEAT =
             new RecordKind<>(Seat.class, ColumnFamily.SEATS, SeatRecord.parser());
 
-    /** Reservations that still matter to decisions. The others are {@link PastRecords}. */
+    /** Reservations that can still influence a decision. Past reservations are in {@link PastRecords}. */
     static final RecordKind<Reservation, ReservationRecord> RESERVATION =
             new RecordKind<>(Reservation.class, ColumnFamily.LIVE, ReservationRecord.parser());
 
@@ -97,7 +97,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
         this.parser = parser;
     }
 
-    /** @param prefix tells these records from others in the same column family */
+    /** @param prefix distinguishes these records from others in the same column family */
     private static <R extends StateRecord, M extends Message> RecordKind<R, M> inMeta(
             Class<R> type, byte[] prefix, Parser<M> parser) {
         return new RecordKind<>(type, ColumnFamily.META, prefix, parser);
@@ -130,7 +130,7 @@ final class RecordKind<R extends StateRecord, M extends Message> {
         return family;
     }
 
-    /** The common prefix of all keys of this kind, and of no other keys in the family. */
+    /** Returns the prefix that all keys of this kind, and no other keys in the column family, share. */
     byte[] prefix() {
         return prefix;
     }

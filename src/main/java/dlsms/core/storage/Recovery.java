@@ -21,19 +21,19 @@ import java.util.function.Consumer;
  */
 public final class Recovery {
 
-    private static final String COPY = "recovery.new"; // a node's start deletes files with this ending
+    private static final String COPY = "recovery.new"; // a node deletes files ending in ".new" at startup
 
     private Recovery() {}
 
     /**
      * Makes this node the only voter of the new cluster. Its whole log counts as committed. The new database is built
-     * beside the old one and replaces it at the end, so after a crash the folder has either the old or the new data.
+     * alongside the old one and replaces it at the end, so after a crash the folder has either the old or the new data.
      *
      * @param expected contents that the folder must still have
      * @param cluster id of the new cluster
      * @param members members of the new cluster
      * @param applier applies the whole log to the state in a copy of the database
-     * @return where the new cluster continues: after a gap for the numbers that lost nodes may have used
+     * @return the new cluster's applied state, which skips the ids and indexes that lost nodes may have used
      * @throws WrongDataFolderException if the folder's contents have changed
      */
     public static AppliedState lead(
@@ -63,7 +63,7 @@ public final class Recovery {
         }
     }
 
-    // RocksDB's tables never change once they are written, so hard links are sufficient.
+    // Copies a database. RocksDB's table files never change once they are written, so they are hard-linked.
     private static void copy(Path from, Path to) {
         try {
             Files.createDirectories(to);

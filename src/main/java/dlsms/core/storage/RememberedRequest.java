@@ -4,11 +4,11 @@ import dlsms.core.seat.value.UserId;
 import dlsms.engine.raft.LogPosition;
 
 /**
- * An applied request, remembered so that a repetition gets the same answer.
+ * An applied request, remembered so that a retry gets the same answer.
  *
  * @param actor the caller; request ids are separate for each caller
  * @param idHash hash of actor and request id
- * @param commandHash distinguishes a repetition from another command with the same id
+ * @param commandHash distinguishes a retry from a different command with the same id
  * @param answer the encoded answer
  * @param position position of the applied entry
  * @param stampMicros time stamp of that entry

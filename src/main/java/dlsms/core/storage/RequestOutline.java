@@ -7,8 +7,8 @@ import dlsms.wire.command.RequestRecord;
 import java.io.IOException;
 
 /**
- * The fields by which a remembered request is found. They are read without decoding the rest of the record, because a
- * start reads the requests of a whole day, which may be millions.
+ * The lookup fields of a remembered request. They are read without decoding the rest of the record, because startup
+ * reads the requests of a whole day, which may be millions.
  */
 record RequestOutline(int idHash, long index, long stampMicros) {
 

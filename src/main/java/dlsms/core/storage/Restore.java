@@ -17,9 +17,8 @@ import java.util.UUID;
 
 /**
  * Creates a data folder from a backup: the first node of a new cluster with the old cluster's state. The new cluster
- * gets another id, because the old one may still be running, and another secret, so that tokens of the old one are
- * invalid. Whatever the old cluster did after the backup is lost, but its numbers are not used again, see
- * {@link NewClusterDatabase}.
+ * gets a new id, because the old cluster may still be running, and a new secret, so that old tokens are invalid.
+ * Whatever the old cluster did after the backup is lost, but its ids are not reused; see {@link NewClusterDatabase}.
  */
 public final class Restore {
 
@@ -36,22 +35,23 @@ public final class Restore {
     public record Target(Path dataDir, NodeId self, String address, boolean overExisting) {}
 
     /**
-     * The result.
+     * The result of a restore.
      *
      * @param backup description of the backup
      * @param cluster id of the new cluster
-     * @param disk the folder's new number
-     * @param applied where the new cluster continues: after a gap for the numbers that the old one may have used
+     * @param disk the folder's new disk id
+     * @param applied the new cluster's applied state, which skips the ids and indexes that the old cluster may have
+     *     used
      */
     public record Done(BackupInfo backup, String cluster, long disk, AppliedState applied) {}
 
     /**
-     * Reads the whole backup into a database beside the existing one, and makes it the live one only after everything
-     * was verified. So after a crash the folder has either the old or the new data.
+     * Restores the backup into a database alongside the existing one, and makes it live only after everything was
+     * verified. So after a crash the folder has either the old or the new data.
      *
      * @throws WrongDataFolderException if there is data that may not be replaced
      * @throws DataFolderLockedException if a node is running there
-     * @throws CorruptDataException if the backup isn't what was written
+     * @throws CorruptDataException if the backup is damaged
      * @throws DiskException if the disk can't be written or the backup can't be read
      */
     public static Done into(Target target, InputStream backup) {
@@ -67,7 +67,7 @@ public final class Restore {
         FolderFiles.discard(folders.staged());
         try {
             Done done = stage(folders.staged(), target, backup);
-            LaterErasures.forget(dataDir); // the numbers may mean other people in this backup
+            LaterErasures.forget(dataDir); // the listed ids may refer to other people in this backup
             folders.switchOver();
             folders.clean();
             return done;

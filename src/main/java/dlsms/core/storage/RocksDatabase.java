@@ -20,8 +20,8 @@ import org.rocksdb.Snapshot;
 import org.rocksdb.Statistics;
 
 /**
- * A node's opened and locked data folder. Any thread may read and close; only the loop's thread may write and call the
- * methods of {@link Disk}. After a failed write all further ones fail until {@link #reopen}.
+ * A node's open and locked data folder. Any thread may read and close it; only the main loop's thread may write and
+ * call the methods of {@link Disk}. After a failed write, all further writes fail until {@link #reopen}.
  */
 public final class RocksDatabase implements Disk, AutoCloseable {
 
@@ -35,7 +35,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
 
     private final CompletableFuture<Void> damaged = new CompletableFuture<>();
 
-    // Readers hold the read lock, because the database must not be closed while it is used: see RocksFolder.
+    // Prevents the database from being closed while it is in use (see {@link RocksFolder}). Users hold the read lock.
     private final ReadWriteLock closing = new ReentrantReadWriteLock();
     private Optional<RocksFolder> live = Optional.empty();
     private boolean closed;
@@ -72,34 +72,37 @@ public final class RocksDatabase implements Disk, AutoCloseable {
 
     private void open() {
         folders.confirm();
-        boolean again = disk != 0;
+        boolean reopening = disk != 0;
         var options = new RocksOptions();
-        // If the database has disappeared, it must not be created again while this process continues with data that it
-        // read before.
-        options.database().setCreateIfMissing(!again);
+        // When reopening, a missing database must not be recreated, because this process still relies on data that it
+        // read from it.
+        options.database().setCreateIfMissing(!reopening);
         statistics.ifPresent(options.database()::setStatistics);
         RocksFolder opened = RocksFolder.open(folders.live(), options);
-        FolderIdentity found = identified(opened, again);
+        FolderIdentity found = checkIdentity(opened, reopening);
         live = Optional.of(opened);
-        // Writes everything that was recovered from the journals to new files. After a failed sync, in this process or
-        // an earlier one, that data may exist only in the system's memory: it can be read, but a power cut would lose
-        // it.
+        // Flush everything that was recovered from the write-ahead log to new files. After a failed sync, in this
+        // process or an earlier one, that data may exist only in the page cache: it can be read, but a power cut would
+        // lose it.
         opened.flush();
         FolderFiles.syncFolder(dataDir);
         failed = false;
         folders.clean();
         disk = found.disk().orElseGet(RocksDatabase::newDisk);
-        sign(found);
+        writeIdentityIfMissing(found);
         forgetStaging();
         rereads.forEach(Runnable::run);
     }
 
-    /** Called before anything in the folder is changed, because it may belong to another node. */
-    private FolderIdentity identified(RocksFolder opened, boolean again) {
+    /**
+     * Reads and checks the folder's identity. Must run before anything is changed, because the folder may belong to
+     * another node.
+     */
+    private FolderIdentity checkIdentity(RocksFolder opened, boolean reopening) {
         try {
             FolderIdentity found = FolderIdentity.read(opened);
             found.requireOwner(self, dataDir);
-            if (again) {
+            if (reopening) {
                 found.requireDisk(disk, dataDir);
             }
             return found;
@@ -109,17 +112,17 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         }
     }
 
-    private void sign(FolderIdentity found) {
+    private void writeIdentityIfMissing(FolderIdentity found) {
         if (found.isWhole()) {
             return;
         }
-        var signed = new FolderIdentity(Optional.of(self.value()), Optional.of(disk));
+        var identity = new FolderIdentity(Optional.of(self.value()), Optional.of(disk));
         Batch batch = batch();
-        signed.put(batch);
+        identity.put(batch);
         writeSynced(batch);
     }
 
-    // This database was staged once and is now the live one.
+    // Deletes the staging record that remains after a staged database has become live.
     private void forgetStaging() {
         if (get(ColumnFamily.META, MetaKey.STAGING).isPresent()) {
             Batch batch = batch();
@@ -133,21 +136,24 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * The folder's own number, chosen at random when it was created. So two folders of one node count as two disks. Any
-     * thread.
+     * Returns the folder's disk id, chosen at random when the folder was created. Two folders of one node therefore
+     * count as two disks. Thread-safe.
      */
     public long disk() {
         return disk;
     }
 
-    /** Completes exceptionally with the first damage that any thread detects. Then the process must end. Any thread. */
+    /**
+     * Returns a future that completes exceptionally when any thread detects corrupt data. The process must then exit.
+     * Thread-safe.
+     */
     public CompletableFuture<Void> damaged() {
         return damaged.copy();
     }
 
     /**
-     * Runs a read outside the loop's thread, where an exception would end only that read, and reports damage through
-     * {@link #damaged}.
+     * Runs a read and reports corrupt data through {@link #damaged}. Needed outside the main loop's thread, where an
+     * exception would fail only that read.
      */
     <R> R watched(Supplier<R> question) {
         try {
@@ -158,30 +164,33 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         }
     }
 
-    /** The owner's name. */
+    /** Returns the name of the node that owns the folder. */
     String self() {
         return self.value();
     }
 
-    /** The owner of the folder. */
+    /** Returns the node that owns the folder. */
     public NodeId owner() {
         return self;
     }
 
-    /** Runs {@code reread} now and whenever the database was reopened or replaced, on the thread that did it. */
+    /** Runs {@code reread} now, and again whenever the database is reopened or replaced, on the thread that does so. */
     void whenOpened(Runnable reread) {
         rereads.add(reread);
         reread.run();
     }
 
-    /** The id of the cluster to which this state belongs; empty until the cluster is founded. Any thread. */
+    /** Returns the id of the cluster to which this state belongs; empty until the cluster is founded. Thread-safe. */
     public Optional<String> clusterId() {
         return get(ColumnFamily.META, MetaKey.CLUSTER)
                 .map(record -> Frame.unwrap(ColumnFamily.META, MetaKey.CLUSTER, record, ClusterRecord.parser()))
                 .map(ClusterRecord::getClusterId);
     }
 
-    /** The ids of clusters from which this one was recovered after most of their nodes were lost. Any thread. */
+    /**
+     * Returns the ids of the clusters from which this cluster was recovered after most of their nodes were lost.
+     * Thread-safe.
+     */
     public List<String> formerClusterIds() {
         return reading(StoppedNode::cluster).map(StoppedNode::formerIds).orElse(List.of());
     }
@@ -194,12 +203,12 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         });
     }
 
-    /** The place for a snapshot from another node. Any thread. */
+    /** Returns the staging area for incoming snapshots. Thread-safe. */
     RocksStaging staging() {
         return staging;
     }
 
-    /** Runs {@code question} and keeps the database open until it returns. It must be quick. */
+    /** Runs {@code question}, which must be quick, and keeps the database open until it returns. */
     <R> R reading(Function<RocksFolder, R> question) {
         RocksFolder folder = hold();
         try {
@@ -213,7 +222,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         return reading(folder -> folder.get(family, key));
     }
 
-    /** The cursor must be closed by the thread that opened it. */
+    /** Opens a cursor, which must be closed by the same thread. */
     Cursor cursor(ColumnFamily family) {
         return hold().cursor(family, this::letGo);
     }
@@ -223,7 +232,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         return hold().cursorBefore(family, end, this::letGo);
     }
 
-    /** Creates an empty batch. It must be written before another database becomes the live one. */
+    /** Creates an empty batch, which must be written before the live database is replaced. */
     Batch batch() {
         return reading(RocksFolder::batch);
     }
@@ -271,8 +280,8 @@ public final class RocksDatabase implements Disk, AutoCloseable {
         });
     }
 
-    // After a failed write it is unknown how much of it is on disk. A later write could succeed although data on which
-    // it depends is missing.
+    // Runs a write, unless an earlier write has failed. It is unknown how much of a failed write is on disk, so a later
+    // write could succeed although data on which it depends is missing.
     private void writing(Use write) {
         if (failed) {
             throw new DiskException("an earlier write to " + dataDir + " has failed");
@@ -308,9 +317,10 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * Waits for readers. If the disk still refuses writes, the database stays open for readers.
+     * Reopens the database after waiting for readers. If the disk still refuses writes, the database stays open for
+     * readers.
      *
-     * @throws WrongDataFolderException if the folder has another disk number than when this process opened it
+     * @throws WrongDataFolderException if the folder's disk id has changed since this process opened it
      * @throws CorruptDataException if the database has disappeared or can't be read
      */
     @Override
@@ -325,7 +335,7 @@ public final class RocksDatabase implements Disk, AutoCloseable {
     }
 
     /**
-     * docs/contributing/storage.md explains the order of the steps.
+     * Makes the staged snapshot the live database. See docs/contributing/storage.md for the order of the steps.
      *
      * @throws DiskException also if the snapshot is not staged
      */
@@ -340,17 +350,17 @@ public final class RocksDatabase implements Disk, AutoCloseable {
                         open();
                     }));
         } catch (DiskException e) {
-            failed = true; // the pointer may select either database
+            failed = true; // the pointer file may now name either database
             throw e;
         }
     }
 
-    /** See {@link RocksFolder#purge}. Any thread but the loop's. */
+    /** See {@link RocksFolder#purge}. Must not be called on the main loop's thread. */
     void purge() {
         using(RocksFolder::purge);
     }
 
-    // A purge holds the read lock for long, so it is cancelled first.
+    // Takes the write lock. A running purge is cancelled first, because it holds the read lock for a long time.
     private void lockExclusively() {
         closing.readLock().lock();
         live.ifPresent(RocksFolder::cancelPurge);

@@ -5,13 +5,13 @@ import dlsms.engine.node.DiskException;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status.Code;
 
-/** Converts exceptions of RocksDB. */
+/** Translates RocksDB's exceptions into {@link DiskException} or {@link CorruptDataException}. */
 final class RocksFailures {
 
     private RocksFailures() {}
 
     static RuntimeException reading(String what, RocksDBException e) {
-        // If a file of the database is missing, the data is damaged; the disk itself works.
+        // A missing database file means corrupt data, not a failing disk.
         boolean disk = code(e) == Code.IOError && !e.getMessage().contains("No such file");
         String message = what + " can't be read: " + oneLine(e);
         return disk ? new DiskException(message, e) : new CorruptDataException(message, e);

@@ -26,8 +26,8 @@ import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 
 /**
- * An open RocksDB database. Thread-safe, but it must not be used after it was closed, because access to freed native
- * memory ends the process. Code that shares it must ensure that.
+ * An open RocksDB database. Thread-safe, but callers must ensure that it isn't used after it is closed, because access
+ * to freed native memory crashes the process.
  */
 final class RocksFolder implements AutoCloseable {
 
@@ -125,7 +125,9 @@ final class RocksFolder implements AutoCloseable {
         return new Cursor(family, database.newIterator(handles.get(family)), whenClosed);
     }
 
-    /** Sees only the keys before {@code end}, so it doesn't walk over the deleted keys behind them. */
+    /**
+     * Opens a cursor that sees only the keys before {@code end}, so that it doesn't scan the deleted keys after them.
+     */
     Cursor cursorBefore(ColumnFamily family, byte[] end, Runnable whenClosed) {
         var bound = new Slice(end);
         ReadOptions options = new ReadOptions().setIterateUpperBound(bound);
@@ -143,14 +145,14 @@ final class RocksFolder implements AutoCloseable {
         return moment;
     }
 
-    /** Releasing twice has no effect. */
+    /** Releases a snapshot. Releasing twice has no effect. */
     void unpin(Snapshot moment) {
         if (pinned.remove(moment)) {
             database.releaseSnapshot(moment);
         }
     }
 
-    /** The number of open snapshots. */
+    /** Returns the number of open snapshots. */
     int pins() {
         return pinned.size();
     }
@@ -164,7 +166,7 @@ final class RocksFolder implements AutoCloseable {
     }
 
     Cursor cursor(ColumnFamily family, Snapshot moment) {
-        // The data is read once, sequentially, so it must not replace useful blocks in the cache.
+        // The data is read once, sequentially, so it must not evict useful blocks from the cache.
         ReadOptions options = new ReadOptions().setSnapshot(moment).setFillCache(false);
         return new Cursor(family, database.newIterator(handles.get(family), options), options::close);
     }
@@ -174,14 +176,14 @@ final class RocksFolder implements AutoCloseable {
         return new Batch(familyIds);
     }
 
-    /** Writes everything or nothing. When this method returns, the batch and all earlier writes survive a power cut. */
+    /** Writes a batch atomically. When this method returns, the batch and all earlier writes survive a power cut. */
     void writeSynced(Batch batch) {
         write(batch, synced);
     }
 
     /**
-     * Writes everything or nothing. The data survives the end of the process, but a power cut only after the next
-     * synced write.
+     * Writes a batch atomically, without a sync. The data survives a process crash, but survives a power cut only after
+     * the next synced write.
      */
     void write(Batch batch) {
         write(batch, unsynced);
@@ -208,8 +210,8 @@ final class RocksFolder implements AutoCloseable {
     }
 
     /**
-     * The approximate size of the keys from {@code from} (inclusive) to {@code to} (exclusive) with their records, in
-     * memory and in files.
+     * Returns the approximate size of the records from {@code from} (inclusive) to {@code to} (exclusive), in memory
+     * and in files.
      */
     long approximateBytes(ColumnFamily family, byte[] from, byte[] to) {
         try (var first = new Slice(from);
@@ -236,7 +238,7 @@ final class RocksFolder implements AutoCloseable {
         }
     }
 
-    /** Durably writes the buffers in memory to new files, as RocksDB does when a buffer is full. */
+    /** Durably writes the in-memory write buffers to new files, as RocksDB does when a buffer is full. */
     void flush() {
         try (var options = new FlushOptions().setWaitForFlush(true)) {
             database.flush(options, List.copyOf(handles.values()));
@@ -245,7 +247,9 @@ final class RocksFolder implements AutoCloseable {
         }
     }
 
-    /** Writes all tables anew, so that neither they nor the journals contain deleted records. It may take minutes. */
+    /**
+     * Rewrites all tables, so that neither they nor the write-ahead log contain deleted records. This may take minutes.
+     */
     void purge() {
         flush();
         try {
@@ -257,7 +261,7 @@ final class RocksFolder implements AutoCloseable {
         }
     }
 
-    /** Makes {@link #purge} fail soon, now and from now on, so that the database can be closed. */
+    /** Cancels a running {@link #purge} and all future ones, so that the database can be closed. */
     void cancelPurge() {
         purging.setCanceled(true);
     }

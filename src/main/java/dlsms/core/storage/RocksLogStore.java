@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The log in RocksDB, with one synced batch for each append. Only for the loop's thread unless a method says otherwise.
+ * The log in RocksDB, with one synced batch for each append. Confined to the main loop's thread unless a method says
+ * otherwise.
  */
 public final class RocksLogStore implements LogStore {
 
@@ -38,13 +39,13 @@ public final class RocksLogStore implements LogStore {
         return folder.approximateBytes(ColumnFamily.LOG, first, BigEndianKeys.ofIndex(outline.lastIndex() + 1));
     }
 
-    /** The newest membership on this disk; empty if it has none. Any thread. */
+    /** Returns the newest membership on this disk; empty if there is none. Thread-safe. */
     public Optional<MembershipAt> membership() {
         return outline.membership();
     }
 
     /**
-     * Durably stores {@code founders} as the members before the first entry. To be called before the node starts.
+     * Durably stores {@code founders} as the initial membership. Must be called before the node starts.
      *
      * @throws IllegalStateException if members are already known
      */
@@ -89,7 +90,7 @@ public final class RocksLogStore implements LogStore {
 
     private void count(LogOutline before, List<LogEntry> entries) {
         if (!entries.isEmpty()) {
-            long total = share(before, before.base().index(), entries.getFirst().index() - 1);
+            long total = estimateBytes(before, before.base().index(), entries.getFirst().index() - 1);
             for (LogEntry entry : entries) {
                 total += entry.size();
             }
@@ -101,7 +102,7 @@ public final class RocksLogStore implements LogStore {
      * Estimates the bytes of the entries after {@code after} up to and including {@code last}, as if all entries had
      * the same length.
      */
-    private long share(LogOutline held, long after, long last) {
+    private long estimateBytes(LogOutline held, long after, long last) {
         long entries = held.lastIndex() - held.base().index();
         long asked = Math.min(last, held.lastIndex()) - after;
         return asked == entries ? bytes : Math.round((double) bytes * asked / entries);
@@ -130,17 +131,20 @@ public final class RocksLogStore implements LogStore {
         return new RecoveredState(hardState, held.base(), held.terms(), held.memberships(), suffix, appliedIndex);
     }
 
-    /** How far back the suffix is read. */
+    /** Limits how many applied entries are loaded into memory at startup. */
     private record SuffixLimit(long appliedIndex, long bytesMax, long entriesMax) {
 
-        /** Whether the entry at {@code index} is no longer needed, given the bytes of the applied entries after it. */
+        /**
+         * Returns whether the entry at {@code index} is beyond the limit, given the bytes of the applied entries after
+         * it.
+         */
         boolean isReached(long index, long appliedBytes) {
             return index <= appliedIndex && (appliedBytes >= bytesMax || appliedIndex - index >= entriesMax);
         }
     }
 
     /**
-     * Reads backwards from the last entry, and one entry further than needed, because each chain is checked against the
+     * Reads the newest entries backwards. Reads one more than needed, because each rolling hash is checked against the
      * previous entry.
      */
     private List<LogEntry> readSuffix(LogOutline held, SuffixLimit limit) {
@@ -167,7 +171,7 @@ public final class RocksLogStore implements LogStore {
         return newestFirst.reversed();
     }
 
-    /** Any thread may call this, because a cursor sees the log as it was between two appends. */
+    /** Thread-safe, because a cursor sees the log as it was between two appends. */
     @Override
     public List<LogEntry> read(LogReadRequest wanted) {
         return database.watched(() -> readNow(wanted));
@@ -198,7 +202,8 @@ public final class RocksLogStore implements LogStore {
         return entries;
     }
 
-    // Reads the base from the disk, because a compaction is on disk shortly before the summary in memory is updated.
+    // Returns whether the entry was compacted. Reads the base from disk, because a compaction reaches the disk shortly
+    // before the in-memory summary is updated.
     private boolean isCompacted(long index) {
         return database.get(ColumnFamily.META, MetaKey.BASE)
                 .map(MetaRecords::base)
@@ -228,8 +233,8 @@ public final class RocksLogStore implements LogStore {
     }
 
     /**
-     * Deletes the entries in one synced batch, then the files that have nothing else. Does nothing if the index was
-     * already compacted.
+     * Deletes the entries in one synced batch, then the files that contain only deleted entries. Does nothing if the
+     * index was already compacted.
      *
      * @throws IllegalArgumentException if the state has not applied the entry
      */
@@ -251,7 +256,7 @@ public final class RocksLogStore implements LogStore {
         LogOutlineRecords.put(batch, before, after);
         batch.deleteRange(ColumnFamily.LOG, first, end);
         database.writeSynced(batch);
-        bytes = share(before, throughIndex, before.lastIndex());
+        bytes = estimateBytes(before, throughIndex, before.lastIndex());
         outline = after;
         database.deleteFiles(ColumnFamily.LOG, first, end);
         return after.base();

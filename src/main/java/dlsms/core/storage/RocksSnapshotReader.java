@@ -24,7 +24,8 @@ final class RocksSnapshotReader implements SnapshotReader {
     private final ReadView moment;
     private final SnapshotMeta meta;
 
-    // The beginnings of the chunks read so far and of the next one. The last one may be the end of the state.
+    // The start positions of the chunks read so far and of the next chunk. The last position may be the end of the
+    // state.
     private final List<Position> begins = new ArrayList<>();
 
     /**
@@ -53,8 +54,8 @@ final class RocksSnapshotReader implements SnapshotReader {
     }
 
     private static RocksSnapshotReader openNow(RocksDatabase database) {
-        // The entry may be compacted between the opening of the snapshot and the reading of the log. A newer snapshot
-        // then succeeds.
+        // The last applied entry may be compacted between opening the snapshot and reading the log. If so, retry with a
+        // newer snapshot.
         Optional<RocksSnapshotReader> reader = Optional.empty();
         for (int tries = 0; reader.isEmpty() && tries < 10; tries++) {
             reader = tryOpen(ReadView.now(database));
@@ -145,7 +146,10 @@ final class RocksSnapshotReader implements SnapshotReader {
         return at;
     }
 
-    /** Returns the position where the chunk became full; empty if the family ended first. */
+    /**
+     * Fills the chunk from one column family. Returns the position at which the chunk became full; empty if the family
+     * ended first.
+     */
     private Optional<Position> fillFrom(SnapshotChunk.Writer writer, Position begin) {
         return moment.over(
                 ColumnFamily.STATE.get(begin.family()), cursor -> fill(writer, begin, cursor.at(begin.key())));

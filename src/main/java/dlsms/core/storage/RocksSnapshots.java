@@ -7,12 +7,11 @@ import dlsms.engine.node.Snapshots;
 /** Snapshots of the state, based on RocksDB's own snapshots: creating one writes nothing. Thread-safe. */
 public final class RocksSnapshots implements Snapshots {
 
-    /** While a snapshot is open, data that was deleted since can't be removed from disk. */
+    /** The maximum number of open snapshots. Each one prevents deleted data from being removed from disk. */
     static final int READERS_MAX = 16;
 
     private final RocksDatabase database;
 
-    /** @param database an open database */
     public RocksSnapshots(RocksDatabase database) {
         this.database = database;
     }
@@ -20,7 +19,7 @@ public final class RocksSnapshots implements Snapshots {
     /**
      * {@inheritDoc}
      *
-     * @throws IllegalStateException if {@value #READERS_MAX} are open
+     * @throws IllegalStateException if {@value #READERS_MAX} snapshots are open
      */
     @Override
     public SnapshotReader open() {

@@ -10,13 +10,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Collects a received snapshot in a separate database beside the live one. The progress is written in the same batch as
- * the data, so a transfer continues correctly after a restart. There is only one snapshot at a time; another one
+ * Stores an incoming snapshot in a separate database alongside the live one. The progress is written in the same batch
+ * as the data, so a transfer resumes correctly after a restart. Only one snapshot is staged at a time; a new snapshot
  * replaces it. Thread-safe.
  */
 final class RocksStaging implements SnapshotStaging, AutoCloseable {
 
-    /** If less space than this is free, nothing is accepted, because the live state and its log need it. */
+    /** The free space below which no snapshot data is accepted, because the live state and its log need that space. */
     static final long SPACE_BYTES_MIN = 64L << 20;
 
     private final Path dataDir;
@@ -60,7 +60,8 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         });
     }
 
-    // Not synced. If a power cut loses chunks, it also loses the record of them, so they are requested again.
+    // Writes a batch together with the progress record, without a sync. A power cut loses both together, so lost chunks
+    // are requested again.
     private void put(RocksFolder staged, Batch batch, StagingRecord now) {
         batch.put(ColumnFamily.META, MetaKey.STAGING, now.encode());
         staged.write(batch);
@@ -96,8 +97,8 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
     }
 
     /**
-     * Makes the staged state the live one. First this node's own records are added durably, then the pointer is
-     * switched, then {@code openLive} opens the selected database.
+     * Makes the staged database live. First this node's own records are added durably, then the pointer file is
+     * switched, then {@code openLive} opens the new database.
      *
      * @throws DiskException if this snapshot is not staged any more
      */
@@ -108,7 +109,7 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         openLive.run();
     }
 
-    /** Prepares the staged state completely, except for the switch. */
+    /** Durably adds this node's own records to the staged database and closes it, ready for the switch. */
     synchronized void seal(SnapshotMeta meta, NodeMetadata metadata) {
         if (found().filter(each -> each.complete() && each.meta().equals(meta)).isEmpty()) {
             throw new DiskException("snapshot " + meta.id() + " is not staged any more");
@@ -140,13 +141,13 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         }
     }
 
-    /** Closes the database and drops what is known about it. The next use reads it again. */
+    /** Closes the staged database and forgets its progress, which the next use reads again. */
     synchronized void letGo() {
         open.ifPresent(this::close);
         record = Optional.empty();
     }
 
-    /** Deletes a snapshot from an earlier process unless it is newer than the state. */
+    /** Deletes a snapshot left by an earlier process, unless it is newer than the state. */
     synchronized void dropUnlessAheadOf(long appliedIndex) {
         if (found().filter(each -> each.meta().base().index() > appliedIndex).isEmpty()) {
             drop();
@@ -163,7 +164,7 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         return record;
     }
 
-    // An unreadable snapshot is deleted, because the sender still has it.
+    // Reads the progress of the staged snapshot. An unreadable snapshot is deleted, because the sender still has it.
     private Optional<StagingRecord> read() {
         try {
             return folder().get(ColumnFamily.META, MetaKey.STAGING).map(StagingRecord::decode);
@@ -180,7 +181,7 @@ final class RocksStaging implements SnapshotStaging, AutoCloseable {
         if (open.isEmpty()) {
             RocksFolder staged = RocksFolder.open(folders.staged(), new RocksOptions());
             open = Optional.of(staged);
-            staged.flush(); // as with the live database: after a failed sync the data may exist only in memory
+            staged.flush(); // after a failed sync, recovered data may exist only in memory
         }
         return open.get();
     }

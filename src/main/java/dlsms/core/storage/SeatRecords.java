@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The durable state. Data that was written together is found together or not at all. A power cut may lose the latest
- * writes, which are then restored from the log. Only for the loop's thread, except for the history.
+ * The durable state. Each write is atomic. A power cut may lose the latest writes, which are then restored from the
+ * log. Confined to the main loop's thread, except for the methods that read history.
  */
 public interface SeatRecords {
 
@@ -17,36 +17,33 @@ public interface SeatRecords {
     AppliedState load(SeatState state);
 
     /**
-     * Reports all remembered requests, oldest first. Only the fields by which a request is found are read, because
-     * there are many.
+     * Passes all remembered requests to {@code each}, oldest first. Only their lookup fields are read, because there
+     * are many.
      */
     void loadRequests(EachRequest each);
 
     /** Receives a remembered request. */
     interface EachRequest {
 
-        /** @param index index of the entry that applied it */
+        /** @param index index of the log entry that applied the request */
         void remembered(int idHash, long index, long stampMicros);
     }
 
     /** Returns the request that the entry at {@code index} applied. */
     Optional<RememberedRequest> request(long index);
 
-    /** Writes everything or nothing. */
+    /** Writes a change atomically. */
     void write(StateChange change);
 
-    /** Returns a reservation that is over. Any thread. */
+    /** Returns a past reservation. Thread-safe. */
     Optional<Reservation> past(ReservationId id);
 
-    /** Returns at most {@code max} of a user's reservations that are over, newest number first. Any thread. */
+    /** Returns at most {@code max} of a user's past reservations, in descending order of id. Thread-safe. */
     List<Reservation> pastOf(UserId user, int max);
 
-    /**
-     * Returns at most {@code max} reservations of all users that are over, from the number {@code last} downwards. Any
-     * thread.
-     */
+    /** Returns at most {@code max} past reservations of all users, from the id {@code last} downwards. Thread-safe. */
     List<Reservation> pastUpTo(ReservationId last, int max);
 
-    /** Returns the reader of totals and of ranges of the history. Any thread. */
+    /** Returns the reader for totals and ranges of the history. Thread-safe. */
     StoredHistory history();
 }

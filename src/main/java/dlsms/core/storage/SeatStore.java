@@ -28,13 +28,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The state in RocksDB. Live records are read once at start and written through. History is read on demand. */
+/** The state in RocksDB. Live records are loaded once at startup and written through. History is read on demand. */
 public final class SeatStore implements SeatRecords, StoredHistory {
 
-    /** Events are kept for this many entries of the log: 90 s at 11,000 per second. */
+    /** The number of log entries whose events are kept: 90 s at 11,000 entries per second. */
     public static final long OUTBOX_ENTRIES_MAX = 1_000_000;
 
-    /** Events are kept up to this many uncompressed bytes. */
+    /** The maximum uncompressed size of the events that are kept. */
     public static final long OUTBOX_BYTES_MAX = 256L << 20;
 
     private final RocksDatabase database;
@@ -43,7 +43,9 @@ public final class SeatStore implements SeatRecords, StoredHistory {
     private final OutboxWriter outbox;
     private final TrimmedFamily requests;
 
-    /** Uses an open database. Reads only where the outbox and the requests begin. */
+    /**
+     * Creates a store on an open database. Reads only the start positions of the outbox and the remembered requests.
+     */
     public SeatStore(RocksDatabase database) {
         this(database, OutboxLimits.DEFAULT);
     }
@@ -122,8 +124,8 @@ public final class SeatStore implements SeatRecords, StoredHistory {
         database.write(batch);
     }
 
-    // This is done on each node for each reservation, so records that were encoded for the outbox are not encoded
-    // again.
+    // Writes the records that the events changed. This runs on every node for every reservation, so it reuses the
+    // encodings made for the outbox.
     private void put(Batch batch, StateChange.EntryEvents entry) {
         for (int at = 0; at < entry.events().size(); at++) {
             put(batch, entry.events().get(at), entry.record().getEvents(at));
@@ -134,7 +136,7 @@ public final class SeatStore implements SeatRecords, StoredHistory {
         event.changed().ifPresent(changed -> put(batch, changed, encoded));
         switch (event) {
             case SeatEvent.ClusterInitialized(Cluster cluster) ->
-                batch.put(ColumnFamily.META, MetaKey.CLUSTER, ValueCodec.encode(cluster)); // with its secret
+                batch.put(ColumnFamily.META, MetaKey.CLUSTER, ValueCodec.encode(cluster)); // including its secret
             case SeatEvent.HistoryDropped(List<Reservation> dropped, int next) ->
                 dropped.forEach(reservation -> past.drop(batch, reservation));
             case NamesEvent.NamesDropped dropped -> {
@@ -149,7 +151,7 @@ public final class SeatStore implements SeatRecords, StoredHistory {
             case SeatEvent.LevelRaised raised -> {} // written with the applied state
             case SeatEvent.TimeSetBack back -> {} // written with the applied state
             case SeatEvent.OperationExecuted executed -> {}
-            case SeatEvent.MessagesChanged other -> {} // never among these
+            case SeatEvent.MessagesChanged other -> {} // written separately, by MessageRecords
         }
     }
 
@@ -162,7 +164,7 @@ public final class SeatStore implements SeatRecords, StoredHistory {
             return;
         }
         switch (record) {
-            case User user -> batch.put(family, key, UserCodec.encode(user)); // with the password's hash
+            case User user -> batch.put(family, key, UserCodec.encode(user)); // including the password hash
             case Reservation over
             when !over.status().blocks() -> past.move(batch, (ReservationRecord) ChangeCodec.recordAfter(encoded));
             default -> batch.put(family, key, ChangeCodec.recordAfter(encoded));

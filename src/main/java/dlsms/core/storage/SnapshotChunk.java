@@ -17,7 +17,7 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
 
     static final int BYTES_MAX = 256 << 10;
 
-    /** The largest record. The largest ones are the events of a command, which is limited to 4 MiB. */
+    /** The maximum size of a record. The largest records hold the events of one command, which is limited to 4 MiB. */
     static final int RECORD_BYTES_MAX = 16 << 20;
 
     private static final byte FORMAT = 1;
@@ -25,10 +25,12 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
     private static final int PART_BYTES = 1 + 1 + 3 * Integer.BYTES;
     private static final int CHECKSUM_BYTES = Integer.BYTES;
 
-    /** A smaller part is not worthwhile, so the record begins in the next chunk. */
+    /** The smallest part that is split off a record. With less room left, the record begins in the next chunk. */
     private static final int PART_BYTES_MIN = 64;
 
     /**
+     * A record, or a piece of one.
+     *
      * @param total length of the whole record
      * @param from offset of these bytes in the record
      */
@@ -53,7 +55,7 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
         }
 
         /**
-         * Adds as much of the record from {@code from} on as fits.
+         * Adds as much of the record as fits, starting at offset {@code from}.
          *
          * @return the number of added bytes; 0 if nothing fits
          */
@@ -83,7 +85,7 @@ record SnapshotChunk(long snapshot, long number, List<Part> parts) {
         return (int) crc.getValue();
     }
 
-    /** @throws IllegalArgumentException if these are not the bytes of a chunk */
+    /** @throws IllegalArgumentException if the bytes are not a valid chunk */
     static SnapshotChunk decode(byte[] chunk) {
         if (chunk.length < HEADER_BYTES + CHECKSUM_BYTES || chunk.length > BYTES_MAX) {
             throw new IllegalArgumentException("a chunk of " + chunk.length + " bytes");

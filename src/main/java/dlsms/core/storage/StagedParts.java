@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Assembles records from parts. The parts of an incomplete record are stored on disk until the next chunk arrives. For
- * one use.
+ * Assembles records from parts. The parts of an incomplete record are stored on disk until the next chunk arrives.
+ * Single use.
  */
 final class StagedParts {
 
@@ -20,7 +20,7 @@ final class StagedParts {
         void put(Batch batch, ColumnFamily family, byte[] key, byte[] record);
     }
 
-    /** Writes each record to its original family and key. */
+    /** Creates an assembler that writes each record to its original column family and key. */
     StagedParts(RocksFolder staged) {
         this(staged, Batch::put);
     }
@@ -34,14 +34,14 @@ final class StagedParts {
     void put(Batch batch, List<SnapshotChunk.Part> parts) {
         boolean waited = begun.isPresent();
         for (SnapshotChunk.Part part : parts) {
-            SnapshotChunk.Part so = begun.map(before -> joined(before, part)).orElse(part);
-            if (!so.isFirst()) {
-                throw new IllegalArgumentException("a record of " + so.family() + " that begins in the middle");
+            SnapshotChunk.Part soFar = begun.map(before -> joined(before, part)).orElse(part);
+            if (!soFar.isFirst()) {
+                throw new IllegalArgumentException("a record of " + soFar.family() + " that begins in the middle");
             }
-            if (so.isLast()) {
-                put(batch, so);
+            if (soFar.isLast()) {
+                put(batch, soFar);
             }
-            begun = so.isLast() ? Optional.empty() : Optional.of(so);
+            begun = soFar.isLast() ? Optional.empty() : Optional.of(soFar);
         }
         if (begun.isPresent()) {
             batch.put(ColumnFamily.META, MetaKey.STAGING_PART, encode(begun.get()));

@@ -8,12 +8,12 @@ import dlsms.wire.command.EventsRecord;
 import java.util.List;
 
 /**
- * The changes of several consecutive entries, which are written together or not at all.
+ * The changes of several consecutive entries, which are written atomically.
  *
- * @param applied how far the state has applied the log after them
+ * @param applied how far the state has applied the log after these entries
  * @param events the entries that have events, in order
- * @param forgotten reservations that left the state and become history
- * @param messages changes of messages to people, in order
+ * @param forgotten reservations that leave memory and become history
+ * @param messages changes to outgoing messages, in order
  * @param totals amounts that are added to the totals
  * @param requests applied requests
  * @param requestsKeptFrom index of the oldest request that is still remembered; older ones may be deleted

@@ -53,7 +53,7 @@ final class StateVerification {
             removesUsers = read.level().compareTo(Level.TWO) >= 0;
             applied = read.position().index();
         } catch (CorruptDataException e) {
-            return; // already reported as a problem of its family, and there is nothing to compare with
+            return; // MetaVerification reports this, and there is nothing to compare with
         }
         RecordKind.ALL.forEach(kind ->
                 walk(kind.family(), kind.prefix(), (key, record) -> check(key, kind.read(key, record))));
@@ -119,7 +119,7 @@ final class StateVerification {
     }
 
     private void refersToUserAndSeat(Reservation reservation) {
-        // A reservation that is over outlives its account.
+        // A past reservation may outlive its account.
         int user = reservation.user().value();
         boolean mayBeGone = removesUsers && !reservation.status().isOpen() && user <= lastIds.user();
         require(mayBeGone || isUser(reservation.user()), "user " + reservation.user() + " is missing");
@@ -135,7 +135,7 @@ final class StateVerification {
             case Allocation allocation ->
                 allocation.archived() ? List.of() : allocation.terms().places();
             case Loan loan -> List.of(loan.place());
-            case Application application -> List.of(); // the state checks that it has the allocation
+            case Application application -> List.of(); // SeatState checks that the allocation exists
         };
         places.forEach(place -> require(state.loans().place(place).isPresent(), "place " + place + " is missing"));
     }
@@ -171,23 +171,23 @@ final class StateVerification {
         EventCodec.decode(record);
     }
 
-    /** Compares the outbox with the record about its contents. */
+    /** Compares the outbox with its stored extent. */
     private void outbox() {
         findings.checking(ColumnFamily.META, MetaKey.OUTBOX, () -> {
-            OutboxExtent said = OutboxExtent.read(folder);
-            var found = new OutboxExtent(said.completeAfter(), eventsEntries, eventsBytes);
-            require(said.equals(found), "the outbox is said to be " + said + ", found " + found);
-            require(said.completeAfter() <= applied, "the outbox is complete only after " + said.completeAfter());
+            OutboxExtent recorded = OutboxExtent.read(folder);
+            var found = new OutboxExtent(recorded.completeAfter(), eventsEntries, eventsBytes);
+            require(recorded.equals(found), "the outbox is said to be " + recorded + ", found " + found);
+            require(recorded.completeAfter() <= applied, "the outbox is complete only after " + recorded.completeAfter());
             try (Cursor cursor = folder.cursor(ColumnFamily.EVENTS).first()) {
                 require(
                         !cursor.valid()
-                                || BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()) > said.completeAfter(),
-                        "the outbox has events from before " + said.completeAfter());
+                                || BigEndianKeys.index(ColumnFamily.EVENTS, cursor.key()) > recorded.completeAfter(),
+                        "the outbox has events from before " + recorded.completeAfter());
             }
         });
     }
 
-    /** Checks that each reservation that is over can be found by its number and by its user. */
+    /** Checks that each past reservation can be found both by its id and by its user. */
     private void past() {
         walk(ColumnFamily.PAST, (key, record) -> {
             require(key.length > 0, "a key without a kind");

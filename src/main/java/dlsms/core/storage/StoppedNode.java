@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a stopped node has on disk.
+ * A summary of a stopped node's data.
  *
  * @param node the node's name
  * @param cluster id of its cluster; empty if the cluster was never founded

@@ -7,18 +7,21 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 
-/** Reads the history on the disk by ranges. Any thread may call it, but the main loop's should not. */
+/** Reads ranges of the history on disk. Thread-safe, but should not be called on the main loop's thread. */
 public interface StoredHistory {
 
-    /** Returns the reservations that are over and have a number from {@code first} to {@code last}. */
+    /** Returns the past reservations with ids from {@code first} to {@code last}. */
     List<Reservation> pastBetween(ReservationId first, ReservationId last);
 
     /** Returns the totals of a branch's areas from the day {@code first} to the day {@code last}, by day. */
     List<DayTotals> totals(String branch, LocalDate first, LocalDate last);
 
-    /** Whether the outbox begins with an entry from before that moment. */
+    /** Returns whether the oldest entry in the outbox was stamped before {@code moment}. */
     boolean hasEventsBefore(Instant moment);
 
-    /** Removes deleted records from the files, where they would stay until these are merged. It may take minutes. */
+    /**
+     * Physically removes deleted records from the files, where they would otherwise remain until a compaction. This may
+     * take minutes.
+     */
     void purge();
 }

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Stores the totals beside the reservations that are over, under their branch, day and area. */
+/** Stores the daily totals in the column family of past reservations, keyed by branch, day and area. */
 final class TotalsRecords {
 
     static final byte KIND = 't';
@@ -24,7 +24,7 @@ final class TotalsRecords {
         this.database = database;
     }
 
-    /** Adds amounts to what the disk has. It is called once for a batch, on the main loop's thread. */
+    /** Adds amounts to the stored totals. Called once per batch, on the main loop's thread. */
     void add(Batch batch, List<DayTotals> amounts) {
         var added = new DayTotals.Sums();
         amounts.forEach(added::add);
@@ -46,7 +46,7 @@ final class TotalsRecords {
         return found;
     }
 
-    /** @throws CorruptDataException if the record can't be read or stands under another key */
+    /** @throws CorruptDataException if the record can't be read or is stored under the wrong key */
     static DayTotals decode(byte[] key, byte[] record) {
         DayTotals totals = NamesCodec.decode(Frame.unwrap(ColumnFamily.PAST, key, record, TotalsRecord.parser()));
         if (!Arrays.equals(key, key(totals))) {
@@ -69,7 +69,7 @@ final class TotalsRecords {
                 .array();
     }
 
-    // A key in a snapshot has at most 255 bytes, and names may be longer.
+    // Hashes a name for use in a key, because a key in a snapshot has at most 255 bytes and names may be longer.
     private static byte[] hash(String name) {
         return Arrays.copyOf(BackupFormat.digest().digest(name.getBytes(StandardCharsets.UTF_8)), HASH_BYTES);
     }

@@ -3,12 +3,13 @@ package dlsms.core.storage;
 import java.time.Instant;
 
 /**
- * A column family whose keys are indexes and whose oldest records are deleted, many at a time. Only for the loop's
- * thread.
+ * A column family whose keys are log indexes and whose oldest records are deleted in batches. Confined to the main
+ * loop's thread.
  */
 final class TrimmedFamily {
 
-    // Each deleted range slows down all readers until it is compacted, so there should be few.
+    // The number of records that are normally deleted at once. Each deleted range slows down all readers until it is
+    // compacted, so there should be few.
     private static final long STEP_ENTRIES = 4_096;
 
     private final RocksDatabase database;
@@ -29,9 +30,10 @@ final class TrimmedFamily {
     }
 
     /**
-     * Deletes the records before {@code keptFrom} if there are enough of them, or if names were dropped since.
+     * Deletes the records before {@code keptFrom} if there are enough of them, or if the retention cutoff for names has
+     * moved since the last deletion.
      *
-     * @param droppedBefore see {@link KeptNames}
+     * @param droppedBefore that cutoff; see {@link KeptNames}
      */
     void trim(Batch batch, long keptFrom, Instant droppedBefore) {
         if (keptFrom - from >= (droppedBefore.equals(trimmedFor) ? STEP_ENTRIES : 1)) {

@@ -7,36 +7,42 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits how many requests of one kind may wait for an answer: about as many as are answered within the longest
- * acceptable wait. Further requests are refused at once, before they cost anything.
+ * Admission control: limits how many requests of one kind may wait for an answer, to about as many as can be answered
+ * within the longest acceptable wait. Further requests are refused immediately, before any work is done.
  *
- * <p>The limit is adjusted in intervals. During a burst some requests are still answered quickly; with a standing queue
- * none are. If even the quickest answer took too long twice in a row, the limit falls. If requests were refused
- * although answers were quick, it rises. "Too long" means {@link NodeSettings.Waiting#waitMax} more than an answer
- * takes without a queue, so a slow disk alone doesn't cause refusals for long.
+ * <p>The limit is adjusted at intervals. During a burst some requests are still answered quickly; with a standing queue
+ * none are. If even the quickest answer took too long in two consecutive intervals, the limit falls. If requests were
+ * refused although answers were quick, it rises. "Too long" means {@link NodeSettings.Waiting#waitMax} more than an
+ * answer takes without a queue, so a slow disk alone doesn't cause refusals for long.
  *
- * <p>If the leader refuses requests that this node has forwarded, this node refuses a share of further ones itself.
+ * <p>If the leader refuses requests that this node has forwarded, this node refuses a share of further requests itself.
  */
 final class Admission {
 
     private static final Logger LOG = LoggerFactory.getLogger(Admission.class);
 
     /** The minimum time between two log lines about the same limit. */
-    private static final long SAY_EVERY_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
-    /** The greatest suggested delay, however many requests were refused for each that was answered. */
+    /** The upper bound of the retry delay that is suggested to refused callers. */
     private static final long RETRY_MILLIS_MAX = 2_000;
 
-    /** The limit rises by one part in this many per interval. It can fall faster. */
+    /** The limit rises by 1/STEP per interval. It can fall faster. */
     private static final int STEP = 8;
 
     /** The denominator of the share of requests that is refused. */
     private static final int ALL = 1_024;
 
-    /** Some requests are always let through. Otherwise this node would not learn that the leader has room again. */
+    /**
+     * The largest share that is refused. Some requests always pass, so that this node notices when the leader has
+     * capacity again.
+     */
     private static final int SHARE_MAX = ALL - ALL / STEP;
 
-    /** After so many slow intervals in a row the limit falls. A single one may be a pause of the whole machine. */
+    /**
+     * The number of consecutive slow intervals after which the limit falls. A single slow interval may be a pause of
+     * the whole machine.
+     */
     private static final int SLOW_INTERVALS = 2;
 
     private final String limit;
@@ -49,26 +55,26 @@ final class Admission {
     private volatile int waitingMax;
     private volatile long retryMillis;
 
-    // Counted in the current interval, by any thread.
+    // Statistics of the current interval, updated from any thread.
     private final LongAdder answered = new LongAdder();
     private final LongAccumulator quickestNanos = new LongAccumulator(Math::min, Long.MAX_VALUE);
     private final LongAdder refused = new LongAdder();
-    private final LongAdder refusedFull = new LongAdder(); // those that were refused because too many were waiting
+    private final LongAdder refusedFull = new LongAdder(); // refused because too many requests were waiting
     private final LongAdder refusedThere = new LongAdder();
     private volatile int peak; // approximate: if two threads write at once, the higher value may get lost
-    private volatile long toldMillis;
-    private volatile int shareRefused; // in parts of ALL
-    private volatile int owed; // approximate
+    private volatile long leaderRetryMillis;
+    private volatile int shareRefused; // as a fraction of ALL
+    private volatile int shareSum; // running sum of shareRefused; approximate under races
 
-    // Only for the loop's thread.
+    // The fields below are confined to the main loop's thread.
     private long beganNanos;
     private long usualNanos; // how long an answer takes without a queue
-    private int slowIntervals; // consecutive
-    private long saidNanos;
+    private int slowIntervals; // consecutive slow intervals
+    private long loggedNanos;
 
     /**
-     * @param limit name of the limit, as refused callers see it
-     * @param most upper bound of the limit
+     * @param limit the name of the limit, as reported to refused callers
+     * @param most the upper bound of the limit
      */
     Admission(String limit, int most, NodeSettings settings, Counters counters, Clock clock) {
         this.limit = limit;
@@ -80,16 +86,19 @@ final class Admission {
         this.waitingMax = Math.min(most, this.settings.waitingFirst());
         this.retryMillis = this.settings.waitMax().toMillis();
         this.beganNanos = clock.nanos();
-        this.saidNanos = beganNanos - SAY_EVERY_NANOS;
+        this.loggedNanos = beganNanos - LOG_INTERVAL_NANOS;
     }
 
-    /** Whether another request must be refused while {@code waiting} requests wait. Counts refusals. Any thread. */
+    /**
+     * Returns whether a new request must be refused while {@code waiting} requests wait, and counts the refusal.
+     * Thread-safe.
+     */
     boolean refuses(int waiting) {
         if (waiting > peak) {
             peak = waiting;
         }
         boolean full = waiting >= waitingMax;
-        if (!full && !isOfTheShare()) {
+        if (!full && !isInRefusedShare()) {
             return false;
         }
         refused.increment();
@@ -101,51 +110,50 @@ final class Admission {
     }
 
     /**
-     * Spreads refusals evenly without randomness: each request adds its share to a sum, and whenever the sum reaches a
-     * whole, that request is refused.
+     * Returns whether this request belongs to the share that is refused. Refusals are spread evenly without randomness:
+     * each request adds the share to a sum, and is refused if the sum reaches {@code ALL}.
      */
-    private boolean isOfTheShare() {
+    private boolean isInRefusedShare() {
         int share = shareRefused;
         if (share == 0) {
             return false;
         }
-        int now = owed + share;
-        owed = now >= ALL ? now - ALL : now;
+        int now = shareSum + share;
+        shareSum = now >= ALL ? now - ALL : now;
         return now >= ALL;
     }
 
-    /** Records a completed request that was queued at {@code sinceNanos}. Any thread. */
+    /** Records a completed request that was queued at {@code sinceNanos}. Thread-safe. */
     void answered(long sinceNanos) {
         answered.increment();
         quickestNanos.accumulate(clock.nanos() - sinceNanos);
     }
 
     /**
-     * Records that the leader refused a request because too many wait there, and the delay that it suggested. Any
-     * thread.
+     * Records that the overloaded leader refused a forwarded request, and the retry delay that it suggested.
+     * Thread-safe.
      */
     void refusedThere(long afterMillis) {
         refusedThere.increment();
-        toldMillis = afterMillis;
+        leaderRetryMillis = afterMillis;
         counters.refused(Counters.BY_LEADER);
     }
 
-    /** The name of this limit. */
     String limit() {
         return limit;
     }
 
-    /** The delay after which a refused caller may try again. Any thread. */
+    /** Returns the delay after which a refused caller may retry. Thread-safe. */
     long retryMillis() {
         return retryMillis;
     }
 
-    /** Any thread. */
+    /** Returns how many requests may currently wait. Thread-safe. */
     int waitingMax() {
         return waitingMax;
     }
 
-    /** Ends the interval if it has lasted long enough. Called periodically by the loop's thread. */
+    /** Adjusts the limit if the current interval is over. Called periodically on the main loop's thread. */
     void look() {
         long passedNanos = clock.nanos() - beganNanos;
         if (passedNanos < settings.interval().toNanos()) {
@@ -154,20 +162,20 @@ final class Admission {
         long answers = answered.sum();
         long there = refusedThere.sum();
         if (answers + there > 0) {
-            judge(answers, there, passedNanos);
-            begin();
+            adjustLimit(answers, there, passedNanos);
+            startInterval();
         } else if (peak == 0) {
             shareRefused = 0;
-            begin();
+            startInterval();
         }
-        // Otherwise nothing was answered, so the interval goes on: there is nothing to learn, and the limit still
-        // holds.
+        // Otherwise requests are waiting but none was answered. There is no data yet, so the interval continues with
+        // the same limit.
     }
 
-    private void judge(long answers, long there, long passedNanos) {
+    private void adjustLimit(long answers, long there, long passedNanos) {
         long quickest = quickestNanos.get();
         if (answers > 0) {
-            learn(quickest);
+            updateUsualLatency(quickest);
         }
         long mayTakeNanos = usualNanos + settings.waitMax().toNanos();
         long turnedAway = refused.sum();
@@ -176,30 +184,31 @@ final class Admission {
         boolean slow = answers > 0 && !queueless() && quickest > mayTakeNanos;
         slowIntervals = slow ? slowIntervals + 1 : 0;
         if (slowIntervals >= SLOW_INTERVALS) {
-            waitingMax = between(Math.max(answers * mayTakeNanos / passedNanos, used / 2), before);
+            waitingMax = clampLimit(Math.max(answers * mayTakeNanos / passedNanos, used / 2), before);
         } else if (there > 0) {
-            waitingMax = between(used - used / STEP, before);
+            waitingMax = clampLimit(used - used / STEP, before);
         } else if (refusedFull.sum() > 0 && !slow) {
             waitingMax = Math.min(most, before + Math.max(1, before / STEP));
         }
         shareRefused = there > 0 || shareRefused > 0 ? share(answers, answers + turnedAway + there) : 0;
         retryMillis = retryMillis(answers, turnedAway + there);
         if (turnedAway > 0) {
-            say(turnedAway, answers, answers > 0 ? quickest : passedNanos);
+            logOverload(turnedAway, answers, answers > 0 ? quickest : passedNanos);
         }
     }
 
     /**
-     * Computes the share of requests to refuse here. The leader then gets a quarter more than it accepts, but at least
-     * one more. Each request that the leader refuses has cost two nodes. If the leader accepts all, the share falls.
+     * Computes the share of requests to refuse locally, so that the leader receives a quarter more than it accepts, and
+     * at least one more. A request that the leader refuses wastes work on two nodes. If the leader accepts all
+     * requests, the share falls.
      */
     private static int share(long answers, long asked) {
         return Math.clamp((asked - answers - Math.max(1, answers / 4)) * ALL / asked, 0, SHARE_MAX);
     }
 
-    private void say(long turnedAway, long answers, long quickest) {
-        if (clock.nanos() - saidNanos >= SAY_EVERY_NANOS) {
-            saidNanos = clock.nanos();
+    private void logOverload(long turnedAway, long answers, long quickest) {
+        if (clock.nanos() - loggedNanos >= LOG_INTERVAL_NANOS) {
+            loggedNanos = clock.nanos();
             LOG.warn(
                     "event=overloaded node={} limit={} refused={} answered={} waiting={} quickest_ms={} usual_ms={}",
                     node,
@@ -212,12 +221,15 @@ final class Admission {
         }
     }
 
-    /** Whether so few requests wait that none waits long for another. Then disk and network determine the time. */
+    /**
+     * Returns whether so few requests wait that queueing is negligible, so that latency depends only on disk and
+     * network.
+     */
     private boolean queueless() {
         return peak <= settings.queuelessMax();
     }
 
-    private void learn(long quickest) {
+    private void updateUsualLatency(long quickest) {
         if (quickest < usualNanos) {
             usualNanos = quickest;
         } else if (queueless()) {
@@ -225,18 +237,18 @@ final class Admission {
         }
     }
 
-    private int between(long wanted, int before) {
+    private int clampLimit(long wanted, int before) {
         return (int) Math.min(before, Math.max(wanted, Math.min(most, settings.waitingMin())));
     }
 
-    /** If many were refused for each that was answered, they are spread over a longer time. */
+    /** Computes the retry delay. It grows with the ratio of refused to answered requests, to spread out the retries. */
     private long retryMillis(long answers, long turnedAway) {
         long once = settings.waitMax().toMillis();
         long spread = once + once * turnedAway / Math.max(1, answers);
-        return Math.min(RETRY_MILLIS_MAX, Math.max(spread, refusedThere.sum() > 0 ? toldMillis : 0));
+        return Math.min(RETRY_MILLIS_MAX, Math.max(spread, refusedThere.sum() > 0 ? leaderRetryMillis : 0));
     }
 
-    private void begin() {
+    private void startInterval() {
         beganNanos = clock.nanos();
         answered.reset();
         quickestNanos.reset();

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Collects a turn's answers to callers and hands them to the I/O thread as one list at the end of the turn. It may
- * contain only answers that no later turn can change. Only for the loop's thread.
+ * Collects a turn's answers to callers and hands them to the I/O thread as one list at the end of the turn. Only
+ * answers that no later turn can change may be added. Confined to the main loop's thread.
  */
 final class Answers {
 
     private final IoThread io;
-    private List<Runnable> made = new ArrayList<>();
+    private List<Runnable> pending = new ArrayList<>();
 
     Answers(IoThread io) {
         this.io = io;
@@ -27,16 +27,16 @@ final class Answers {
 
     /** Adds a task that runs when the callers are answered. */
     void add(Runnable task) {
-        made.add(task);
+        pending.add(task);
     }
 
-    /** Hands over all answers, in order. */
+    /** Passes all collected answers to the I/O thread, in order. */
     void leave() {
-        if (made.isEmpty()) {
+        if (pending.isEmpty()) {
             return;
         }
-        List<Runnable> leaving = made;
-        made = new ArrayList<>();
+        List<Runnable> leaving = pending;
+        pending = new ArrayList<>();
         io.execute(() -> leaving.forEach(Runnable::run));
     }
 }

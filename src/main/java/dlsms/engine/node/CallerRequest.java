@@ -7,13 +7,13 @@ import java.util.Optional;
 interface CallerRequest {
 
     /**
-     * Called by the loop's thread when the turn takes the request. Returns the input for Raft, if there is one.
+     * Called on the main loop's thread when a turn takes the request. Returns the input for Raft, if any.
      *
-     * @param clock gives the wall time of the turn
+     * @param clock supplies the wall time of the turn
      */
     Optional<Input> taken(Clock clock);
 
-    /** Whether the request may wait for others, because they are cheaper together. */
+    /** Returns whether the request may be delayed so that it can be batched with other requests. */
     default boolean gathers() {
         return false;
     }

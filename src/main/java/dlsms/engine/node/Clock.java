@@ -5,13 +5,13 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.TimeUnit;
 
-/** The two clocks of a node. Any thread. */
+/** The monotonic clock and the wall clock of a node. Thread-safe. */
 public interface Clock extends InstantSource {
 
-    /** A clock for ticks and deadlines, which never goes back. */
+    /** Returns the monotonic time, for ticks and deadlines. */
     long nanos();
 
-    /** Wall time in microseconds since 1970, for the leader's time stamps. It may jump. */
+    /** Returns the wall time in microseconds since 1970, for the leader's time stamps. It may jump. */
     long wallMicros();
 
     @Override
@@ -19,7 +19,7 @@ public interface Clock extends InstantSource {
         return Instant.EPOCH.plus(wallMicros(), ChronoUnit.MICROS);
     }
 
-    /** The clocks of the machine. */
+    /** Returns the system clocks. */
     static Clock system() {
         return new Clock() {
             @Override

@@ -6,10 +6,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs once when a clock is wrong, and once when it is right again. Only for the loop's thread. */
+/** Logs once when a clock becomes wrong, and once when it is correct again. Confined to the main loop's thread. */
 final class ClockOffsetLog {
 
-    /** A clock that NTP controls is never this far off. */
+    /** The offset above which a clock counts as wrong. A clock that NTP controls is never this far off. */
     static final long OFF_MICROS = 1_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockOffsetLog.class);
@@ -22,22 +22,22 @@ final class ClockOffsetLog {
         this.self = self;
     }
 
-    /** @param clocks the clocks of all nodes, for the log */
+    /** @param clocks describes the clocks of all nodes, for the log message */
     void look(ClusterClock.Status now, Supplier<String> clocks) {
         boolean isApart = now.agreed() == ClusterClock.Agreed.APART;
         if (isApart != apart) {
             apart = isApart;
-            sayApart(clocks.get());
+            logApart(clocks.get());
         }
         long limit = off ? OFF_MICROS / 2 : OFF_MICROS;
         boolean isOff = now.agreed() == ClusterClock.Agreed.YES && Math.abs(now.offMicros()) > limit;
         if (isOff != off && !isApart) {
             off = isOff;
-            sayOff(seconds(now.offMicros()));
+            logOffset(seconds(now.offMicros()));
         }
     }
 
-    private void sayApart(String clocks) {
+    private void logApart(String clocks) {
         if (apart) {
             LOG.warn(
                     "event=clocks-apart node={} clocks=\"{}\" no majority of the clocks agrees, so this node takes no"
@@ -49,7 +49,7 @@ final class ClockOffsetLog {
         }
     }
 
-    private void sayOff(String seconds) {
+    private void logOffset(String seconds) {
         if (off) {
             LOG.warn(
                     "event=clock-off node={} offset={} this machine's clock is off by so many seconds from what a"
@@ -61,7 +61,7 @@ final class ClockOffsetLog {
         }
     }
 
-    /** Formats the seconds with a sign. */
+    /** Formats microseconds as signed seconds. */
     static String seconds(long micros) {
         return String.format(Locale.ROOT, "%+.3f", micros / 1e6);
     }

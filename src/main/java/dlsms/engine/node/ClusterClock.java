@@ -17,12 +17,12 @@ import java.util.TreeMap;
 
 /**
  * This node's clocks. The wall time is not the machine's own, but the time on which a majority of the clocks agree. A
- * follower reads the other clocks too, so it knows the time when it becomes leader. Any thread, except for
- * {@link #look}.
+ * follower reads the other clocks too, so that it knows the time when it becomes leader. Thread-safe, except for {@link
+ * #look}.
  */
 final class ClusterClock implements Clock {
 
-    /** Whether the clocks agree. */
+    /** Whether a majority of the clocks agree. */
     enum Agreed {
         YES,
         /** Too few clocks answered for a majority. */
@@ -38,32 +38,32 @@ final class ClusterClock implements Clock {
     private final Clock own;
     private final Peers peers;
     private final NodeSettings.Clocks limits;
-    private final ClockOffsetLog news;
+    private final ClockOffsetLog offsetLog;
 
     // Guarded by this object's lock.
-    private final SortedMap<NodeId, Other> others = new TreeMap<>();
+    private final SortedMap<NodeId, PeerClock> others = new TreeMap<>();
     private Membership members = Membership.NONE;
 
     private volatile Optional<ClockSlew> slew = Optional.empty();
     private volatile Agreed agreed = Agreed.UNHEARD;
 
-    // Only for the loop's thread.
+    // The fields below are confined to the main loop's thread.
     private long nextNanos;
     private boolean led;
-    private Optional<Long> alone = Optional.empty(); // since when this node has led without an agreement
+    private Optional<Long> leaderWithoutAgreementSince = Optional.empty(); // since when this node has been leader without clock agreement
 
     /** The readings of another node's clock. */
-    private static final class Other {
+    private static final class PeerClock {
         private final ClockReadings readings;
-        private boolean tellsNothing;
+        private boolean reportsNoTime;
         private boolean agrees;
         private long heardNanos;
 
-        Other(ClockReadings readings) {
+        PeerClock(ClockReadings readings) {
             this.readings = readings;
         }
 
-        private String said(long nowMicros, long ownAheadMicros) {
+        private String formatOffset(long nowMicros, long ownAheadMicros) {
             return readings.best(nowMicros)
                     .map(reading -> ClockOffsetLog.seconds(reading.aheadMicros() - ownAheadMicros))
                     .orElse("unknown");
@@ -75,7 +75,7 @@ final class ClusterClock implements Clock {
         this.own = ports.clock();
         this.peers = ports.peers();
         this.limits = settings.clocks();
-        this.news = new ClockOffsetLog(self);
+        this.offsetLog = new ClockOffsetLog(self);
         this.nextNanos = own.nanos();
     }
 
@@ -84,7 +84,7 @@ final class ClusterClock implements Clock {
         return own.nanos();
     }
 
-    /** The machine's own time if no other clock was ever heard, or none reports its time. */
+    /** Returns the agreed time, or the machine's own time if no other node has reported its clock. */
     @Override
     public long wallMicros() {
         Optional<ClockSlew> now = slew;
@@ -100,45 +100,45 @@ final class ClusterClock implements Clock {
         return new Status(agreed, own.wallMicros() - wallMicros());
     }
 
-    /** What this node answers when another node reads its clock. */
+    /** Returns this node's answer to a peer that reads its clock. */
     Peers.ClockTold told() {
         return new Peers.ClockTold(own.wallMicros(), agreed == Agreed.YES);
     }
 
     /**
-     * Called at each tick. Reads the other clocks when they are due. Returns a transfer if this leader has no agreement
-     * but another node has one.
+     * Polls the other clocks if due; called at each tick. Returns a leadership transfer if this node is the leader and
+     * has no clock agreement, but another node has.
      */
     Optional<Input> look(RaftStatus status) {
         boolean leads = status.role() == RaftStatus.RoleName.LEADER;
         boolean begins = leads && !led;
         led = leads;
-        know(status.membership().membership());
+        updateMembers(status.membership().membership());
         if (begins || own.nanos() - nextNanos >= 0) {
             nextNanos = own.nanos() + limits.every().toNanos() / (agreed == Agreed.YES ? 1 : 10);
             others().forEach(this::ask);
         }
         agree();
-        news.look(status(), this::clocks);
+        offsetLog.look(status(), this::clocks);
         return successor(status);
     }
 
     /**
-     * Returns a transfer to the node with the longest log among those that have an agreement, when this leader has been
-     * without one for long enough.
+     * Returns a leadership transfer if this leader has lacked clock agreement for too long. The target is the node with
+     * the longest log among those that have agreement.
      */
     private Optional<Input> successor(RaftStatus status) {
         long now = own.nanos();
         if (!led || agreed == Agreed.YES) {
-            alone = Optional.empty();
+            leaderWithoutAgreementSince = Optional.empty();
             return Optional.empty();
         }
-        long since = alone.orElse(now);
-        alone = Optional.of(since);
+        long since = leaderWithoutAgreementSince.orElse(now);
+        leaderWithoutAgreementSince = Optional.of(since);
         if (now - since < limits.patience().toNanos()) {
             return Optional.empty();
         }
-        alone = Optional.empty(); // if the transfer fails, it is tried again later
+        leaderWithoutAgreementSince = Optional.empty(); // if the transfer fails, it is retried later
         return status.peers().stream()
                 .filter(peer -> peer.active() && agrees(peer.id()))
                 .max(Comparator.comparingLong(RaftStatus.PeerStatus::matchIndex))
@@ -157,11 +157,11 @@ final class ClusterClock implements Clock {
         long now = micros();
         long ownAhead = own.wallMicros() - now;
         var text = new StringBuilder(self + "=0");
-        others.forEach((id, other) -> text.append(' ').append(id).append('=').append(other.said(now, ownAhead)));
+        others.forEach((id, other) -> text.append(' ').append(id).append('=').append(other.formatOffset(now, ownAhead)));
         return text.toString();
     }
 
-    private synchronized void know(Membership now) {
+    private synchronized void updateMembers(Membership now) {
         if (now.equals(members)) {
             return;
         }
@@ -169,7 +169,7 @@ final class ClusterClock implements Clock {
         others.keySet().removeIf(id -> !now.isVoter(id));
         for (NodeId voter : now.voters()) {
             if (!voter.equals(self)) {
-                others.computeIfAbsent(voter, id -> new Other(new ClockReadings(limits.readings())));
+                others.computeIfAbsent(voter, id -> new PeerClock(new ClockReadings(limits.readings())));
             }
         }
     }
@@ -184,11 +184,11 @@ final class ClusterClock implements Clock {
     }
 
     private synchronized void heard(NodeId peer, long askedMicros, Optional<Peers.ClockTold> told) {
-        Other other = others.get(peer);
+        PeerClock other = others.get(peer);
         if (other == null) {
-            return; // it is no longer a voter
+            return; // the peer is no longer a voter
         }
-        other.tellsNothing = told.isEmpty();
+        other.reportsNoTime = told.isEmpty();
         other.agrees = told.filter(Peers.ClockTold::agrees).isPresent();
         other.heardNanos = own.nanos();
         told.ifPresent(clock -> other.readings.add(Reading.of(askedMicros, micros(), clock.wallMicros())));
@@ -199,8 +199,8 @@ final class ClusterClock implements Clock {
         long now = micros();
         var heard = new ArrayList<Reading>();
         int silent = 0;
-        for (Other other : others.values()) {
-            if (other.tellsNothing) {
+        for (PeerClock other : others.values()) {
+            if (other.reportsNoTime) {
                 silent += 1;
             } else {
                 other.readings.best(now).ifPresent(heard::add);

@@ -17,22 +17,25 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Limits the size of the log. Above the limits of {@link NodeSettings.Upkeep} the oldest entries are deleted, except
- * for a margin that slow followers may need. An entry is deleted only when its effect on the state is durable. Only for
- * the loop's thread.
+ * for a margin that slow followers may need. An entry is deleted only when its effect on the state is durable. Confined
+ * to the main loop's thread.
  */
 final class Compaction {
 
-    /** The most entries deleted at once; the following ticks delete the rest. */
+    /** The maximum number of entries deleted per tick; later ticks delete the rest. */
     static final int ENTRIES_PER_TICK_MAX = 20_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
 
     private static final int MARGIN_PARTS = 4;
 
-    /** How long a sender keeps a snapshot whose transfer broke off. After that it starts with a newer one. */
+    /**
+     * How long a sender keeps a snapshot whose transfer was interrupted. After that it starts again with a newer
+     * snapshot.
+     */
     private static final long SNAPSHOT_KEPT_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** The time within which a follower that has installed a snapshot continues with the following entries. */
+    /** How long the entries after a snapshot are kept once the follower has received the snapshot. */
     private static final long AFTER_SNAPSHOT_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final NodeSettings.Upkeep limits;
@@ -56,7 +59,7 @@ final class Compaction {
     }
 
     /**
-     * Records that a snapshot of {@code appliedIndex} or later was requested. A repeated request may continue the first
+     * Records that a snapshot of {@code appliedIndex} or later was requested. A repeated request may resume the first
      * snapshot, so the first index is kept.
      */
     void snapshotAsked(NodeId to, long appliedIndex) {
@@ -64,19 +67,24 @@ final class Compaction {
         holds.put(to, new Hold(index, clock.nanos() + SNAPSHOT_KEPT_NANOS));
     }
 
-    /** Records the end of a transfer. One that broke off will be continued. */
+    /**
+     * Records the end of a snapshot transfer. An interrupted transfer will be resumed, so its entries are still kept.
+     */
     void snapshotSent(NodeId to, boolean arrived) {
         if (arrived) {
             holds.computeIfPresent(to, (id, hold) -> new Hold(hold.index(), clock.nanos() + AFTER_SNAPSHOT_NANOS));
         }
     }
 
-    /** The index after which the log is kept for a snapshot to {@code to}. */
+    /** Returns the index after which the log is kept for a snapshot transfer to {@code to}. */
     Optional<Long> held(NodeId to) {
         return Optional.ofNullable(holds.get(to)).map(Hold::index);
     }
 
-    /** Entries with earlier stamps are deleted however short the log is, because they say who was where. */
+    /**
+     * Schedules the deletion of entries older than {@code stampMicros}, however short the log is, because they contain
+     * personal data.
+     */
     void dropBefore(long stampMicros) {
         oldBeforeMicros = stampMicros;
     }
@@ -127,7 +135,9 @@ final class Compaction {
                 : Math.min(lastOldIndex, Math.min(durableIndex, neededAfter(status)));
     }
 
-    /** Finds the last old entry by a binary search. Stamps rise with the index, except for small corrections. */
+    /**
+     * Finds the last expired entry by binary search. Time stamps increase with the index, except for small corrections.
+     */
     private long lastOld(long baseIndex, long lastIndex) {
         long old = baseIndex;
         long young = lastIndex + 1;

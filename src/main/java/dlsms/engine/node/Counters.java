@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.LongAdder;
 /** Counts what a node does. Thread-safe. */
 final class Counters {
 
-    /** The request was refused by the leader, for any reason. */
+    /** The reason that is counted when the leader refuses a forwarded request. */
     static final String BY_LEADER = "leader";
 
     /** All reasons why a request can be refused. */
@@ -45,7 +45,7 @@ final class Counters {
         LIMITS.forEach(limit -> refused.put(limit, new LongAdder()));
     }
 
-    /** Only the loop's thread writes these counters, so they need no lock. */
+    /** Counts one turn. Only the main loop's thread writes these counters, so they need no lock. */
     void turn(int inputsTaken, int entries, boolean wrote, int applied) {
         turns.setRelease(turns.getPlain() + 1);
         inputs.setRelease(inputs.getPlain() + inputsTaken);
@@ -63,7 +63,7 @@ final class Counters {
         refused.get(limit).increment();
     }
 
-    /** The number of refused requests, by limit. */
+    /** Returns the number of refused requests for each limit. */
     SortedMap<String, Long> refused() {
         var sums = new TreeMap<String, Long>();
         refused.forEach((limit, count) -> sums.put(limit, count.sum()));

@@ -15,13 +15,13 @@ final class DelayedEntries {
     private List<LogEntry> delayed = new ArrayList<>();
 
     /**
-     * Returns the entries that this turn applies.
+     * Returns the entries to apply in this turn.
      *
-     * @param mayWait whether this node is a follower on which nobody waits for the state, and no tick is due
+     * @param mayWait whether applying may be deferred: this node is a follower, no read is waiting, and no tick is due
      */
     List<LogEntry> due(Ready ready, boolean mayWait) {
         if (ready.install().isPresent()) {
-            forget(); // the snapshot contains their effects
+            forget(); // the snapshot already includes the delayed entries
         }
         // A follower that is catching up gets entries that are committed already. It applies them at once.
         boolean moreIsComing = !ready.entries().isEmpty()

@@ -1,10 +1,10 @@
 package dlsms.engine.node;
 
 /**
- * Reading or writing the disk failed, because it is full, not permitted or broken. Each port that uses the disk
- * ({@link LogStore}, {@link Disk}, {@link StateMachine}) may throw this. It is unknown whether the data was written. At
- * start the process ends; later the loop opens everything again. Corrupt data is a different failure, which always ends
- * the process.
+ * Thrown when reading or writing fails because the disk is full or broken, or access is denied. Each interface that
+ * uses the disk ({@link LogStore}, {@link Disk}, {@link StateMachine}) may throw it. It is unknown whether the data was
+ * written. At startup the process exits; later the main loop reopens the storage. Corrupt data is a different failure,
+ * which always ends the process.
  */
 public final class DiskException extends RuntimeException {
 
@@ -15,7 +15,7 @@ public final class DiskException extends RuntimeException {
         super(message, cause);
     }
 
-    /** @param message one line: the attempted operation and the obstacle */
+    /** @param message one line: the attempted operation and why it failed */
     public DiskException(String message) {
         super(message);
     }

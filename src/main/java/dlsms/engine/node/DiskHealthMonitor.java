@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Determines the health of the disk from the loop's own writes and from reports of others. Only for the loop's thread,
- * unless a method says otherwise.
+ * Determines the health of the disk from the main loop's own writes and from external reports. Confined to the main
+ * loop's thread, unless a method says otherwise.
  */
 final class DiskHealthMonitor {
 
@@ -26,12 +26,12 @@ final class DiskHealthMonitor {
     private final AwakeTime awake;
     private final Counters counters;
 
-    /** Reported by a check outside the loop. */
-    private volatile DiskHealth told = DiskHealth.GOOD;
+    /** The health reported by a check outside the main loop. */
+    private volatile DiskHealth reported = DiskHealth.GOOD;
 
     private volatile boolean slow;
     private volatile boolean failed;
-    private DiskHealth known = DiskHealth.GOOD; // the health that Raft was told last
+    private DiskHealth known = DiskHealth.GOOD; // the health last passed to Raft
     private long nextProbeNanos;
 
     /** @param awake the clock that times the writes */
@@ -44,17 +44,17 @@ final class DiskHealthMonitor {
         this.counters = counters;
     }
 
-    /** Any thread. */
+    /** Records the result of an external disk check. Thread-safe. */
     void tell(DiskHealth health) {
-        told = health;
+        reported = health;
     }
 
-    /** The worst of the reported and the observed health. Any thread. */
+    /** Returns the worse of the reported and the observed health. Thread-safe. */
     DiskHealth health() {
-        return slow || failed ? DiskHealth.SICK : told;
+        return slow || failed ? DiskHealth.SICK : reported;
     }
 
-    /** Whether a write has failed and the disk has not been opened again since. Any thread. */
+    /** Returns whether a write has failed and the storage has not been reopened since. Thread-safe. */
     boolean failed() {
         return failed;
     }
@@ -92,19 +92,19 @@ final class DiskHealthMonitor {
         nextProbeNanos = clock.nanos() + PROBE_EVERY_NANOS;
     }
 
-    /** Records that everything was opened again. The new Raft has not been told any health yet. */
+    /** Records that the storage was reopened. The new Raft instance starts out assuming a healthy disk. */
     void recovered() {
         failed = false;
         known = DiskHealth.GOOD;
         LOG.info("event=disk-well node={} after=failed", node);
     }
 
-    /** Whether the disk should be tried again now. */
+    /** Returns whether it is time to probe the sick disk again. */
     boolean isProbeDue() {
         return (slow || failed) && clock.nanos() - nextProbeNanos >= 0;
     }
 
-    /** Writes a small record to a slow disk, if that is due. */
+    /** Tests a slow disk by writing a small record, if a probe is due. */
     void probe() {
         if (!isProbeDue()) {
             return;

@@ -13,11 +13,11 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The bounded queue of inputs for the next turn. Any thread adds; the loop's thread takes. The node's own promises come
- * first, then notices, messages, requests of callers (proposals last), and finally the tick. So a node that was paused
- * processes its messages before it decides that the leader is silent.
+ * The bounded queue of inputs for the next turn. Any thread may add inputs; the main loop takes them. The node's own
+ * promises come first, then status updates, messages, callers' requests (proposals last), and finally the tick. So a
+ * node that was paused processes its messages before it concludes that the leader is silent.
  *
- * <p>The I/O thread wakes the loop only after it has read all sockets that had data, so one turn takes everything.
+ * <p>The I/O thread wakes the main loop only after reading all ready sockets, so one turn takes all their inputs.
  */
 final class Inbox {
 
@@ -38,20 +38,21 @@ final class Inbox {
     private final ArrayDeque<Received> messages = new ArrayDeque<>();
     private final ArrayDeque<CallerRequest> requests = new ArrayDeque<>();
     private final ProposalBatcher proposals;
-    private final LinkedHashMap<Topic, Input> news = new LinkedHashMap<>();
+    private final LinkedHashMap<Topic, Input> statusUpdates = new LinkedHashMap<>();
     private long messageBytes;
     private boolean drainWaits;
-    private boolean wakeHandedOver; // to the I/O thread
+    private boolean wakeHandedOver; // a wake-up is already queued on the I/O thread
     private volatile boolean closed;
 
-    // Only for the loop's thread. Inputs that Raft must not lose; one turn can only produce a limited number.
+    // The inputs that the main loop itself produced, which must not be dropped. A turn produces only a limited number.
+    // Confined to the main loop's thread.
     private final List<Input> own = new ArrayList<>();
     private long nextTickNanos;
     private boolean ticked;
 
     private record Received(Input.Received input, long bytes) {}
 
-    /** Only the latest notice of each topic is kept. */
+    /** The key under which status updates are deduplicated: only the latest for each kind and node is kept. */
     private record Topic(Class<? extends Input> kind, Optional<NodeId> of) {}
 
     Inbox(NodeSettings settings, Clock clock, Counters counters, Waiting waiting, IoThread io) {
@@ -64,7 +65,7 @@ final class Inbox {
         this.nextTickNanos = clock.nanos() + settings.tick().toNanos();
     }
 
-    /** Adds a message. Returns false and counts it if it was dropped because the inbox is full. */
+    /** Adds a message. If the inbox is full, drops the message, counts the drop and returns false. */
     boolean offer(NodeId from, Message message) {
         long bytes = bytesOf(message);
         lock.lock();
@@ -106,13 +107,13 @@ final class Inbox {
     }
 
     /**
-     * Adds a notice, which is never dropped. Their number is bounded, because only the newest of each kind and node is
-     * kept.
+     * Adds a status update, which is never dropped. The queue stays bounded, because only the newest update for each
+     * kind and node is kept.
      */
     void tell(Input input, Optional<NodeId> about) {
         lock.lock();
         try {
-            news.put(new Topic(input.getClass(), about), input);
+            statusUpdates.put(new Topic(input.getClass(), about), input);
             wakeDrain();
         } finally {
             lock.unlock();
@@ -120,8 +121,8 @@ final class Inbox {
     }
 
     /**
-     * Records that this turn's proposals are being replicated. Later proposals are collected meanwhile. Only for the
-     * loop's thread.
+     * Records that this turn's proposals are being replicated; later proposals wait for the next batch. Must be called
+     * on the main loop's thread.
      */
     void batchBegan() {
         lock.lock();
@@ -133,7 +134,7 @@ final class Inbox {
     }
 
     /**
-     * Records that no proposals are being replicated any more. Only for the loop's thread.
+     * Records that no proposals are being replicated any more. Must be called on the main loop's thread.
      *
      * @param answered number of proposals that this turn answered
      */
@@ -146,13 +147,13 @@ final class Inbox {
         }
     }
 
-    /** Adds an input at the front of the next turn; it is never dropped. Only for the loop's thread. */
+    /** Adds an input at the front of the next turn; it is never dropped. Must be called on the main loop's thread. */
     void addOwn(Input input) {
         own.add(input);
     }
 
     /**
-     * Drops everything that {@link #addOwn} added, because that Raft instance no longer exists. Only for the loop's
+     * Drops the inputs from {@link #addOwn} when the Raft instance is discarded. Must be called on the main loop's
      * thread.
      */
     void forgetOwn() {
@@ -160,8 +161,8 @@ final class Inbox {
     }
 
     /**
-     * Returns the inputs since the last turn. Waits for the first one, at most until the next tick. Only for the loop's
-     * thread.
+     * Returns the inputs since the last turn. If there are none, waits for one, at most until the next tick. Must be
+     * called on the main loop's thread.
      */
     List<Input> drain(int inputsMax) throws InterruptedException {
         var inputs = new ArrayList<>(own);
@@ -176,12 +177,15 @@ final class Inbox {
         return inputs;
     }
 
-    /** Whether the last drain ended with a tick. Only for the loop's thread. */
+    /** Returns whether the last {@link #drain} included a tick. Must be called on the main loop's thread. */
     boolean ticked() {
         return ticked;
     }
 
-    /** Whether the next turn has no inputs so far, except perhaps a tick. Only for the loop's thread. */
+    /**
+     * Returns whether no inputs other than a tick are ready for the next turn. Must be called on the main loop's
+     * thread.
+     */
     boolean isEmpty() {
         lock.lock();
         try {
@@ -191,7 +195,7 @@ final class Inbox {
         }
     }
 
-    /** Refuses further inputs and lets a waiting drain return. */
+    /** Refuses further inputs and wakes up a blocked {@link #drain}. */
     void close() {
         lock.lock();
         try {
@@ -202,7 +206,7 @@ final class Inbox {
         }
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     boolean isClosed() {
         return closed;
     }
@@ -213,8 +217,8 @@ final class Inbox {
             if (waiting == Waiting.UNTIL_TICK && inputs.isEmpty()) {
                 awaitArrival();
             }
-            inputs.addAll(news.values());
-            news.clear();
+            inputs.addAll(statusUpdates.values());
+            statusUpdates.clear();
             for (int i = 0; i < inputsMax && !messages.isEmpty(); i++) {
                 Received received = messages.poll();
                 messageBytes -= received.bytes();
@@ -245,10 +249,10 @@ final class Inbox {
     }
 
     private boolean nothingArrived(long now) {
-        return messages.isEmpty() && requests.isEmpty() && news.isEmpty() && !proposals.isDue(now);
+        return messages.isEmpty() && requests.isEmpty() && statusUpdates.isEmpty() && !proposals.isDue(now);
     }
 
-    /** The caller holds the lock. */
+    /** Wakes up the main loop if it is waiting for inputs. The caller must hold the lock. */
     private void wakeDrain() {
         if (!drainWaits) {
             return; // the loop checks the queues before it waits
@@ -272,8 +276,8 @@ final class Inbox {
     }
 
     /**
-     * A pause causes only one tick, however long it was: a node that didn't run must not count that time as silence of
-     * the leader.
+     * Returns whether a tick is due, and schedules the next. A pause of any length causes only one tick: a node must
+     * not mistake its own pause for silence from the leader.
      */
     private boolean tickIsDue() {
         long now = clock.nanos();

@@ -3,9 +3,9 @@ package dlsms.engine.node;
 import java.util.concurrent.Executor;
 
 /**
- * The thread that serves all sockets. Messages of other nodes and requests of clients arrive on it. A task that is
- * handed over runs after all earlier tasks, and after everything that the sockets had at that moment. Any thread may
- * hand over tasks.
+ * The thread that serves all sockets, on which messages from other nodes and requests from clients arrive. A submitted
+ * task runs after all earlier tasks, and after the data that the sockets had at that moment. Any thread may submit
+ * tasks.
  */
 public interface IoThread extends Executor {
 
@@ -22,6 +22,6 @@ public interface IoThread extends Executor {
         }
     };
 
-    /** Whether the caller runs on this thread. */
+    /** Returns whether the current thread is the I/O thread. */
     boolean isCurrent();
 }

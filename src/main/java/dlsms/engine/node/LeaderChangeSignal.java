@@ -16,7 +16,7 @@ final class LeaderChangeSignal {
         return next.copy();
     }
 
-    /** Only for the loop's thread. */
+    /** Completes the futures that wait for a leader change. Must be called on the main loop's thread. */
     void changed() {
         CompletableFuture<Void> waited = next;
         next = new CompletableFuture<>();

@@ -8,14 +8,15 @@ import dlsms.engine.raft.RecoveredState;
 import java.util.List;
 import java.util.Optional;
 
-/** The durable log. Only for the loop's thread, except for {@link #read}. */
+/** The durable log. Confined to the main loop's thread, except for {@link #read}. */
 public interface LogStore {
 
     /**
-     * Reads what the disk has at start.
+     * Loads the log and the hard state from disk at startup.
      *
      * @param suffixBytesMax bytes of entries to load into memory, besides those after {@code appliedIndex}
-     * @param suffixEntriesMax the most of these entries, because small ones take more memory than their size
+     * @param suffixEntriesMax maximum number of such entries; needed because small entries use more memory than their
+     *     size
      */
     RecoveredState restore(long appliedIndex, long suffixBytesMax, long suffixEntriesMax);
 
@@ -26,18 +27,18 @@ public interface LogStore {
     void append(Optional<HardState> hardState, List<LogEntry> entries);
 
     /**
-     * Reads entries that are no longer in memory. Returns an empty list if the log doesn't have the first one. Any
-     * thread.
+     * Reads entries that are no longer in memory. Returns an empty list if the log lacks the first requested entry.
+     * Thread-safe.
      */
     List<LogEntry> read(LogReadRequest wanted);
 
     /**
-     * Deletes the entries up to and including {@code throughIndex}, which are applied.
+     * Deletes the entries up to and including {@code throughIndex}, which must have been applied.
      *
      * @return the position before the oldest remaining entry
      */
     LogBase compact(long throughIndex);
 
-    /** The approximate size of the entries in the log. Any thread. */
+    /** Returns the approximate size of the entries in the log. Thread-safe. */
     long bytes();
 }

@@ -3,16 +3,17 @@ package dlsms.engine.node;
 import java.util.List;
 
 /**
- * How many voters are connected to this node. Without a majority nothing can be written and no read can be confirmed.
+ * The number of voters that are connected to this node. Without a majority nothing can be written and no read can be
+ * confirmed.
  *
  * @param answering voters with a connection to this node, including this node if it votes
  * @param needed size of a majority of the voters
- * @param away names of the other voters
- * @param lost whether there has been neither a majority nor a leader for so long that callers are refused at once
+ * @param away names of the voters that are not connected
+ * @param lost whether there has been neither a majority nor a leader for so long that callers are refused immediately
  */
 public record Majority(int answering, int needed, int voters, List<String> away, boolean lost) {
 
-    /** Describes the majority for people, with the same words everywhere. */
+    /** Returns the description of the majority that is shown to people, such as "2 of 5 nodes answer, 3 are needed". */
     public String sentence() {
         return answering + " of " + voters + (voters == 1 ? " node " : " nodes ")
                 + (answering == 1 ? "answers" : "answer") + ", " + needed

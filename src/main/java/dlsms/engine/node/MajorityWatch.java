@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks whether a majority of the voters can be reached. It counts as lost if too few voters have been connected, and
- * no leader was known, for {@link #PATIENCE} election timeouts in a row. An election or a short network failure doesn't
- * count. The loop's thread calls {@link #look}; any thread may call {@link #last}.
+ * Checks whether a majority of the voters is reachable. The majority counts as lost if too few voters were connected,
+ * and no leader was known, for {@link #PATIENCE} consecutive election timeouts. An election or a short network failure
+ * therefore doesn't count. The main loop calls {@link #look}; any thread may call {@link #last}.
  */
 final class MajorityWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(MajorityWatch.class);
 
-    /** Election timeouts of the shortest length. */
+    /** The number of minimum election timeouts after which the majority counts as lost. */
     static final int PATIENCE = 3;
 
     private final Peers peers;
@@ -31,7 +31,10 @@ final class MajorityWatch {
         this.last = count(status, false);
     }
 
-    /** Called at each tick. It counts ticks instead of time, because a stopped process has not waited. */
+    /**
+     * Updates the majority; called at each tick. Counts ticks rather than time, so that a pause of this process is
+     * ignored.
+     */
     void look(RaftStatus status) {
         Majority now = count(status, false);
         boolean without = status.leader().isEmpty() && now.answering() < now.needed();
@@ -52,7 +55,7 @@ final class MajorityWatch {
         }
     }
 
-    /** The result of the last tick. Any thread. */
+    /** Returns the majority as of the last tick. Thread-safe. */
     Majority last() {
         return last;
     }

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Sends messages to the other nodes. A message to this node itself becomes an input of its next turn. Only for the
- * loop's thread.
+ * Sends messages to the other nodes. A message to this node itself becomes an input of its next turn. Confined to the
+ * main loop's thread.
  */
 final class MessageRouter {
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One member of the cluster. Starts and stops the loop's thread. All other methods may be called by any thread and
- * never block. Futures complete on the {@link NodePorts#io I/O thread}, or on the loop's or the watchdog's thread if a
- * request is given up. So code that depends on them must not wait.
+ * A member of the cluster. Starts and stops the main loop's thread. All other methods are thread-safe and never block.
+ * Futures complete on the {@link NodePorts#io I/O thread} or, if a request is abandoned, on the thread of the main loop
+ * or the watchdog. Their callbacks must therefore not block.
  */
 public final class Node implements AutoCloseable {
 
@@ -32,7 +32,7 @@ public final class Node implements AutoCloseable {
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private volatile boolean closing;
 
-    /** Recovers the data on the disk. The caller must then call {@link #start}. */
+    /** Recovers the node's data from disk. The caller must then call {@link #start}. */
     public Node(NodeSettings settings, NodePorts ports) {
         this(settings, ports, new SplittableRandom(), Inbox.Waiting.UNTIL_TICK);
     }
@@ -63,7 +63,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs one turn of a {@link #simulated} node on the caller's thread. Exceptions of its ports reach the caller.
+     * Runs one turn of a {@link #simulated} node on the caller's thread. Exceptions from its ports propagate to the
+     * caller.
      *
      * @return whether the next turn already has inputs
      */
@@ -77,19 +78,19 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Proposes a command, on the leader if that is another node. Waits for a leader until the deadline. Completes about
-     * a tick after the deadline at the latest. If the loop hangs, it completes with Unknown, but not before the loop
-     * has hung for {@link NodeSettings.Upkeep#diskSlowMax}. A command above {@link NodeSettings.Limits#commandBytesMax}
-     * is answered with Busy and the limit's name.
+     * Proposes a command, forwarding it if another node is the leader. Waits for a leader until the deadline, and
+     * completes at most about one tick after the deadline. If the main loop hangs, the result is Unknown, but only
+     * after the loop has hung for {@link NodeSettings.Upkeep#diskSlowMax}. A command above {@link
+     * NodeSettings.Limits#commandBytesMax} is answered with Busy and the limit's name.
      */
     public CompletableFuture<ProposalOutcome> propose(byte[] command, Deadline deadline) {
         return loop.proposals().propose(command, deadline, Proposal.Scope.ANY_LEADER);
     }
 
     /**
-     * Proposes a command that another node forwarded. It is never forwarded again: if this node doesn't lead or is too
-     * old to know the command, the answer is Refused. If too many proposals wait, the answer is Busy, as
-     * {@link #refusesProposal} tells this node's own callers.
+     * Proposes a command that another node forwarded. It is never forwarded again: if this node is not the leader or is
+     * too old to know the command, the answer is Refused. If too many proposals are waiting, the answer is Busy, by the
+     * same limit as in {@link #refusesProposal}.
      */
     public CompletableFuture<ProposalOutcome> proposeHere(byte[] command, Deadline deadline) {
         if (!ports.machine().knows(command)) {
@@ -100,16 +101,16 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Runs {@code query} on the loop's thread between two turns, as soon as the state is as recent as requested. The
-     * query must be quick. Its exceptions complete the future.
+     * Runs {@code query} on the main loop's thread between two turns, as soon as the state is as recent as requested.
+     * The query must be quick. If it throws, the future completes exceptionally.
      */
     public <R> CompletableFuture<ReadResult<R>> read(ReadLevel level, Supplier<R> query, Deadline deadline) {
         return loop.reads().read(level, query, deadline);
     }
 
     /**
-     * Changes the members, one change at a time (T§4.1). Completes when the change is applied. If it is impossible now,
-     * the answer is Refused with the reason, which names the leader if this node doesn't lead.
+     * Changes the membership, one change at a time (T§4.1). Completes when the change is applied. If the change is not
+     * possible now, the answer is Refused with the reason; a follower names the leader in it.
      */
     public CompletableFuture<ProposalOutcome> changeMembers(MemberChange change, Deadline deadline) {
         return loop.proposals().change(change, deadline);
@@ -126,7 +127,7 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Makes a learner a voter.
+     * Promotes a learner to a voter.
      *
      * @throws IllegalArgumentException if the name is invalid
      */
@@ -154,8 +155,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Reports the health of the disk, as seen by a check outside the loop; valid until the next report. The worse of
-     * this and the loop's own observation counts.
+     * Reports the disk health that a check outside the main loop found. It applies until the next report, unless the
+     * loop itself observes worse.
      */
     public void diskHealth(DiskHealth health) {
         loop.disk().tell(health);
@@ -176,7 +177,7 @@ public final class Node implements AutoCloseable {
         loop.inbox().offer(unused -> Optional.of(new Input.Transfer(to)));
     }
 
-    /** Transfers leadership by name. Returns false if no voter has this name. */
+    /** Transfers leadership to the voter with this name. Returns false if there is no such voter. */
     public boolean transferTo(String name) {
         Optional<NodeId> member = loop.status().membership().membership().voters().stream()
                 .filter(id -> id.value().equals(name))
@@ -185,7 +186,7 @@ public final class Node implements AutoCloseable {
         return member.isPresent();
     }
 
-    /** What this node reports to the other nodes about its state. */
+    /** Returns the report about this node's state that is sent to the other nodes. */
     public StateReport report() {
         return ports.machine().report();
     }
@@ -195,61 +196,62 @@ public final class Node implements AutoCloseable {
         ports.machine().heard(report);
     }
 
-    /** Raft's status after the last turn. */
+    /** Returns Raft's status after the last turn. */
     public RaftStatus status() {
         return loop.status();
     }
 
     /**
-     * Describes this node for operators, without terms of Raft: {@link #status} and the condition of state, log and
-     * disk.
+     * Returns this node's status for operators, without Raft's types: {@link #status} plus the condition of state, log
+     * and disk.
      */
     public NodeView view() {
         return loop.view(hangs());
     }
 
-    /** How far the cluster can rely on this node. */
+    /** Returns this node's health, which shows how far the cluster can rely on it. */
     public NodeHealth health() {
         return loop.health(hangs());
     }
 
     /**
-     * Whether a turn of the loop takes longer than {@link NodeSettings.Upkeep#diskSlowMax}. Until it ends, this node
-     * does nothing and {@link #status} is outdated.
+     * Returns whether the current turn has run longer than {@link NodeSettings.Upkeep#diskSlowMax}. Until the turn
+     * ends, this node makes no progress and {@link #status} is stale.
      */
     public boolean hangs() {
         return watchdog.hangs();
     }
 
-    /** Whether this node led after the last turn. */
+    /** Returns whether this node was the leader after the last turn. */
     public boolean leads() {
         return loop.status().role() == RaftStatus.RoleName.LEADER;
     }
 
-    /** The leader's name as this node knew it after the last turn. */
+    /** Returns the name of the leader as of the last turn, if known. */
     public Optional<String> leader() {
         return loop.status().leader().map(NodeId::value);
     }
 
     /**
-     * Completes when the leader changes or is lost. To miss no change, first call this method, then {@link #leader}.
+     * Returns a future that completes when the leader changes or is lost. To avoid missing a change, call this method
+     * before {@link #leader}.
      */
     public CompletableFuture<Void> nextLeader() {
         return loop.leaderNews().next();
     }
 
-    /** How many voters are connected to this node, and whether they are too few; as of the last tick. */
+    /** Returns how many voters were connected at the last tick, and whether that is a majority. */
     public Majority majority() {
         return loop.majority();
     }
 
-    /** What this node has done since it started. The numbers are read one after the other, not at one moment. */
+    /** Returns this node's counters since startup. They are not read atomically. */
     public NodeCounters counters() {
         return loop.counters();
     }
 
     /**
-     * Counts the waiting requests and those that were refused since the start. Looks at each waiting request, so it
+     * Returns the number of waiting requests, and of requests refused since startup. Scans all waiting requests, so it
      * should not be called often.
      */
     public NodePressure pressure() {
@@ -257,8 +259,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Returns a refusal if too many proposals wait for another one, and counts it. To be called before any work is done
-     * for a caller. {@link #propose} itself only applies the fixed limits, so commands of operators and of the cluster
+     * Returns a refusal, and counts it, if too many proposals are waiting. Call this before doing any work for a
+     * caller. {@link #propose} itself applies only the fixed limits, so commands from operators and from the cluster
      * itself are accepted even while callers are refused.
      */
     public Optional<ProposalOutcome.Busy> refusesProposal() {
@@ -268,7 +270,7 @@ public final class Node implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** Does the same for reads. */
+    /** Returns a refusal, and counts it, if too many reads are waiting. */
     public Optional<ProposalOutcome.Busy> refusesRead() {
         var admission = loop.reads().admission();
         return admission.refuses(loop.reads().waiting())
@@ -276,34 +278,36 @@ public final class Node implements AutoCloseable {
                 : Optional.empty();
     }
 
-    /** The thread on which requests arrive and answers are sent. */
+    /** Returns the thread on which requests arrive and answers are sent. */
     public IoThread io() {
         return ports.io();
     }
 
-    /** The clock for this node's deadlines. Its wall time is the one on which a majority of the clocks agree. */
+    /**
+     * Returns the clock for this node's deadlines. Its wall time is the time on which a majority of the clocks agree.
+     */
     public Clock clock() {
         return loop.time();
     }
 
-    /** What this node answers when another node reads its clock. */
+    /** Returns this node's answer to a peer that reads its clock. */
     public Peers.ClockTold clockTold() {
         return loop.time().told();
     }
 
     /**
-     * Completes when the loop has ended, exceptionally if an error ended it, such as a log that can't be written. Then
-     * the process must stop. All waiting requests have been answered by then, or their answers are on their way to the
-     * I/O thread.
+     * Returns a future that completes when the main loop has ended. It completes exceptionally after an error, such as
+     * a log that can't be written; the process must then stop. By that time all waiting requests have been answered, or
+     * their answers are queued for the I/O thread.
      */
     public CompletableFuture<Void> stopped() {
         return stopped.copy();
     }
 
     /**
-     * Ends the loop after the current turn and waits for that. Waiting proposals are answered with
-     * {@link ProposalOutcome.Unknown}, or Refused if they were certainly not appended; waiting reads as not confirmed.
-     * The ports may be closed afterwards.
+     * Stops the main loop and waits for its current turn to end. Waiting proposals are answered with {@link
+     * ProposalOutcome.Unknown}, or with Refused if they were certainly not appended. Waiting reads are answered with
+     * NotConfirmed. The ports may be closed afterwards.
      */
     @Override
     public void close() {
@@ -331,7 +335,8 @@ public final class Node implements AutoCloseable {
             LOG.error("event=too-old node={} why=\"{}\"", settings.raft().self(), e.getMessage());
             fail(e);
         } catch (Throwable e) {
-            // After an error the state of the disk is unknown, so the node must not promise anything any more.
+            // After an error the state of the disk is unknown, so the node must not vote or acknowledge entries any
+            // more.
             LOG.error("event=loop-failed node={}", settings.raft().self(), e);
             fail(e);
         } finally {

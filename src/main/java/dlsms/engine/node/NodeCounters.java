@@ -24,7 +24,7 @@ public record NodeCounters(
         Upkeep upkeep) {
 
     /**
-     * Maintenance of disk and log.
+     * Counters for the maintenance of disk and log.
      *
      * @param diskSick how often a write took too long or failed
      * @param entriesCompacted entries deleted from the log
@@ -32,7 +32,7 @@ public record NodeCounters(
      * @param snapshotsSent snapshots that arrived completely
      * @param snapshotsInstalled snapshots installed on this node
      * @param leaderChanges how often this node saw a new leader
-     * @param loopHangs how often a turn of the loop took longer than a write may take
+     * @param loopHangs how often a turn of the loop exceeded the time limit for a write
      */
     public record Upkeep(
             long diskSick,

@@ -5,28 +5,28 @@ import dlsms.engine.raft.Member;
 import dlsms.engine.raft.RaftStatus;
 
 /**
- * How far the cluster can rely on a node, as the node itself sees it.
+ * A node's own view of its health.
  *
- * @param hangs {@link Node#hangs}
+ * @param hangs see {@link Node#hangs}
  * @param sick whether its disk is sick, so that it doesn't lead and its messages may be delayed
- * @param hearsLeader whether it leads or hears a leader
- * @param behind entries that a leader has committed and this node has not applied
+ * @param hearsLeader whether it is the leader or is in contact with the leader
+ * @param behind number of entries that a leader has committed and this node has not applied
  */
 public record NodeHealth(boolean hangs, boolean sick, boolean hearsLeader, long behind, Part part) {
 
-    /** The node's part in the cluster. */
+    /** The node's role in the membership. */
     public enum Part {
-        /** It is a voter and has the disk that the membership names. */
+        /** A voter with the disk that the membership records. */
         VOTES,
-        /** It is a learner, so nobody depends on it. */
+        /** A learner, on which no majority depends. */
         LEARNS,
-        /** It is a voter that lost its disk; the new disk doesn't count yet. */
+        /** A voter that lost its disk and whose new disk doesn't count yet. */
         RETURNS,
-        /** It is not a member according to its own log. */
+        /** Not a member, according to the node's own log. */
         OUTSIDE
     }
 
-    /** @param disk number of this node's data folder */
+    /** @param disk id of this node's data folder */
     static NodeHealth of(RaftStatus status, long disk, long appliedIndex, DiskHealth health, boolean hangs) {
         return new NodeHealth(
                 hangs,

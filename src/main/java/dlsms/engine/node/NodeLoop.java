@@ -43,9 +43,9 @@ final class NodeLoop {
     private final RefusalLog refusals;
     private final MajorityWatch majority;
     private final LeaderChangeSignal leaderNews;
-    private Raft raft; // created again after a failed write
+    private Raft raft; // recreated after a failed write
     private long durableIndex; // last entry whose effect on the state is durable
-    private Membership others = Membership.NONE; // the membership that the peers were told last
+    private Membership others = Membership.NONE; // the membership last passed to Peers.members
     private Optional<NodeId> lastLeader = Optional.empty();
     private volatile RaftStatus status;
     private volatile Turn underWay = Turn.NONE;
@@ -53,7 +53,7 @@ final class NodeLoop {
     /** The inbox for callers' requests and the collected answers. */
     record Mail(Inbox in, Answers out) {}
 
-    /** One turn of the loop, identified by the object itself. The start is measured by {@link AwakeTime}. */
+    /** One turn of the loop. Turns are compared by identity, and their start time comes from {@link AwakeTime}. */
     static final class Turn {
 
         static final Turn NONE = new Turn(0);
@@ -69,7 +69,7 @@ final class NodeLoop {
         }
     }
 
-    /** Recovers the data on the disk. */
+    /** Recovers the node's data from disk. */
     NodeLoop(NodeSettings settings, NodePorts ports, RandomGenerator dice, Inbox.Waiting waiting) {
         this.settings = settings;
         this.dice = dice;
@@ -77,7 +77,7 @@ final class NodeLoop {
         awake = new AwakeTime(ports.clock());
         log = ports.log();
         machine = ports.machine();
-        raft = restored();
+        raft = recoverRaft();
         status = raft.status();
         time = new ClusterClock(settings, ports);
         inbox = new Inbox(settings, time, counters, waiting, ports.io());
@@ -94,11 +94,11 @@ final class NodeLoop {
         leaderNews = new LeaderChangeSignal(ports.io());
     }
 
-    private Raft restored() {
+    private Raft recoverRaft() {
         RaftSettings.Limits limits = settings.raft().limits();
-        RecoveredState restored =
+        RecoveredState recovered =
                 log.restore(machine.appliedIndex(), limits.suffixBytesMax(), limits.suffixEntriesMax());
-        return new Raft(settings.raft(), restored, dice);
+        return new Raft(settings.raft(), recovered, dice);
     }
 
     /** Runs one turn and the periodic work between two turns. */
@@ -112,7 +112,7 @@ final class NodeLoop {
                 maintain();
             }
         } catch (DiskException e) {
-            giveWay(e);
+            onDiskFailure(e);
         }
         boolean leaderChanged = publishStatus();
         if (leaderChanged) {
@@ -127,15 +127,15 @@ final class NodeLoop {
             proposals.admission().look();
             reads.admission().look();
             refusals.look();
-            lookForMajority();
+            checkMajority();
         }
         if (inbox.ticked() || leaderChanged) {
             proposals.routeParked();
         }
     }
 
-    /** Refuses requests that can't be answered without a majority, see {@link MajorityWatch}. */
-    private void lookForMajority() {
+    /** Refuses requests that can't be answered without a majority, if {@link MajorityWatch} reports it as lost. */
+    private void checkMajority() {
         majority.look(status);
         if (majority.last().lost()) {
             proposals.withoutMajority(majority.last().sentence());
@@ -143,22 +143,22 @@ final class NodeLoop {
         }
     }
 
-    /** One turn of the node. This process affects the cluster only here, in this order. */
+    /** Runs one turn. This is the only place where the node affects the cluster, and the order of the steps matters. */
     void turn() throws InterruptedException {
-        List<Input> inputs = happened(); // ticks, messages, proposals, reads
-        Ready ready = raft.step(inputs); // Raft computes what follows
-        peers.send(ready.messages()); // these promise nothing: a leader's AppendEntries need not wait for its disk
-        install(ready); // a snapshot replaces log and state
-        disk.timed(() -> log.append(ready.hardState(), ready.entries())); // durable when it returns: a group commit
-        peers.send(ready.promises()); // votes, vote requests and acknowledgements: only now
+        List<Input> inputs = collectInputs(); // ticks, messages, proposals, reads
+        Ready ready = raft.step(inputs); // Raft computes the actions to take
+        peers.send(ready.messages()); // safe before the write: a leader's AppendEntries need not wait for its disk
+        install(ready); // a received snapshot, if any, replaces log and state
+        disk.timed(() -> log.append(ready.hardState(), ready.entries())); // group commit: durable on return
+        peers.send(ready.promises()); // votes, vote requests and acknowledgements must wait for the write
         noteDurable(ready);
         List<LogEntry> due = delayed.due(ready, mayDelay());
-        List<AppliedProposal> applied = disk.timed(() -> machine.apply(due)); // committed: change the seats
+        List<AppliedProposal> applied = disk.timed(() -> machine.apply(due)); // apply the committed entries
         proposals.complete(ready.proposalResults(), applied); // answer the proposals
-        reads.complete(ready.reads()); // and the reads for which the state is recent enough
+        reads.complete(ready.reads()); // answer the reads for which the state is recent enough
         answers.leave();
-        load(ready.wanted()); // entries for a follower that is far behind; an input of the next turn
-        snapshots.send(ready.snapshots()); // and snapshots for followers whose entries are no longer in the log
+        load(ready.wanted()); // read entries for a lagging follower, as an input of the next turn
+        snapshots.send(ready.snapshots()); // send snapshots to followers whose entries were compacted
         counters.turn(inputs.size(), ready.entries().size(), writes(ready), due.size());
     }
 
@@ -166,12 +166,12 @@ final class NodeLoop {
         return status.role() == RaftStatus.RoleName.FOLLOWER && !inbox.ticked() && reads.waiting() == 0;
     }
 
-    private List<Input> happened() throws InterruptedException {
+    private List<Input> collectInputs() throws InterruptedException {
         disk.news().ifPresent(inbox::addOwn);
-        return taken();
+        return drainInbox();
     }
 
-    private List<Input> taken() throws InterruptedException {
+    private List<Input> drainInbox() throws InterruptedException {
         List<Input> inputs = inbox.drain(settings.limits().inputsPerTurnMax());
         for (Input input : inputs) {
             if (input instanceof Input.SnapshotSent(NodeId to, boolean arrived)) {
@@ -189,7 +189,7 @@ final class NodeLoop {
         });
     }
 
-    // A synced write also makes all earlier writes durable, so the state as it was before it.
+    // Advances {@code durableIndex}. A synced write also makes all earlier writes durable, including the applied state.
     private void noteDurable(Ready ready) {
         if (writes(ready)) {
             durableIndex = machine.appliedIndex();
@@ -204,7 +204,7 @@ final class NodeLoop {
         return ready.hardState().isPresent() || !ready.entries().isEmpty();
     }
 
-    /** Does a little of the periodic maintenance at each tick. */
+    /** Performs a small amount of periodic maintenance at each tick. */
     private void maintain() {
         if (inbox.ticked()) {
             compaction.dropBefore(machine.oldBeforeMicros());
@@ -214,14 +214,14 @@ final class NodeLoop {
     }
 
     /**
-     * Handles a failed write. Raft's memory may be ahead of the disk, so nothing may be promised from it any more. But
-     * a leader can still ask another node to take over.
+     * Handles a failed write. Raft's in-memory state may be ahead of the disk, so it must not send votes or
+     * acknowledgements any more. A leader can still ask another node to take over.
      */
-    private void giveWay(DiskException e) {
+    private void onDiskFailure(DiskException e) {
         boolean led = status.role() == RaftStatus.RoleName.LEADER;
-        boolean wasWell = !disk.failed();
+        boolean wasHealthy = !disk.failed();
         disk.failed(e);
-        if (wasWell) {
+        if (wasHealthy) {
             if (led) {
                 disk.news()
                         .ifPresent(sick -> peers.send(raft.step(List.of(sick)).messages()));
@@ -232,9 +232,12 @@ final class NodeLoop {
         }
     }
 
-    /** A turn without a usable disk: answers what needs no promise, and once a second opens the disk again. */
+    /**
+     * Runs a turn while the disk is unusable: answers the requests that need no write, and tries to reopen the disk
+     * once a second.
+     */
     private void turnWithoutDisk() throws InterruptedException {
-        List<Input> inputs = taken();
+        List<Input> inputs = drainInbox();
         proposals.complete(SuspendedRaft.proposalResults(inputs), List.of());
         reads.complete(SuspendedRaft.answers(inputs));
         answers.leave();
@@ -243,18 +246,18 @@ final class NodeLoop {
         }
     }
 
-    /** Recovers from the durable data, as after a kill and a restart. */
+    /** Recovers from the durable data, as after a crash and restart. */
     private void recover() {
         ports.disk().reopen();
         machine.reload();
         delayed.forget();
         disk.timed(ports.disk()::probe);
-        raft = restored();
+        raft = recoverRaft();
         durableIndex = machine.appliedIndex();
         disk.recovered();
     }
 
-    /** Answers all waiting and all later requests, after the last turn. */
+    /** Fails all waiting and future requests. Called after the last turn. */
     void close(String why) {
         underWay = Turn.NONE;
         answers.leave();
@@ -262,28 +265,37 @@ final class NodeLoop {
         reads.close(why);
     }
 
-    /** Answers callers whose deadline passed while the loop hangs. It removes their requests later. Any thread. */
+    /**
+     * Answers callers whose deadline has passed while the loop hangs. The loop removes their requests later.
+     * Thread-safe.
+     */
     void answerLate() {
         proposals.answerLate();
         reads.answerLate();
     }
 
-    /** The clock that the watchdog keeps running. */
+    /** Returns the clock that the watchdog keeps running. */
     AwakeTime awake() {
         return awake;
     }
 
-    /** The turn that began last; {@link Turn#NONE} before the first and after the last one. Any thread. */
+    /**
+     * Returns the most recently started turn; {@link Turn#NONE} before the loop starts and after it stops. Thread-safe.
+     */
     Turn turnUnderWay() {
         return underWay;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     RaftStatus status() {
         return status;
     }
 
-    /** @param hangs whether this loop hangs, which means that the disk is sick. Any thread. */
+    /**
+     * Returns the status for operators. Thread-safe.
+     *
+     * @param hangs whether this loop hangs, which is reported as a sick disk
+     */
     NodeView view(boolean hangs) {
         RaftStatus now = status;
         DiskHealth health = hangs ? DiskHealth.SICK : disk.health();
@@ -295,57 +307,61 @@ final class NodeLoop {
                 majority.last());
     }
 
-    /** Any thread may wait for it. */
+    /** Thread-safe. */
     LeaderChangeSignal leaderNews() {
         return leaderNews;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Majority majority() {
         return majority.last();
     }
 
-    /** @param hangs whether this loop hangs. Any thread. */
+    /**
+     * Returns the node's health. Thread-safe.
+     *
+     * @param hangs whether this loop hangs
+     */
     NodeHealth health(boolean hangs) {
         return NodeHealth.of(status, settings.raft().disk(), machine.appliedIndex(), disk.health(), hangs);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Inbox inbox() {
         return inbox;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     ClusterClock time() {
         return time;
     }
 
-    /** Any thread may report to it. */
+    /** Returns the disk monitor, to which any thread may report the disk's health. */
     DiskHealthMonitor disk() {
         return disk;
     }
 
-    /** Any thread may propose. */
+    /** Returns the waiting proposals, to which any thread may add. */
     Proposals proposals() {
         return proposals;
     }
 
-    /** Any thread may read. */
+    /** Returns the waiting reads, to which any thread may add. */
     Reads reads() {
         return reads;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Counters counting() {
         return counters;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     NodeCounters counters() {
         return counters.snapshot(proposals.waiting(), reads.waiting());
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     NodePressure pressure() {
         return new NodePressure(
                 new NodePressure.Queue(

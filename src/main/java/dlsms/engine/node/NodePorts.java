@@ -1,9 +1,9 @@
 package dlsms.engine.node;
 
 /**
- * The interfaces between the loop and everything outside the algorithm.
+ * The interfaces between the main loop and the outside world.
  *
- * @param io completes the answers to callers, except for requests that are given up
+ * @param io the thread that completes callers' futures, except for abandoned requests
  */
 public record NodePorts(LogStore log, Disk disk, StateMachine machine, Peers peers, Clock clock, IoThread io) {
 

@@ -3,18 +3,18 @@ package dlsms.engine.node;
 import java.util.SortedMap;
 
 /**
- * Counts the requests that wait for an answer now and those that were refused, for operators.
+ * The numbers of waiting and refused requests, for operators.
  *
- * @param refused number of refused requests since the start, by the limit that was reached; {@code leader} counts what
- *     the leader refused to this node's callers
+ * @param refused number of refused requests since startup, by the limit that was reached; {@code leader} counts
+ *     forwarded requests that the leader refused
  */
 public record NodePressure(Queue proposals, Queue reads, SortedMap<String, Long> refused) {
 
     /**
      * The waiting requests of one kind.
      *
-     * @param waitingMax current limit of waiting requests
-     * @param oldestNanos how long the oldest one has waited; 0 if none waits
+     * @param waitingMax the current limit on waiting requests
+     * @param oldestNanos how long the oldest request has waited; 0 if there is none
      */
     public record Queue(int waiting, int waitingMax, long oldestNanos) {}
 }

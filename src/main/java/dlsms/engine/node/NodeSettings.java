@@ -17,7 +17,7 @@ public record NodeSettings(
         return new NodeSettings(raft, Duration.ofMillis(25), Limits.DEFAULT);
     }
 
-    /** Uses the default upkeep. */
+    /** Uses the default maintenance settings. */
     public NodeSettings(RaftSettings raft, Duration tick, Limits limits) {
         this(raft, tick, limits, Upkeep.DEFAULT);
     }
@@ -28,16 +28,17 @@ public record NodeSettings(
     }
 
     /**
-     * @param inboxInputsMax messages, and separately requests of callers, that may wait for a turn; a further message
-     *     is dropped, a further request is answered with Busy
-     * @param inboxBytesMax bytes of entries in messages that wait for a turn; a further message with entries is dropped
-     * @param inputsPerTurnMax the most that one turn takes of each: messages, proposals, other requests
-     * @param proposalsMax proposals of this node's callers that may wait for an answer; a further one is answered with
-     *     Busy
+     * Fixed limits on queues and requests.
+     *
+     * @param inboxInputsMax messages, and separately callers' requests, that may wait for a turn; excess messages are
+     *     dropped, excess requests are answered with Busy
+     * @param inboxBytesMax bytes of entries in messages that wait for a turn; excess messages with entries are dropped
+     * @param inputsPerTurnMax limit per turn on each of messages, proposals and other requests
+     * @param proposalsMax proposals of this node's callers that may wait for an answer; further proposals get Busy
      * @param proposalsBytesMax bytes of the commands in these proposals
-     * @param readsMax reads that may wait; a further one is answered with Busy
-     * @param commandBytesMax bytes of one command; a larger one would not fit into a message and is answered with Busy
-     *     at once
+     * @param readsMax reads that may wait; further reads get Busy
+     * @param commandBytesMax bytes of one command; a larger command would not fit into a message and gets Busy
+     *     immediately
      */
     public record Limits(
             int inboxInputsMax,
@@ -52,14 +53,14 @@ public record NodeSettings(
     }
 
     /**
-     * The adaptive limits of waiting requests, separate for proposals and reads; see {@link Admission}.
+     * The adaptive limits on waiting requests, separate for proposals and reads; see {@link Admission}.
      *
-     * @param waitMax how much longer than without a queue an answer may take before the limit falls
+     * @param waitMax the acceptable queueing delay; above it the limit falls
      * @param interval time between two adjustments
-     * @param waitingMin the limit never falls below this
-     * @param waitingFirst the limit before anything is known
-     * @param queuelessMax up to this many waiting requests don't delay each other noticeably, so the time of an answer
-     *     is that of disk and network
+     * @param waitingMin the lower bound of the limit
+     * @param waitingFirst the initial limit
+     * @param queuelessMax up to this many waiting requests don't delay each other noticeably, so latency depends only
+     *     on disk and network
      */
     public record Waiting(Duration waitMax, Duration interval, int waitingMin, int waitingFirst, int queuelessMax) {
 
@@ -76,12 +77,12 @@ public record NodeSettings(
     }
 
     /**
-     * How long proposals wait for each other, see {@link ProposalBatcher}.
+     * How long proposals are delayed for batching; see {@link ProposalBatcher}.
      *
      * @param underWayMax longest wait for the batch that is being replicated
-     * @param pauseMax longest wait after that batch for the callers that were just answered; it is also at most twice
-     *     the duration of that batch
-     * @param answeredMin if fewer callers were answered, there is no such wait
+     * @param pauseMax longest wait after that batch for new proposals from the callers that were just answered; also
+     *     limited to twice the duration of that batch
+     * @param answeredMin the minimum number of answered callers for which that wait applies
      */
     public record Gather(Duration underWayMax, Duration pauseMax, int answeredMin) {
 
@@ -98,11 +99,11 @@ public record NodeSettings(
     }
 
     /**
-     * How the nodes agree on the time, see {@link ClusterClock}.
+     * How the nodes agree on the time; see {@link ClusterClock}.
      *
-     * @param every time between two readings of the other clocks; a tenth of it while there is no agreement
+     * @param every interval between readings of the other clocks; a tenth of this while there is no agreement
      * @param apartMax clocks that differ by more than this don't agree
-     * @param patience how long a leader stays without an agreement before it looks for another leader
+     * @param patience how long a leader waits for agreement before it tries to transfer leadership
      * @param readings how long a reading is valid, and how fast clocks drift
      */
     public record Clocks(Duration every, Duration apartMax, Duration patience, ClockReadings.Limits readings) {
@@ -123,13 +124,13 @@ public record NodeSettings(
     }
 
     /**
-     * Maintenance of log and disk.
+     * Settings for the maintenance of log and disk.
      *
-     * @param logEntriesMax entries in the log; above that, the oldest applied ones are deleted until a quarter is left.
-     *     Entries that a reachable follower or a running snapshot needs stay, up to twice this number
-     * @param logBytesMax the same limit in bytes; the one that is reached first counts
-     * @param diskSlowMax a disk whose write takes longer is considered sick. Then a small write is tried once a second,
-     *     and the disk is healthy again when one takes no longer than this
+     * @param logEntriesMax entries in the log; above that, the oldest applied entries are deleted until a quarter is
+     *     left. Entries that a reachable follower or a snapshot transfer needs are kept, up to twice this number
+     * @param logBytesMax the same limit in bytes; whichever is reached first applies
+     * @param diskSlowMax a disk is considered sick if a write takes longer. A small write is then tried once a second,
+     *     and the disk is healthy again when that write completes within this time
      */
     public record Upkeep(int logEntriesMax, long logBytesMax, Duration diskSlowMax) {
 

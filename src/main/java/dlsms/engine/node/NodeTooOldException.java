@@ -1,8 +1,8 @@
 package dlsms.engine.node;
 
 /**
- * The disk or another node has data of a later release. Nothing is damaged and the data isn't changed, but the node
- * must stop until it is upgraded.
+ * Thrown when the disk or another node has data from a later release. Nothing is damaged or changed, but the node must
+ * stop until it is upgraded.
  */
 public final class NodeTooOldException extends RuntimeException {
 

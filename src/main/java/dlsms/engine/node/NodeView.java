@@ -8,11 +8,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The status of a node for operators, without terms of Raft: {@link RaftStatus} with the condition of state and disk.
+ * The status of a node for operators, without Raft's types: {@link RaftStatus} plus the condition of state and disk.
  *
  * @param role follower, pre_candidate, candidate or leader
  * @param lastChain rolling hash of the log up to {@code lastIndex}
- * @param peers what a leader knows about the other nodes; empty if this node doesn't lead
+ * @param peers the replication progress of the other nodes; empty unless this node is the leader
  */
 public record NodeView(
         String self,
@@ -29,7 +29,11 @@ public record NodeView(
         ClockView clock,
         Majority majority) {
 
-    /** @param state probing, replicating, loading (from disk), refusing (its disk is full) or snapshot */
+    /**
+     * The replication progress of a peer.
+     *
+     * @param state probing, replicating, loading (from disk), refusing (its disk is full) or snapshot
+     */
     public record PeerView(String id, long matchIndex, long nextIndex, boolean active, String state) {}
 
     /**
@@ -42,26 +46,31 @@ public record NodeView(
     public record MembersView(long index, boolean committed, List<MemberView> members) {}
 
     /**
+     * A member of the cluster.
+     *
      * @param address address of the peer port, {@code HOST:PORT}; empty if unknown
      * @param role voter, learner or returning (lost its disk, and votes again when it has caught up)
-     * @param disk number of its data folder; 0 if not known yet
+     * @param disk id of its data folder; 0 if not known yet
      */
     public record MemberView(String id, String address, String role, long disk) {}
 
     /**
+     * The condition of the disk and the log.
+     *
      * @param health good, full (no new data is accepted) or sick (a write failed or took too long)
-     * @param logBase index of the last entry that was deleted from the log; 0 if none was
+     * @param logBase index of the last entry that was deleted from the log; 0 if none
      * @param logBytes approximate size of the entries in the log
-     * @param snapshotSent last entry in the newest snapshot that another node received from this one; 0 if none since
-     *     the start
-     * @param snapshotInstalled last entry in the newest snapshot that this node installed; 0 if none since the start
+     * @param snapshotSent last index of the newest snapshot that this node delivered; 0 if none since startup
+     * @param snapshotInstalled last index of the newest snapshot that this node installed; 0 if none since startup
      */
     public record DiskView(String health, long logBase, long logBytes, long snapshotSent, long snapshotInstalled) {}
 
     /**
+     * The state of the clock agreement.
+     *
      * @param agreed yes (a majority of the clocks agree), unheard (too few clocks answered) or apart (the clocks differ
      *     too much)
-     * @param offMicros how far this machine's clock is ahead of the time that was last agreed on
+     * @param offMicros how far this machine's clock is ahead of the last agreed time
      */
     public record ClockView(String agreed, long offMicros) {}
 

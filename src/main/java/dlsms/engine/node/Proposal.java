@@ -8,20 +8,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A caller's command, or a change of members, that waits for its outcome. Its stage is set by the thread that currently
- * handles it: first the caller's, then the loop's or a link's.
+ * A command or membership change that waits for its outcome. Its stage is set by the thread that currently handles it:
+ * first the caller's thread, then the main loop or a peer link.
  */
 final class Proposal implements CallerRequest {
 
     /** The progress of a proposal. It determines the answer when the deadline passes. */
     enum Stage {
-        /** Waits until a leader is known. */
+        /** Waiting for a leader to be known. */
         PARKED,
-        /** Waits in this node's inbox. */
+        /** Waiting in this node's inbox. */
         QUEUED,
-        /** Is in this node's log, or in the turn that appends it. */
+        /** In this node's log, or being appended by the current turn. */
         APPENDED,
-        /** Was sent to the leader. */
+        /** Sent to the leader. */
         FORWARDED
     }
 
@@ -35,18 +35,18 @@ final class Proposal implements CallerRequest {
     final byte[] command;
     final Deadline deadline;
     final Scope scope;
-    /** Present if this is a change of members; then there is no command. */
+    /** The membership change, if this proposal is one. In that case {@code command} is empty. */
     final Optional<MemberChange> change;
 
     final CompletableFuture<ProposalOutcome> answer = new CompletableFuture<>();
     volatile Stage stage = Stage.PARKED;
-    /** The node to which it was forwarded. */
+    /** The node to which the proposal was forwarded. */
     volatile Optional<NodeId> sentTo = Optional.empty();
-    /** The deadline, or an earlier time if an answer has become unlikely. */
+    /** When to give up: the deadline, or earlier if an answer has become unlikely. */
     volatile Deadline until;
-    /** When it began to wait for the leader known then, on {@link Clock#nanos}. */
+    /** When the proposal was last routed, by {@link Clock#nanos}. */
     volatile long sinceNanos;
-    // Only for the loop's thread.
+    // The position at which the proposal was appended. Confined to the main loop's thread.
     LogPosition position = LogPosition.NONE;
 
     Proposal(long ticket, byte[] command, Deadline deadline, Scope scope) {
@@ -62,14 +62,14 @@ final class Proposal implements CallerRequest {
         this.change = change;
     }
 
-    /** Creates a change of members, which is proposed only if this node leads. */
+    /** Creates a membership change, which is proposed only if this node is the leader. */
     static Proposal of(long ticket, MemberChange change, Deadline deadline) {
         return new Proposal(ticket, new byte[0], deadline, Scope.ONLY_HERE, Optional.of(change));
     }
 
     /**
-     * Returns no input if the caller was already answered, because it may have been told that the command has no
-     * effect. If nobody waits for the answer any more, the next tick answers the proposal as not appended.
+     * Returns no input if the caller was already answered, because that answer may have said that the command has no
+     * effect. If the caller no longer waits, the next tick answers the proposal as not appended.
      */
     @Override
     public Optional<Input> taken(Clock clock) {
@@ -90,7 +90,7 @@ final class Proposal implements CallerRequest {
         return true;
     }
 
-    /** Returns the answer for a proposal that is given up in its present stage. */
+    /** Returns the outcome of abandoning the proposal in its current stage. */
     ProposalOutcome givenUp(String why) {
         return switch (stage) {
             case PARKED, QUEUED -> new ProposalOutcome.Refused(why);

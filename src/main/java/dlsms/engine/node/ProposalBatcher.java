@@ -4,11 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Collection;
 
 /**
- * Collects proposals for a turn and decides how long they wait for each other. A batch (an append to each follower, a
- * sync on each disk, an acknowledgement from each) costs the cluster nearly the same with one entry as with a hundred.
- * So while a batch is being replicated, new proposals are collected for the next one. After a large batch the next one
- * waits briefly until as many proposals are there as there are callers, because the callers that were just answered
- * will soon propose again.
+ * Groups proposals into batches. A batch (an append to each follower, a sync on each disk, an acknowledgement from
+ * each) costs the cluster nearly the same with one entry as with a hundred. So while a batch is being replicated, new
+ * proposals are collected for the next one. After a large batch, the next one waits briefly until it has a proposal
+ * from each caller, because the callers that were just answered will soon propose again.
  *
  * <p>A single caller never waits. The wait for a batch is limited; after that the next batch is sent in parallel.
  * Guarded by the inbox's lock.
@@ -18,8 +17,8 @@ final class ProposalBatcher {
     private final NodeSettings.Gather settings;
     private final int perTurnMax;
     private final ArrayDeque<CallerRequest> waiting = new ArrayDeque<>();
-    private int wanted; // proposals wait while there are fewer than this
-    private long untilNanos; // proposals wait no longer than until then; unused if wanted is 0
+    private int wanted; // proposals are held back until this many are waiting
+    private long untilNanos; // when to stop holding proposals back; unused if wanted is 0
     private long beganNanos; // when the newest batch was taken
 
     ProposalBatcher(NodeSettings settings) {
@@ -27,7 +26,7 @@ final class ProposalBatcher {
         this.perTurnMax = settings.limits().inputsPerTurnMax();
     }
 
-    /** Adds a proposal. Returns whether a turn should take the waiting ones now. */
+    /** Adds a proposal. Returns whether a turn should take the waiting proposals now. */
     boolean add(CallerRequest proposal, long nowNanos) {
         waiting.add(proposal);
         return !holdsBack(nowNanos);
@@ -37,7 +36,7 @@ final class ProposalBatcher {
         return waiting.size();
     }
 
-    /** Whether a turn should take the waiting proposals now. */
+    /** Returns whether a turn should take the waiting proposals now. */
     boolean isDue(long nowNanos) {
         return !waiting.isEmpty() && !holdsBack(nowNanos);
     }

@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The commands of this node's callers that wait for an answer. Routes each to the leader, and again when the leader
- * changes. Only for the loop's thread unless a method says otherwise; any thread may propose.
+ * The proposals of this node's callers that wait for an answer. Each is routed to the leader, and routed again when the
+ * leader changes. Any thread may propose; the other methods are confined to the main loop's thread unless they say
+ * otherwise.
  */
 final class Proposals {
 
@@ -30,8 +31,8 @@ final class Proposals {
     /** The limit that is reported if no majority of the clocks agree. */
     static final String CLOCKS_APART = "clocksApartMax";
 
-    /** Freeing disk space or setting a clock takes a person, so it takes longer. */
-    private static final long PERSON_NEEDED_RETRY_MILLIS = 1_000;
+    /** The retry delay for limits that only an operator can clear, by freeing disk space or setting a clock. */
+    private static final long OPERATOR_NEEDED_RETRY_MILLIS = 1_000;
 
     private final NodeSettings.Limits limits;
     private final NodePorts ports;
@@ -46,7 +47,8 @@ final class Proposals {
     private final ConcurrentHashMap<Long, Proposal> waiting = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    // Ordered by index first: a committed entry decides all proposals up to its index. Only for the loop's thread.
+    // The appended proposals, ordered by index first, because a committed entry decides all proposals up to its index.
+    // Confined to the main loop's thread.
     private final TreeMap<LogPosition, Proposal> appended =
             new TreeMap<>(Comparator.comparingLong(LogPosition::index).thenComparingLong(LogPosition::term));
 
@@ -70,14 +72,14 @@ final class Proposals {
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refusal.get());
         }
-        // This node's own callers were checked before they cost anything.
+        // Only forwarded proposals are checked here. This node's own callers passed admission control earlier.
         if (scope == Proposal.Scope.ONLY_HERE && admission.refuses(waiting.size())) {
             return CompletableFuture.completedFuture(new ProposalOutcome.Busy(WAIT_MAX, admission.retryMillis()));
         }
         return start(new Proposal(tickets.incrementAndGet(), command, deadline, scope));
     }
 
-    /** Proposes a change of members, if this node leads. */
+    /** Proposes a membership change, if this node is the leader. */
     CompletableFuture<ProposalOutcome> change(MemberChange change, Deadline deadline) {
         Optional<ProposalOutcome> refusal = refusal(new byte[0], deadline);
         if (refusal.isPresent()) {
@@ -98,12 +100,14 @@ final class Proposals {
         return waiting.size();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Admission admission() {
         return admission;
     }
 
-    /** How long the oldest proposal has waited since a leader was known. Looks at all of them. Any thread. */
+    /**
+     * Returns the longest time that a proposal has waited since a leader was known. Scans all proposals. Thread-safe.
+     */
     long oldestNanos() {
         long now = ports.clock().nanos();
         return waiting.values().stream()
@@ -130,7 +134,7 @@ final class Proposals {
         }
     }
 
-    /** Gives up proposals whose entries a snapshot up to {@code base} replaced: their outcome is unknown here. */
+    /** Answers Unknown for proposals whose entries were replaced by a snapshot up to {@code base}. */
     void installed(LogPosition base) {
         while (!appended.isEmpty() && appended.firstKey().index() <= base.index()) {
             finish(
@@ -139,7 +143,10 @@ final class Proposals {
         }
     }
 
-    /** Answers Unknown for proposals appended or queued here. Forwarded ones are answered by their node. */
+    /**
+     * Abandons the proposals that are appended or queued on this node. Forwarded proposals are still answered by the
+     * leader.
+     */
     void diskFailed() {
         for (Proposal proposal : waiting.values()) {
             if (proposal.stage == Proposal.Stage.APPENDED || proposal.stage == Proposal.Stage.QUEUED) {
@@ -154,7 +161,7 @@ final class Proposals {
         if (waiting.isEmpty() || turnStatus.get().raft().leader().isEmpty()) {
             return;
         }
-        // A separate list would have to be cleaned of proposals that were answered meanwhile.
+        // Scans all proposals, because a separate list of parked proposals would have to be purged of answered ones.
         waiting.values().stream()
                 .filter(proposal -> proposal.stage == Proposal.Stage.PARKED && !proposal.answer.isDone())
                 .sorted(Comparator.comparingLong(proposal -> proposal.ticket))
@@ -162,8 +169,8 @@ final class Proposals {
     }
 
     /**
-     * Handles a new leader. The former one may hang silently, so proposals that were sent to it wait no longer than
-     * {@code patience}. Then the caller is answered, and may propose again with the same request id.
+     * Handles a leader change. The former leader may hang silently, so proposals that were forwarded to it time out
+     * after {@code patience}. The caller may then retry with the same request id.
      */
     void leaderChanged(Duration patience) {
         Optional<NodeId> leader = turnStatus.get().raft().leader();
@@ -176,7 +183,7 @@ final class Proposals {
         }
     }
 
-    /** Answers proposals that have waited long enough. */
+    /** Answers the proposals that have timed out. */
     void expire() {
         for (Proposal proposal : waiting.values()) {
             if (proposal.until.passed(ports.clock())) {
@@ -185,7 +192,7 @@ final class Proposals {
         }
     }
 
-    /** Gives up proposals because no majority can be reached. Only those that a turn has yet to take stay. */
+    /** Abandons the proposals because no majority is reachable, except those that are still queued for a turn. */
     void withoutMajority(String why) {
         for (Proposal proposal : waiting.values()) {
             if (proposal.stage != Proposal.Stage.QUEUED) {
@@ -195,8 +202,8 @@ final class Proposals {
     }
 
     /**
-     * Answers proposals whose deadline has passed while the loop hangs. The loop may be processing any of them, so the
-     * answer is Unknown. They are counted until the loop continues and removes them. Any thread.
+     * Answers proposals whose deadline has passed while the main loop hangs. The loop may be processing any of them, so
+     * the answer is Unknown. They count as waiting until the loop resumes and removes them. Thread-safe.
      */
     void answerLate() {
         for (Proposal proposal : waiting.values()) {
@@ -206,7 +213,7 @@ final class Proposals {
         }
     }
 
-    /** Answers all waiting and all later proposals. */
+    /** Fails all waiting and future proposals. */
     void close(String why) {
         closed = true;
         for (Proposal proposal : waiting.values()) {
@@ -231,7 +238,7 @@ final class Proposals {
         return Optional.empty();
     }
 
-    /** Sets the stage before other threads see the proposal. One that is refused at once is never seen by others. */
+    /** Queues, forwards, parks or refuses a proposal. Its stage is set before it becomes visible to other threads. */
     private void route(Proposal proposal) {
         TurnStatus now = turnStatus.get();
         Optional<NodeId> leader = now.raft().leader();
@@ -261,7 +268,7 @@ final class Proposals {
     }
 
     /**
-     * Handles a proposal on a leader without an agreed time. If the other clocks just haven't answered yet, the
+     * Handles a proposal on a leader that has no agreed time. If the other clocks simply haven't answered yet, the
      * proposal waits.
      */
     private void withoutTime(Proposal proposal, ClusterClock.Agreed time) {
@@ -288,7 +295,7 @@ final class Proposals {
             switch (result) {
                 case ProposalOutcome.Refused refused -> refusedThere(proposal, refused);
                 case AppliedProposal applied -> answered(proposal, applied);
-                case ProposalOutcome.Busy busy -> busyThere(proposal, busy);
+                case ProposalOutcome.Busy busy -> onLeaderBusy(proposal, busy);
                 case ProposalOutcome.Unknown unknown -> finish(proposal, unknown);
             }
         });
@@ -302,13 +309,13 @@ final class Proposals {
         }
     }
 
-    /** Uses this node's own estimate if the leader suggested no delay. */
-    private void busyThere(Proposal proposal, ProposalOutcome.Busy busy) {
-        boolean told = busy.retryMillis() > 0;
-        if (told && !needsPerson(busy.limit())) { // fewer requests would not help a full disk
+    /** Handles a Busy answer from the leader. Uses this node's own retry delay if the leader suggested none. */
+    private void onLeaderBusy(Proposal proposal, ProposalOutcome.Busy busy) {
+        boolean hasRetryDelay = busy.retryMillis() > 0;
+        if (hasRetryDelay && !needsOperator(busy.limit())) { // fewer requests would not help a full disk
             admission.refusedThere(busy.retryMillis());
         }
-        finish(proposal, told ? busy : new ProposalOutcome.Busy(busy.limit(), admission.retryMillis()));
+        finish(proposal, hasRetryDelay ? busy : new ProposalOutcome.Busy(busy.limit(), admission.retryMillis()));
     }
 
     private void answered(Proposal proposal, AppliedProposal applied) {
@@ -323,12 +330,12 @@ final class Proposals {
                 appended.put(position, proposal);
             }
             case ProposalResult.NotLeader(long ticket, Optional<NodeId> leader) ->
-                tryElsewhere(proposal, notLeader(leader));
-            case ProposalResult.Refused refused -> tell(proposal, new ProposalOutcome.Refused(refused.why()));
+                rerouteOrRefuse(proposal, notLeader(leader));
+            case ProposalResult.Refused refused -> answerAfterTurn(proposal, new ProposalOutcome.Refused(refused.why()));
             case ProposalResult.Busy(long ticket, ProposalResult.Busy.Why why) -> {
                 switch (why) {
-                    case UNCOMMITTED_BYTES -> tell(proposal, busy("uncommittedBytesMax"));
-                    case HAND_OVER -> tryElsewhere(proposal, "leadership is being handed over");
+                    case UNCOMMITTED_BYTES -> answerAfterTurn(proposal, busy("uncommittedBytesMax"));
+                    case HAND_OVER -> rerouteOrRefuse(proposal, "leadership is being handed over");
                     case DISK -> diskRefuses(proposal);
                 }
             }
@@ -337,9 +344,9 @@ final class Proposals {
 
     private void diskRefuses(Proposal proposal) {
         if (turnStatus.get().disk() == DiskHealth.FULL) {
-            tell(proposal, busy(DISK_RESERVE));
+            answerAfterTurn(proposal, busy(DISK_RESERVE));
         } else {
-            tryElsewhere(proposal, "this node's disk is sick");
+            rerouteOrRefuse(proposal, "this node's disk is sick");
         }
     }
 
@@ -348,19 +355,19 @@ final class Proposals {
         while (!appended.isEmpty() && appended.firstKey().index() <= index) {
             Proposal proposal = appended.pollFirstEntry().getValue();
             if (proposal.position.equals(applied.position())) {
-                tell(proposal, applied);
+                answerAfterTurn(proposal, applied);
                 answers.add(() -> admission.answered(proposal.sinceNanos));
             } else {
                 // An entry of another term was committed at this index. So this proposal can't be committed there or
                 // anywhere else any more (§5.3, Log Matching).
-                tryElsewhere(proposal, "another entry took its place");
+                rerouteOrRefuse(proposal, "another entry took its place");
             }
         }
     }
 
-    private void tryElsewhere(Proposal proposal, String why) {
+    private void rerouteOrRefuse(Proposal proposal, String why) {
         switch (proposal.scope) {
-            case ONLY_HERE -> tell(proposal, new ProposalOutcome.Refused(why));
+            case ONLY_HERE -> answerAfterTurn(proposal, new ProposalOutcome.Refused(why));
             case ANY_LEADER -> proposal.stage = Proposal.Stage.PARKED;
         }
     }
@@ -370,13 +377,16 @@ final class Proposals {
         appended.remove(proposal.position, proposal);
     }
 
-    /** Answers with the turn's other answers. Only for proposals that a turn took: no other turn takes them again. */
-    private void tell(Proposal proposal, ProposalOutcome result) {
+    /**
+     * Answers a proposal at the end of the turn. Only for proposals that a turn has taken, since no other turn takes
+     * them again.
+     */
+    private void answerAfterTurn(Proposal proposal, ProposalOutcome result) {
         forget(proposal);
         answers.add(proposal.answer, result);
     }
 
-    /** Answers at once. Any thread. */
+    /** Answers a proposal immediately. Thread-safe. */
     private void finish(Proposal proposal, ProposalOutcome result) {
         forget(proposal);
         proposal.answer.complete(result);
@@ -391,10 +401,10 @@ final class Proposals {
     private ProposalOutcome busy(String limit) {
         counters.refused(limit);
         return new ProposalOutcome.Busy(
-                limit, needsPerson(limit) ? PERSON_NEEDED_RETRY_MILLIS : admission.retryMillis());
+                limit, needsOperator(limit) ? OPERATOR_NEEDED_RETRY_MILLIS : admission.retryMillis());
     }
 
-    private static boolean needsPerson(String limit) {
+    private static boolean needsOperator(String limit) {
         return limit.equals(DISK_RESERVE) || limit.equals(CLOCKS_APART);
     }
 }

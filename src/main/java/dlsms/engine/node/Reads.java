@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The reads of this node's callers. Those of one turn share a request to Raft, then each waits until the state is
- * recent enough. Any thread may call {@link #read}; the other methods are only for the loop's thread unless they say
- * otherwise.
+ * The waiting reads of this node's callers. The reads of one turn share a single request to Raft, then each waits until
+ * the state is recent enough. Any thread may call {@link #read}; the other methods are confined to the main loop's
+ * thread unless they say otherwise.
  */
 final class Reads {
 
@@ -34,7 +34,7 @@ final class Reads {
     private final ConcurrentHashMap<Long, WaitingRead<?>> waiting = new ConcurrentHashMap<>();
     private volatile boolean closed;
 
-    // Only for the loop's thread.
+    // The fields below are confined to the main loop's thread.
     private long lastTicket;
     private boolean asksNow; // whether this turn already has a request to Raft
     private List<WaitingRead<?>> takenNow = new ArrayList<>();
@@ -72,12 +72,12 @@ final class Reads {
         return waiting.size();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     Admission admission() {
         return admission;
     }
 
-    /** Returns how long the oldest read has waited. Looks at all reads. Any thread. */
+    /** Returns how long the oldest read has waited. Scans all reads. Thread-safe. */
     long oldestNanos() {
         long now = nowNanos();
         return waiting.values().stream()
@@ -86,18 +86,20 @@ final class Reads {
                 .orElse(0);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     long nowNanos() {
         return ports.clock().nanos();
     }
 
-    /** Takes a read into the turn. The first one that needs Raft sends one request for all of them. */
+    /**
+     * Adds a read to the current turn. The first read that needs Raft returns one request for all reads of the turn.
+     */
     Optional<Input> taken(WaitingRead<?> read) {
         return switch (read.level) {
             case ReadLevel.AtLeast(long minIndex) -> {
                 read.prompt = minIndex <= ports.machine().appliedIndex();
                 waitFor(minIndex, List.of(read));
-                // The read doesn't need Raft's answer itself, but through it a follower learns the newest commit index.
+                // The read doesn't need Raft's answer, but the request makes a follower learn the newest commit index.
                 yield minIndex > ports.machine().appliedIndex() ? askOnce() : Optional.empty();
             }
             case ReadLevel.Linearizable linearizable -> {
@@ -145,7 +147,7 @@ final class Reads {
         }
     }
 
-    /** Marks reads for another request, because the Raft instance that was asked no longer exists. */
+    /** Marks the pending reads for a retry, because the Raft instance that was asked has been discarded. */
     void raftLost() {
         takenNow = new ArrayList<>();
         asksNow = false;
@@ -153,7 +155,7 @@ final class Reads {
         asked.clear();
     }
 
-    /** Asks Raft again, in the next turn, for reads that failed. */
+    /** Retries the failed reads in the next turn. */
     void askAgain() {
         failed.removeIf(read -> read.answer.isDone());
         failed.forEach(read -> read.prompt = false);
@@ -173,13 +175,13 @@ final class Reads {
             }
         }
         if (some) {
-            forgetThoseGivenUp();
+            removeAbandoned();
         }
     }
 
     /**
-     * Answers all reads that the present state can't serve, because without a majority nothing can be confirmed or
-     * committed.
+     * Fails all reads that the current state can't serve, because nothing can be confirmed or committed without a
+     * majority.
      */
     void withoutMajority(String why) {
         long appliedIndex = ports.machine().appliedIndex();
@@ -189,11 +191,12 @@ final class Reads {
                 giveUp(read, why);
             }
         }
-        forgetThoseGivenUp();
+        removeAbandoned();
     }
 
     /**
-     * Does the same as {@link #expire} while the loop hangs. The loop removes the reads when it continues. Any thread.
+     * Answers reads whose deadline has passed while the main loop hangs. The loop removes them when it resumes.
+     * Thread-safe.
      */
     void answerLate() {
         for (WaitingRead<?> read : waiting.values()) {
@@ -203,7 +206,7 @@ final class Reads {
         }
     }
 
-    /** Answers all waiting and all later reads. */
+    /** Fails all waiting and future reads. */
     void close(String why) {
         closed = true;
         for (WaitingRead<?> read : waiting.values()) {
@@ -221,14 +224,14 @@ final class Reads {
         byIndex.computeIfAbsent(index, unused -> new ArrayList<>()).addAll(reads);
     }
 
-    /** Answers a read and removes it. */
+    /** Fails a read and removes it. */
     void giveUp(WaitingRead<?> read, String why) {
         waiting.remove(read.number);
         read.giveUp(why);
     }
 
-    // Otherwise reads that wait for an index that is never reached would be kept forever.
-    private void forgetThoseGivenUp() {
+    // Removes abandoned reads, which would otherwise be kept forever if their index is never reached.
+    private void removeAbandoned() {
         byIndex.values().removeIf(reads -> {
             reads.removeIf(read -> read.answer.isDone());
             return reads.isEmpty();

@@ -8,27 +8,27 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs which requests were refused, at most once in ten seconds. Only for the loop's thread. */
+/** Logs the numbers of refused requests, at most once every ten seconds. Confined to the main loop's thread. */
 final class RefusalLog {
 
     private static final Logger LOG = LoggerFactory.getLogger(RefusalLog.class);
-    private static final long SAY_EVERY_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final String node;
     private final Counters counters;
     private final Clock clock;
-    private SortedMap<String, Long> said;
+    private SortedMap<String, Long> logged;
     private long nextNanos;
 
     RefusalLog(String node, Counters counters, Clock clock) {
         this.node = node;
         this.counters = counters;
         this.clock = clock;
-        this.said = counters.refused();
+        this.logged = counters.refused();
         this.nextNanos = clock.nanos();
     }
 
-    /** Called periodically. */
+    /** Logs the new refusals if a log line is due. Called periodically. */
     void look() {
         news().ifPresent(refused -> LOG.warn("event=refused node={} {}", node, refused));
     }
@@ -41,15 +41,15 @@ final class RefusalLog {
         var now = counters.refused();
         var more = new TreeMap<String, Long>();
         now.forEach((limit, count) -> {
-            if (count > said.get(limit)) {
-                more.put(limit, count - said.get(limit));
+            if (count > logged.get(limit)) {
+                more.put(limit, count - logged.get(limit));
             }
         });
         if (more.isEmpty()) {
             return Optional.empty();
         }
-        said = now;
-        nextNanos = clock.nanos() + SAY_EVERY_NANOS;
+        logged = now;
+        nextNanos = clock.nanos() + LOG_INTERVAL_NANOS;
         return Optional.of(more.entrySet().stream()
                 .map(each -> each.getKey() + "=" + each.getValue())
                 .collect(Collectors.joining(" ")));

@@ -10,8 +10,8 @@ public interface SnapshotReader extends AutoCloseable {
     SnapshotMeta meta();
 
     /**
-     * Returns a chunk by its number, starting at 0: the next one, or one that was read before. Empty after the last
-     * one. The bytes contain a checksum.
+     * Returns a chunk by its number, starting at 0; empty after the last chunk. Only the next chunk or an earlier one
+     * may be requested. The bytes include a checksum.
      */
     Optional<byte[]> chunk(long number);
 

@@ -2,12 +2,15 @@ package dlsms.engine.node;
 
 import dlsms.engine.raft.SnapshotMeta;
 
-/** Collects the chunks of a received snapshot beside the live state. Not thread-safe, and not for the loop's thread. */
+/**
+ * Stores the chunks of an incoming snapshot separately from the live state. Not thread-safe; must not be used on the
+ * main loop's thread.
+ */
 public interface SnapshotStaging {
 
     /**
-     * Returns the number of the next expected chunk: 0, or more if an earlier transfer of the same snapshot broke off.
-     * Chunks of another snapshot are dropped.
+     * Returns the number of the next expected chunk: 0, or more if an earlier transfer of the same snapshot was
+     * interrupted. Chunks of any other snapshot are discarded.
      */
     long begin(SnapshotMeta meta);
 

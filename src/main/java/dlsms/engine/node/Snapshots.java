@@ -3,9 +3,9 @@ package dlsms.engine.node;
 /** Snapshots of the state, to be sent and received. Thread-safe. */
 public interface Snapshots {
 
-    /** Opens a snapshot of the present state. The caller must close it. */
+    /** Opens a snapshot of the current state. The caller must close it. */
     SnapshotReader open();
 
-    /** The single place for a snapshot from another node. */
+    /** Returns the staging area for incoming snapshots, which holds one snapshot at a time. */
     SnapshotStaging staging();
 }

@@ -6,7 +6,10 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Manages the snapshots that this node installs and sends. Only for the loop's thread, except for the two indexes. */
+/**
+ * Manages the snapshots that this node installs and sends. Confined to the main loop's thread, except for {@link
+ * #sentIndex} and {@link #installedIndex}.
+ */
 final class Snapshotting {
 
     private static final Logger LOG = LoggerFactory.getLogger(Snapshotting.class);
@@ -59,12 +62,12 @@ final class Snapshotting {
         LOG.info("event=snapshot-outcome node={} to={} arrived={}", self, to, arrived);
     }
 
-    /** A lower bound for the last entry in the newest snapshot that arrived; 0 if there was none. Any thread. */
+    /** Returns a lower bound for the last index of the newest delivered snapshot; 0 if there was none. Thread-safe. */
     long sentIndex() {
         return sentIndex;
     }
 
-    /** The last entry in the newest installed snapshot; 0 if there was none. Any thread. */
+    /** Returns the last index of the newest installed snapshot; 0 if there was none. Thread-safe. */
     long installedIndex() {
         return installedIndex;
     }

@@ -3,7 +3,7 @@ package dlsms.engine.node;
 import dlsms.engine.raft.LogEntry;
 import java.util.List;
 
-/** Applies the log's commands to the state. Only for the loop's thread unless a method says otherwise. */
+/** Applies the log's commands to the state. Confined to the main loop's thread unless a method says otherwise. */
 public interface StateMachine {
 
     /**
@@ -14,27 +14,29 @@ public interface StateMachine {
      */
     List<AppliedProposal> apply(List<LogEntry> committed);
 
-    /** The last applied entry, also from before this start. Any thread. */
+    /** Returns the index of the last applied entry, which persists across restarts. Thread-safe. */
     long appliedIndex();
 
-    /** Whether {@link #apply} knows {@code command}; checked before it is appended to the log. Any thread. */
+    /**
+     * Returns whether {@link #apply} can handle {@code command}; checked before it is appended to the log. Thread-safe.
+     */
     default boolean knows(byte[] command) {
         return true;
     }
 
-    /** Returns the report about this state for the other nodes. Any thread. */
+    /** Returns the report about this state for the other nodes. Thread-safe. */
     default StateReport report() {
         return StateReport.NONE;
     }
 
-    /** Receives another node's report about its state. Any thread. */
+    /** Receives another node's report about its state. Thread-safe. */
     default void heard(StateReport report) {}
 
-    /** The log must not keep applied entries whose stamps are earlier than this. */
+    /** Returns the retention cutoff: applied entries with earlier time stamps must be deleted from the log. */
     default long oldBeforeMicros() {
         return 0;
     }
 
-    /** Drops the state in memory and reads it from the disk, which was opened again or has another state. */
+    /** Discards the in-memory state and reloads it, after the disk was reopened or a snapshot was installed. */
     void reload();
 }

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The answers of a node whose disk can't be used. It behaves like a Raft that knows no leader and accepts no messages,
- * because it could promise nothing.
+ * Replaces Raft while the disk is unusable. It behaves like a node that knows no leader and ignores all messages,
+ * because it could make nothing durable.
  */
 final class SuspendedRaft {
 

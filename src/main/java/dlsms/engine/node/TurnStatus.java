@@ -10,7 +10,8 @@ record TurnStatus(RaftStatus raft, DiskHealth disk, ClusterClock.Agreed time) {
         return raft.role() == RaftStatus.RoleName.LEADER;
     }
 
-    // A change of members needs no time stamp. So a node whose clock is wrong can be removed.
+    // Returns whether the agreed time allows this proposal. A membership change needs no time stamp, so a node with a
+    // wrong clock can always be removed.
     boolean canStamp(Proposal proposal) {
         return time == ClusterClock.Agreed.YES || proposal.change.isPresent();
     }

@@ -15,7 +15,7 @@ final class WaitingRead<R> implements CallerRequest {
     private final Reads reads;
     final CompletableFuture<ReadResult<R>> answer = new CompletableFuture<>();
     final long sinceNanos;
-    /** Whether its duration counts for {@link Admission}; not if it had to wait for a leader or an index. */
+    /** Whether this read's latency counts for {@link Admission}; false if it had to wait for a leader or an index. */
     volatile boolean prompt = true;
 
     WaitingRead(long number, ReadLevel level, Supplier<R> query, Deadline deadline, Reads reads) {
@@ -35,7 +35,7 @@ final class WaitingRead<R> implements CallerRequest {
         return answer.isDone() ? Optional.empty() : reads.taken(this);
     }
 
-    /** An exception in the query goes to the caller and doesn't stop the node. */
+    /** Runs the query. An exception is passed to the caller and doesn't stop the node. */
     void run(long appliedIndex, Answers answers) {
         if (answer.isDone()) {
             return;

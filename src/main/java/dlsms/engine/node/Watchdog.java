@@ -8,14 +8,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects a loop that hangs in a write. Then it logs that, and answers the callers whose deadline has passed. It has a
- * thread of its own; a simulated node has no watchdog.
+ * Detects that the main loop hangs in a write, logs this, and answers the callers whose deadline has passed. Runs on
+ * its own thread; a simulated node has no watchdog.
  */
 final class Watchdog implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
 
-    private static final long LOOK_EVERY_MILLIS = AwakeTime.LOOK_EVERY.toMillis();
+    private static final long CHECK_INTERVAL_MILLIS = AwakeTime.LOOK_EVERY.toMillis();
 
     private final NodeId node;
     private final long hangsNanos;
@@ -33,15 +33,15 @@ final class Watchdog implements AutoCloseable {
     }
 
     void start() {
-        thread.scheduleWithFixedDelay(this::look, LOOK_EVERY_MILLIS, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(this::look, CHECK_INTERVAL_MILLIS, CHECK_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Whether the current turn has lasted longer than a write may take. Any thread. */
+    /** Returns whether the current turn has exceeded the time limit for a write. Thread-safe. */
     boolean hangs() {
         return hangs;
     }
 
-    /** Stops the watchdog, so that it neither logs nor answers any more. */
+    /** Stops the watchdog's thread. */
     @Override
     public void close() {
         thread.shutdownNow();

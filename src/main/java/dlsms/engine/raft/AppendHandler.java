@@ -10,10 +10,10 @@ final class AppendHandler {
 
     private final RaftState state;
     private final StepOutput outbox;
-    private long leaderTerm; // the leader's term to which the next two fields belong
-    private long matchedIndex; // up to here this log is known to equal that leader's log
-    private long saidCommitted; // commit index that the leader reported with a read; this log may not reach it yet
-    private long heardCommitIndex; // greatest commit index reported by any leader; never goes back
+    private long leaderTerm; // the term to which matchedIndex and reportedCommitIndex belong
+    private long matchedIndex; // this log is known to match the leader's log up to this index
+    private long reportedCommitIndex; // commit index that the leader reported with a read; this log may not reach it yet
+    private long heardCommitIndex; // greatest commit index reported by any leader; never decreases
 
     AppendHandler(RaftState state, StepOutput outbox) {
         this.state = state;
@@ -26,8 +26,8 @@ final class AppendHandler {
             outbox.promise(leader, rejection(append.previous().index(), LogPosition.NONE, 0));
             return;
         }
-        if (!isWhole(append)) {
-            return; // no leader sends such a request, so it is ignored
+        if (!isWellFormed(append)) {
+            return; // a correct leader never sends such a request, so it is ignored
         }
         state.heardLeader(leader);
         heardCommitIndex = Math.max(heardCommitIndex, append.leaderCommit());
@@ -41,15 +41,15 @@ final class AppendHandler {
         long stored = store(append.entries());
         long lastMatched = previous.index() + stored;
         matched(append.term(), lastMatched);
-        // leaderCommit alone is not enough: after this request's last entry this log may hold entries of another leader
-        // (§5.3).
-        state.log().commitTo(Math.min(Math.max(append.leaderCommit(), saidCommitted), lastMatched));
+        // leaderCommit alone is not enough: beyond the last entry of this request, this log may still hold entries from
+        // another leader (§5.3).
+        state.log().commitTo(Math.min(Math.max(append.leaderCommit(), reportedCommitIndex), lastMatched));
         if (stored < append.entries().size()) {
             LogPosition here = state.log().positionAt(lastMatched);
             outbox.promise(leader, rejection(previous.index(), here, append.round()));
             return;
         }
-        // Acknowledges only what this request covers, not the end of this log, which may be truncated later.
+        // Acknowledge only the entries that this request covers. Later entries of this log may still be truncated.
         outbox.promise(leader, appended(lastMatched, append.round()));
     }
 
@@ -62,8 +62,8 @@ final class AppendHandler {
                 state.term(), rejectedIndex, hint, round, state.settings().disk());
     }
 
-    // Whether the indexes have no gap, and the terms neither decrease nor exceed the leader's term.
-    private static boolean isWhole(Append append) {
+    // Checks that the indexes are consecutive, and that the terms neither decrease nor exceed the leader's term.
+    private static boolean isWellFormed(Append append) {
         LogPosition before = append.previous();
         for (LogEntry entry : append.entries()) {
             if (entry.index() != before.index() + 1 || entry.term() < before.term()) {
@@ -84,8 +84,8 @@ final class AppendHandler {
         outbox.promise(leader, rejection(previous.index(), hint, append.round()));
     }
 
-    // Position and term can agree (Log Matching) while the bytes differ, for example after a bit flip on one of the
-    // disks.
+    // Compares the rolling hashes. Index and term can match (Log Matching) while the bytes differ, for example after a
+    // bit flip on one of the disks.
     private void checkChain(LogPosition position, long chain) {
         long here = state.log().chainAt(position.index());
         if (chain != 0 && here != 0 && here != chain) {
@@ -94,10 +94,10 @@ final class AppendHandler {
         }
     }
 
-    // Truncates the log only at a conflicting entry, because a delayed or repeated request may end before entries that
-    // are already acknowledged. Returns how many of the entries the log now has: all, unless the disk is full. A full
-    // disk still accepts a NOOP: it is small, there is one for each election, and without it a new leader can neither
-    // commit nor serve reads.
+    // Appends the entries and returns how many of them are now in the log: all, unless the disk is full. <p>The log is
+    // truncated only at a conflicting entry, because a delayed or duplicate request may end before entries that are
+    // already acknowledged. A NOOP is accepted even on a full disk: it is small, there is only one per election, and
+    // without it a new leader can neither commit nor serve reads.
     private int store(List<LogEntry> entries) {
         RaftLog log = state.log();
         int stored = 0;
@@ -121,21 +121,21 @@ final class AppendHandler {
     }
 
     private void matched(long term, long index) {
-        leaderOf(term);
+        resetIfNewTerm(term);
         matchedIndex = Math.max(matchedIndex, index);
     }
 
-    private void leaderOf(long term) {
+    private void resetIfNewTerm(long term) {
         if (leaderTerm != term) {
             leaderTerm = term;
             matchedIndex = 0;
-            saidCommitted = 0;
+            reportedCommitIndex = 0;
         }
     }
 
     /**
-     * Installs a complete snapshot, unless this log already has its last entry. Then the log is kept, because
-     * acknowledged entries may follow (§7).
+     * Installs a complete snapshot, unless this log already contains the snapshot's last entry. In that case the log is
+     * kept, because acknowledged entries may follow (§7).
      */
     void onSnapshot(SnapshotMeta meta) {
         LogPosition last = meta.base().position();
@@ -155,17 +155,17 @@ final class AppendHandler {
         }
         state.log().install(meta);
         outbox.install(meta);
-        matched(state.term(), last.index()); // the entry is committed, so every leader from its term on has it
+        matched(state.term(), last.index()); // committed, so every leader of its term or later has it
         state.leader().ifPresent(leader -> outbox.promise(leader, appended(last.index(), 0)));
     }
 
     /**
-     * Commits up to {@code index}, which the leader of this term reported as committed. Entries that are not yet known
-     * to equal the leader's are committed as soon as they are.
+     * Commits up to {@code index}, which the current leader reported as committed. Entries that are not yet known to
+     * match the leader's log are committed as soon as they are known to match.
      */
     void learnCommit(long index) {
-        leaderOf(state.term());
-        saidCommitted = Math.max(saidCommitted, index);
-        state.log().commitTo(Math.min(saidCommitted, matchedIndex));
+        resetIfNewTerm(state.term());
+        reportedCommitIndex = Math.max(reportedCommitIndex, index);
+        state.log().commitTo(Math.min(reportedCommitIndex, matchedIndex));
     }
 }

@@ -5,7 +5,10 @@ import dlsms.engine.raft.Message.RequestVote.Reason;
 import dlsms.engine.raft.Message.Vote;
 import java.util.SortedSet;
 
-/** Elections (§5.2, §5.4.1), with PreVote (T§9.6) and without disturbing a leader that is still heard (T§4.2.3). */
+/**
+ * Leader election (§5.2, §5.4.1), with PreVote (T§9.6) and protection of a live leader from disruptive candidates
+ * (T§4.2.3).
+ */
 final class Election {
 
     private final RaftState state;
@@ -24,33 +27,33 @@ final class Election {
             return;
         }
         switch (state.role()) {
-            case RaftRole.Follower follower -> stand();
-            case RaftRole.PreCandidate candidate -> stand();
-            case RaftRole.Candidate candidate -> stand();
+            case RaftRole.Follower follower -> onElectionTimeout();
+            case RaftRole.PreCandidate candidate -> onElectionTimeout();
+            case RaftRole.Candidate candidate -> onElectionTimeout();
             case Leader leader -> {}
         }
     }
 
-    private void stand() {
-        if (state.mayStand()) {
-            askBeforehand();
+    private void onElectionTimeout() {
+        if (state.mayCampaign()) {
+            startPreVote();
         } else {
             state.waitForLeader();
         }
     }
 
-    private void askBeforehand() {
+    private void startPreVote() {
         var candidate = state.becomePreCandidate();
         for (NodeId voter : state.membership().voters()) {
             if (!voter.equals(state.self())) {
                 outbox.send(voter, request(state.term() + 1, Reason.PRE_VOTE, voter));
             }
         }
-        count(candidate, state.self()); // a PreVote promises nothing, so the node's own yes needs no disk write
+        count(candidate, state.self()); // a PreVote promises nothing, so the node's own vote needs no disk write
     }
 
-    // The requests are sent only when term and vote are durable: a node that forgot them in a crash could vote for
-    // another candidate in that term.
+    // Starts an election. The vote requests are sent only after term and vote are durable: a node that lost them in a
+    // crash could vote for another candidate in the same term.
     private void campaign(Reason reason) {
         state.becomeCandidate();
         for (NodeId voter : state.membership().voters()) {
@@ -59,16 +62,16 @@ final class Election {
         }
     }
 
-    // Names the disk that may answer. A node that lost its disk has lost its votes too, so only the disk in the
-    // membership counts.
+    // Builds a vote request that names the voter's disk. A node that lost its disk has also lost its votes, so only the
+    // disk recorded in the membership may answer.
     private RequestVote request(long term, Reason reason, NodeId voter) {
         long disk = state.membership().member(voter).map(Member::disk).orElse(0L);
         return new RequestVote(term, state.log().last(), reason, disk);
     }
 
     /**
-     * Campaigns at once because the leader hands over (T§3.10): without a PreVote, and although the voters still hear
-     * the leader.
+     * Starts an election immediately for a leadership transfer (T§3.10): without a PreVote, and even though the voters
+     * are still in contact with the leader.
      */
     void onTimeoutNow(Message.TimeoutNow message) {
         if (message.term() != state.term() || !state.mayTakeOver()) {
@@ -88,24 +91,24 @@ final class Election {
      */
     void onRequestVote(NodeId candidate, RequestVote request) {
         if (request.voterDisk() != 0 && request.voterDisk() != state.settings().disk()) {
-            return; // the request is meant for another disk, which may have voted already in this term
+            return; // addressed to a previous disk, which may already have voted in this term
         }
-        boolean loyal = state.hearsLeader() && request.reason() != Reason.TRANSFER;
-        if (loyal && request.term() > state.term()) {
-            // No answer: a refusal would tell nothing new, and this node must not adopt the newer term of a disruptive
-            // candidate.
+        boolean hasLiveLeader = state.hearsLeader() && request.reason() != Reason.TRANSFER;
+        if (hasLiveLeader && request.term() > state.term()) {
+            // Don't answer: a rejection would carry no new information, and this node must not adopt the newer term of
+            // a disruptive candidate.
             return;
         }
         if (!upToDate(request.last())) {
-            state.isNeeded();
+            state.markNeeded();
         }
         switch (request.reason()) {
-            case PRE_VOTE -> answerBeforehand(candidate, request);
+            case PRE_VOTE -> answerPreVote(candidate, request);
             case ELECTION, TRANSFER -> answer(candidate, request);
         }
     }
 
-    private void answerBeforehand(NodeId candidate, RequestVote request) {
+    private void answerPreVote(NodeId candidate, RequestVote request) {
         boolean granted = request.term() > state.term() && upToDate(request.last());
         outbox.send(candidate, new Vote(granted ? request.term() : state.term(), true, granted));
     }
@@ -122,8 +125,8 @@ final class Election {
         outbox.promise(candidate, new Vote(state.term(), false, granted));
     }
 
-    // Compares the last term, then the length of the log (§5.4.1). This ensures that a leader has every committed
-    // entry.
+    // Checks that the candidate's log is at least as up to date as this log, by last term and then by length (§5.4.1).
+    // This ensures that a leader has every committed entry.
     private boolean upToDate(LogPosition candidateLast) {
         return candidateLast.compareTo(state.log().last()) >= 0;
     }

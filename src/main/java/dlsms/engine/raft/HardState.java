@@ -3,8 +3,8 @@ package dlsms.engine.raft;
 import java.util.Optional;
 
 /**
- * What must survive a crash: the newest term that the node has seen, and its vote in that term (§5.1, figure 2). Both
- * are one record, so they are written together.
+ * The state that must survive a crash: the newest term that the node has seen, and its vote in that term (§5.1, figure
+ * 2). They form one record so that they are written atomically.
  */
 public record HardState(long term, Optional<NodeId> vote) {
 

@@ -2,13 +2,13 @@ package dlsms.engine.raft;
 
 import java.util.List;
 
-/** Everything that can happen to a node. Time and chance are inputs too. */
+/** An event that Raft processes. Time and randomness are inputs too. */
 public sealed interface Input {
 
     /** One tick of the clock has passed. A pause of the process counts as one tick, however long it was. */
     record Tick() implements Input {}
 
-    /** A message arrived, or a promise of this node to itself became durable. */
+    /** A message arrived from a peer, or from this node itself after its own write became durable. */
     record Received(NodeId from, Message message) implements Input {}
 
     /** A client wants to append a command. The {@link ProposalResult} carries the same ticket. */
@@ -18,12 +18,12 @@ public sealed interface Input {
     record Read(long ticket) implements Input {}
 
     /**
-     * Hands leadership to {@code to} (T§3.10), for an operator or because the node stops. Ignored by a node that
-     * doesn't lead.
+     * A request to transfer leadership to {@code to} (T§3.10), from an operator or because the node is stopping.
+     * Ignored unless this node is the leader.
      */
     record Transfer(NodeId to) implements Input {}
 
-    /** The entries for which {@link Ready#wanted} asked, read from the disk; empty if the log no longer has them. */
+    /** The entries that {@link Ready#wanted} requested, read from disk; empty if the log no longer has them. */
     record Loaded(List<LogEntry> entries) implements Input {}
 
     /** An operator wants to change the members. The {@link ProposalResult} carries the same ticket. */
@@ -41,6 +41,6 @@ public sealed interface Input {
     /** A complete snapshot is on disk and can be installed. */
     record SnapshotReceived(SnapshotMeta meta) implements Input {}
 
-    /** A snapshot for which {@link Ready#snapshots} asked was sent completely, or its transfer broke off. */
+    /** The transfer of a snapshot that {@link Ready#snapshots} requested has completed or failed. */
     record SnapshotSent(NodeId to, boolean arrived) implements Input {}
 }

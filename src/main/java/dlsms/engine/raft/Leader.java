@@ -7,19 +7,23 @@ import java.util.Optional;
 /** The volatile state of a leader (figure 2), dropped when it steps down. */
 final class Leader implements RaftRole {
 
-    /** @param untilTick when the leader gives up the transfer and accepts proposals again */
+    /**
+     * A leadership transfer in progress.
+     *
+     * @param untilTick the tick at which the leader abandons the transfer and accepts proposals again
+     */
     record Transfer(NodeId to, long untilTick) {}
 
     private final NodeId self;
     private final long firstIndex;
-    // all members except this node, by name, then removed members that may not know of their removal yet
+    // all other members, sorted by name, followed by removed members that may not know of their removal yet
     private List<Progress> peers = List.of();
     private boolean votes; // whether this node is a voter; false as soon as its own removal is in the log
     private int voters;
-    private long ownMatchIndex; // durable on this node's own disk; counted like any other voter's
+    private long ownMatchIndex; // last index that is durable on this node's disk; counted like any other voter's
     private Optional<Transfer> transfer = Optional.empty();
     private Optional<NodeId> lastTarget = Optional.empty();
-    private long transferAskedTick = -1; // negative until the target was asked
+    private long transferAskedTick = -1; // negative until TimeoutNow was sent to the target
 
     /** @param firstIndex index of this leader's first entry, the NOOP of its term */
     Leader(NodeId self, long firstIndex) {
@@ -52,17 +56,17 @@ final class Leader implements RaftRole {
         voters = membership.voters().size();
     }
 
-    /** Stops sending to removed members that know of their removal, or had {@code ticks} to learn of it. */
-    void letGo(MembershipAt committed, int ticks, long nowTick) {
-        peers.removeIf(peer -> peer.departed() && peer.hasGone(committed.index(), ticks, nowTick));
+    /** Stops replicating to removed members that know of their removal, or have had {@code ticks} to learn of it. */
+    void dropRemovedPeers(MembershipAt committed, int ticks, long nowTick) {
+        peers.removeIf(peer -> peer.departed() && peer.mayBeDropped(committed.index(), ticks, nowTick));
     }
 
-    /** All members except this node, by name, and removed members that may not know of their removal yet. */
+    /** Returns all other members, sorted by name, and removed members that may not know of their removal yet. */
     List<Progress> peers() {
         return peers;
     }
 
-    /** Empty if this leader doesn't send to the node. */
+    /** Returns the progress of a peer, or empty if this leader doesn't replicate to that node. */
     Optional<Progress> peer(NodeId id) {
         for (Progress peer : peers) {
             if (peer.id().equals(id)) {
@@ -92,10 +96,10 @@ final class Leader implements RaftRole {
     }
 
     /**
-     * Whether a majority of the voters answered within the last {@code ticks}; this node counts if it is a voter. A
-     * peer that has never answered this leader gets twice as long: it may have just started, and still be connecting or
-     * reading its log. Stepping down earlier would not lead to an earlier election, because the followers that hear
-     * this leader wait as long.
+     * Returns whether a majority of the voters answered within the last {@code ticks}; this node counts if it is a
+     * voter. A peer that has never answered this leader gets twice as long: it may have just started, and still be
+     * connecting or reading its log. Stepping down earlier would not speed up the election, because the followers that
+     * are in contact with this leader wait just as long.
      */
     boolean hearsMajority(int ticks, long nowTick) {
         int heard = votes ? 1 : 0;
@@ -106,29 +110,27 @@ final class Leader implements RaftRole {
         return Quorum.reached(heard, voters);
     }
 
-    /**
-     * Returns the voter with the longest log among those that answer. It is another one than {@code but} if possible.
-     */
-    Optional<Progress> best(Optional<NodeId> but, int ticks, long nowTick) {
+    /** Returns the responsive voter with the longest log, avoiding {@code avoided} if there is an alternative. */
+    Optional<Progress> best(Optional<NodeId> avoided, int ticks, long nowTick) {
         Optional<Progress> best = Optional.empty();
         for (Progress peer : peers) {
             boolean able = peer.counts()
                     && peer.activeWithin(ticks, nowTick)
                     && peer.state() != Progress.State.REFUSING
-                    && but.filter(peer.id()::equals).isEmpty();
+                    && avoided.filter(peer.id()::equals).isEmpty();
             if (able && (best.isEmpty() || peer.matchIndex() > best.get().matchIndex())) {
                 best = Optional.of(peer);
             }
         }
-        return best.isEmpty() && but.isPresent() ? best(Optional.empty(), ticks, nowTick) : best;
+        return best.isEmpty() && avoided.isPresent() ? best(Optional.empty(), ticks, nowTick) : best;
     }
 
-    /** The transfer of leadership that is under way. */
+    /** Returns the leadership transfer in progress, if any. */
     Optional<Transfer> transfer() {
         return transfer;
     }
 
-    /** The target of the latest transfer. */
+    /** Returns the target of the most recent leadership transfer. */
     Optional<NodeId> lastTarget() {
         return lastTarget;
     }
@@ -143,8 +145,10 @@ final class Leader implements RaftRole {
         transfer = Optional.empty();
     }
 
-    /** Whether the target must be told to campaign, for the first time or again after {@code ticks}. */
-    boolean owesTransferWord(int ticks, long nowTick) {
+    /**
+     * Returns whether TimeoutNow must be sent to the transfer target, for the first time or again after {@code ticks}.
+     */
+    boolean isTimeoutNowDue(int ticks, long nowTick) {
         return transferAskedTick < 0 || nowTick - transferAskedTick >= ticks;
     }
 

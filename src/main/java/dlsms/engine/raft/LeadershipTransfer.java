@@ -3,7 +3,7 @@ package dlsms.engine.raft;
 import java.util.Optional;
 
 /**
- * How a leader gives up leadership (T§3.10): on request, when its disk is full or sick, and when it is no longer a
+ * Transfers leadership (T§3.10): on request, when the leader's disk is full or sick, and when the leader is no longer a
  * voter (T§4.2.2).
  */
 final class LeadershipTransfer {
@@ -44,37 +44,37 @@ final class LeadershipTransfer {
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
-        if (isOver(leader) || state.health() == DiskHealth.SICK) {
+        if (mustStepDown(leader) || state.health() == DiskHealth.SICK) {
             giveUp(leader);
             return;
         }
         if (state.health() == DiskHealth.FULL && leader.transfer().isEmpty()) {
             best(leader, leader.lastTarget()).ifPresent(peer -> begin(leader, peer.id()));
         }
-        askTarget(leader);
+        sendTimeoutNow(leader);
     }
 
-    // A leader that is no longer a voter leads until the membership without it, and the entries it was elected for, are
-    // committed.
-    private boolean isOver(Leader leader) {
+    // Returns whether a leader that is no longer a voter must step down. It leads until both the membership that
+    // removes it and the entries that it was elected to replicate are committed.
+    private boolean mustStepDown(Leader leader) {
         long until = Math.max(leader.firstIndex(), state.membershipAt().index());
         return !state.isVoter() && until <= state.log().commitIndex();
     }
 
-    // Steps down. The best voter is asked to campaign, if there is one.
+    // Steps down, and asks the most up-to-date voter, if any, to start an election.
     private void giveUp(Leader leader) {
         best(leader, Optional.empty()).ifPresent(peer -> outbox.send(peer.id(), new Message.TimeoutNow(state.term())));
         state.stepDown();
     }
 
-    private Optional<Progress> best(Leader leader, Optional<NodeId> but) {
-        return leader.best(but, state.settings().electionTicks(), state.nowTick());
+    private Optional<Progress> best(Leader leader, Optional<NodeId> avoided) {
+        return leader.best(avoided, state.settings().electionTicks(), state.nowTick());
     }
 
-    // Repeats the request with each heartbeat, because it may get lost.
-    private void askTarget(Leader leader) {
+    // Sends TimeoutNow once the target has all entries, and repeats it with each heartbeat in case it is lost.
+    private void sendTimeoutNow(Leader leader) {
         if (leader.transfer().isEmpty()
-                || !leader.owesTransferWord(state.settings().heartbeatTicks(), state.nowTick())) {
+                || !leader.isTimeoutNowDue(state.settings().heartbeatTicks(), state.nowTick())) {
             return;
         }
         NodeId to = leader.transfer().get().to();

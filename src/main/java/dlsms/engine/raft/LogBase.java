@@ -11,12 +11,12 @@ public record LogBase(LogPosition position, long chain) {
     /** The base of a log that was never compacted. */
     public static final LogBase NONE = new LogBase(LogPosition.NONE, 0);
 
-    /** The index of {@link #position}; 0 for {@link #NONE}. */
+    /** Returns the index of {@link #position}; 0 for {@link #NONE}. */
     public long index() {
         return position.index();
     }
 
-    // Written by hand for the same reason as in NodeId.
+    // Implemented explicitly, because generating a record's method at the first call slows down startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof LogBase base && position.equals(base.position) && chain == base.chain;

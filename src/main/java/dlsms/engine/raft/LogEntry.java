@@ -4,19 +4,19 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * One entry of the log (§5.3). Raft doesn't interpret the command.
+ * An entry of the log (§5.3). Raft doesn't interpret the command.
  *
- * @param stampMicros the leader's clock when it appended the entry, in microseconds since 1970; 0 except for a
- *     {@link Kind#COMMAND}
+ * @param stampMicros the leader's clock when it appended the entry, in microseconds since 1970; 0 except for a {@link
+ *     Kind#COMMAND}
  * @param command never modified after construction; empty for a {@link Kind#NOOP}
- * @param chain rolling hash over this entry and all entries before it: if two logs have equal chains at one index, they
- *     are equal up to there
+ * @param chain rolling hash over this entry and all earlier entries: two logs with the same hash at an index are
+ *     identical up to that index
  */
 public record LogEntry(LogPosition position, Kind kind, long stampMicros, byte[] command, long chain) {
 
     /**
-     * The first entry of a leader's term is a NOOP, which commits entries of earlier terms (§8). MEMBERS carries a
-     * {@link Membership}, which is in force as soon as the entry is in the log (T§4.1).
+     * The type of an entry. A NOOP is the first entry of a leader's term, and commits entries of earlier terms (§8).
+     * MEMBERS carries a {@link Membership}, which takes effect as soon as the entry is in the log (T§4.1).
      */
     public enum Kind {
         COMMAND,
@@ -39,17 +39,17 @@ public record LogEntry(LogPosition position, Kind kind, long stampMicros, byte[]
         return position.term();
     }
 
-    /** Returns the bytes that this entry counts in limits: its command and an allowance for the rest. */
+    /** Returns the size in bytes that counts towards limits: the command plus a fixed overhead. */
     public int size() {
         return command.length + 48;
     }
 
-    /** Whether this entry continues a log whose rolling hash is {@code previousChain}. */
+    /** Returns whether this entry continues a log whose rolling hash is {@code previousChain}. */
     public boolean follows(long previousChain) {
         return chain == chain(previousChain, position, kind, stampMicros, command);
     }
 
-    /** Returns this entry with the chain that it has in a log whose rolling hash is {@code previousChain} so far. */
+    /** Returns this entry with its rolling hash recomputed to follow {@code previousChain}. */
     public LogEntry after(long previousChain) {
         long chainHere = chain(previousChain, position, kind, stampMicros, command);
         return chainHere == chain ? this : new LogEntry(position, kind, stampMicros, command, chainHere);

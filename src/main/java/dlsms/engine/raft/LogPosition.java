@@ -1,15 +1,15 @@
 package dlsms.engine.raft;
 
 /**
- * The position of an entry, or the end of a log. A later term is greater, then a greater index (§5.4.1). Both start at
- * 1; 0 stands for the position before the first entry.
+ * The position of an entry, or the end of a log. Positions are ordered by term, then by index (§5.4.1). Both start at
+ * 1; 0 denotes the position before the first entry.
  */
 public record LogPosition(long term, long index) implements Comparable<LogPosition> {
 
     /** The position before the first entry. */
     public static final LogPosition NONE = new LogPosition(0, 0);
 
-    /** @throws IllegalArgumentException if one of them is negative */
+    /** @throws IllegalArgumentException if the term or the index is negative */
     public LogPosition {
         if (term < 0 || index < 0) {
             throw new IllegalArgumentException("term and index are not negative: " + term + ", " + index);
@@ -22,7 +22,7 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
         return byTerm == 0 ? Long.compare(index, other.index) : byTerm;
     }
 
-    // Written by hand for the same reason as in NodeId.
+    // Implemented explicitly, because generating a record's method at the first call slows down startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof LogPosition position && term == position.term && index == position.index;
@@ -33,7 +33,7 @@ public record LogPosition(long term, long index) implements Comparable<LogPositi
         return Long.hashCode(31 * term + index);
     }
 
-    /** For example {@code 4.17}: entry 17, of term 4. */
+    /** Returns term and index, for example {@code 4.17} for entry 17 of term 4. */
     @Override
     public String toString() {
         return term + "." + index;

@@ -6,15 +6,15 @@ import java.util.Locale;
  * A member of the cluster.
  *
  * @param address address of its peer port, {@code HOST:PORT}; Raft only stores it
- * @param disk number of the data folder whose promises count; 0 for any
+ * @param disk id of the data folder whose votes and acknowledgements count; 0 for any
  */
 public record Member(NodeId id, String address, Role role, long disk) {
 
-    /** What the member counts for. */
+    /** The role of a member, which determines whether it counts towards majorities. */
     public enum Role {
-        /** It votes, and its disk counts for commits. */
+        /** A member that votes and counts towards commits. */
         VOTER,
-        /** It receives the log but doesn't count, until an operator promotes it (T§4.2.1). */
+        /** A member that receives the log but counts towards no majority until an operator promotes it (T§4.2.1). */
         LEARNER,
         /**
          * A voter that lost its disk. It is a learner until it has caught up; then the leader makes it a voter again.
@@ -22,7 +22,7 @@ public record Member(NodeId id, String address, Role role, long disk) {
         RETURNING
     }
 
-    /** @throws IllegalArgumentException if the address can't be written into an entry, or the disk is negative */
+    /** @throws IllegalArgumentException if the address can't be encoded in an entry, or the disk id is negative */
     public Member {
         if (!isAddress(address)) {
             throw new IllegalArgumentException("an address has up to 300 printable characters, not: " + address);
@@ -32,9 +32,7 @@ public record Member(NodeId id, String address, Role role, long disk) {
         }
     }
 
-    /**
-     * Whether {@code text} can be written into an entry as an address: at most 300 printable characters without blanks.
-     */
+    /** Returns whether {@code text} is a valid address: at most 300 printable characters, without spaces. */
     public static boolean isAddress(String text) {
         return text.length() <= 300 && text.chars().noneMatch(c -> c <= ' ' || c > '~');
     }
@@ -43,7 +41,7 @@ public record Member(NodeId id, String address, Role role, long disk) {
         return role == Role.VOTER;
     }
 
-    /** For example {@code n1@10.0.0.1:9191 voter 38261e851d20216c}; the disk is in hexadecimal. */
+    /** Returns a text such as {@code n1@10.0.0.1:9191 voter 38261e851d20216c}, with the disk id in hexadecimal. */
     @Override
     public String toString() {
         return id + (address.isEmpty() ? "" : "@" + address) + " " + role.name().toLowerCase(Locale.ROOT)

@@ -3,8 +3,8 @@ package dlsms.engine.raft;
 import java.util.Optional;
 
 /**
- * How a leader changes the members, one at a time (T§4.1): when an operator asks for it, and by itself when a member
- * answers from another disk than the membership names.
+ * Changes the membership on the leader, one member at a time (T§4.1): on an operator's request, and automatically when
+ * a member answers from a different disk than the membership records.
  */
 final class MemberChanges {
 
@@ -24,15 +24,15 @@ final class MemberChanges {
         this.replication = replication;
     }
 
-    /** Appends the changed membership, or reports why that is impossible. */
+    /** Appends the changed membership, or reports why the change is refused. */
     void onChange(Input.ChangeMembers wanted) {
         if (!(state.role() instanceof Leader leader)) {
             outbox.decide(new ProposalResult.NotLeader(wanted.ticket(), state.leader()));
             return;
         }
-        Optional<String> obstacle = obstacle(leader).or(() -> objection(leader, wanted.change()));
-        if (obstacle.isPresent()) {
-            outbox.decide(new ProposalResult.Refused(wanted.ticket(), obstacle.get()));
+        Optional<String> checkCanChangeNow = checkCanChangeNow(leader).or(() -> validate(leader, wanted.change()));
+        if (checkCanChangeNow.isPresent()) {
+            outbox.decide(new ProposalResult.Refused(wanted.ticket(), checkCanChangeNow.get()));
             return;
         }
         LogPosition position = replication.appendMembers(leader, changed(wanted.change()));
@@ -51,9 +51,10 @@ final class MemberChanges {
         };
     }
 
-    // Majorities of two memberships overlap only if the memberships differ by one voter and the older one is known to
-    // be committed. A committed entry of the leader's own term shows that (T§4.1, and its correction of 2015).
-    private Optional<String> obstacle(Leader leader) {
+    // Returns the reason why no membership change may start now, if any. Majorities of two memberships overlap only if
+    // the memberships differ by one voter and the older one is known to be committed. A committed entry of the leader's
+    // own term proves the latter (T§4.1, and its correction of 2015).
+    private Optional<String> checkCanChangeNow(Leader leader) {
         if (state.log().commitIndex() < leader.firstIndex()) {
             return Optional.of("the leader has not committed an entry of its own term yet; try again");
         }
@@ -70,16 +71,16 @@ final class MemberChanges {
         return Optional.empty();
     }
 
-    private Optional<String> objection(Leader leader, MemberChange change) {
+    private Optional<String> validate(Leader leader, MemberChange change) {
         return switch (change) {
-            case MemberChange.Add add -> objection(add);
-            case MemberChange.Promote promote -> objection(leader, promote);
-            case MemberChange.Move move -> objection(move);
-            case MemberChange.Remove remove -> objection(leader, remove);
+            case MemberChange.Add add -> validate(add);
+            case MemberChange.Promote promote -> validate(leader, promote);
+            case MemberChange.Move move -> validate(move);
+            case MemberChange.Remove remove -> validate(leader, remove);
         };
     }
 
-    private Optional<String> objection(MemberChange.Add add) {
+    private Optional<String> validate(MemberChange.Add add) {
         Membership now = state.membership();
         if (now.contains(add.id())) {
             return Optional.of(add.id() + " is a member already");
@@ -98,8 +99,9 @@ final class MemberChanges {
         return Optional.empty();
     }
 
-    // Two members may share an address for a while: if all nodes move, one may get the former address of another.
-    private Optional<String> objection(MemberChange.Move move) {
+    // Validates an address change. Two members may share an address temporarily: when all nodes move, one may get the
+    // former address of another.
+    private Optional<String> validate(MemberChange.Move move) {
         Optional<Member> member = state.membership().member(move.id());
         if (member.isEmpty()) {
             return Optional.of(move.id() + " is not a member");
@@ -109,7 +111,7 @@ final class MemberChanges {
                 : Optional.of("no address: " + move.address());
     }
 
-    private Optional<String> objection(Leader leader, MemberChange.Promote promote) {
+    private Optional<String> validate(Leader leader, MemberChange.Promote promote) {
         Optional<Member> member = state.membership().member(promote.id());
         if (member.isEmpty()) {
             return Optional.of(promote.id() + " is not a member");
@@ -117,12 +119,12 @@ final class MemberChanges {
         return switch (member.get().role()) {
             case VOTER -> Optional.of(promote.id() + " is a voter already");
             case RETURNING -> Optional.of(promote.id() + " becomes a voter by itself as soon as it has caught up");
-            case LEARNER -> leader.peer(promote.id()).flatMap(this::lag);
+            case LEARNER -> leader.peer(promote.id()).flatMap(this::checkCaughtUp);
         };
     }
 
-    // Checks that the peer has the entry that names it a member with its present disk, and nearly all later ones.
-    private Optional<String> lag(Progress peer) {
+    // Checks that the peer has caught up: it has the entry that records its current disk, and nearly all later entries.
+    private Optional<String> checkCaughtUp(Progress peer) {
         if (!peer.activeWithin(state.settings().electionTicks(), state.nowTick()) || peer.disk() < 0) {
             return Optional.of(peer.id() + " does not answer");
         }
@@ -137,7 +139,7 @@ final class MemberChanges {
         return Optional.empty();
     }
 
-    private Optional<String> objection(Leader leader, MemberChange.Remove remove) {
+    private Optional<String> validate(Leader leader, MemberChange.Remove remove) {
         Membership now = state.membership();
         if (!now.contains(remove.id())) {
             return Optional.of(remove.id() + " is not a member");
@@ -159,23 +161,24 @@ final class MemberChanges {
                 : Optional.of("without " + remove.id() + " only " + answering + " of " + voters + " voters answer");
     }
 
-    /** Runs at the end of a step. Updates the membership if a member answers from another disk than it names. */
+    /** Runs at the end of a step. Updates the membership if a member answers from a different disk than recorded. */
     void flush() {
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
         for (Progress peer : leader.peers()) {
-            Optional<Member> other = peer.departed() ? Optional.empty() : asItAnswers(peer);
-            if (other.isPresent() && obstacle(leader).isEmpty()) {
+            Optional<Member> other = peer.departed() ? Optional.empty() : updatedMember(peer);
+            if (other.isPresent() && checkCanChangeNow(leader).isEmpty()) {
                 replication.appendMembers(leader, state.membership().with(other.get()));
                 return;
             }
         }
     }
 
-    // Votes and entries on a lost disk are gone, and with them everything that the voter promised. So it returns like a
-    // new member, and becomes a voter again when it meets the same conditions.
-    private Optional<Member> asItAnswers(Progress peer) {
+    // Returns the member's new description if its disk or role must change. A voter that lost its disk has lost its
+    // votes and acknowledged entries. It therefore rejoins like a new member, and becomes a voter again under the same
+    // conditions.
+    private Optional<Member> updatedMember(Progress peer) {
         Member member = peer.member();
         boolean otherDisk = peer.disk() > 0 && peer.disk() != member.disk();
         return switch (member.role()) {
@@ -188,7 +191,7 @@ final class MemberChanges {
                 if (otherDisk) {
                     yield Optional.of(member.on(peer.disk()));
                 }
-                yield lag(peer).isEmpty() ? Optional.of(member.as(Member.Role.VOTER)) : Optional.empty();
+                yield checkCaughtUp(peer).isEmpty() ? Optional.of(member.as(Member.Role.VOTER)) : Optional.empty();
             }
         };
     }

@@ -13,10 +13,10 @@ import java.util.TreeSet;
 /** The members of the cluster (T§4), as carried by an entry of kind {@link LogEntry.Kind#MEMBERS}. Immutable. */
 public final class Membership {
 
-    /** Without members: the node doesn't know a cluster yet. */
+    /** The empty membership of a node that doesn't belong to a cluster yet. */
     public static final Membership NONE = new Membership(List.of());
 
-    /** Includes members of all roles. */
+    /** The maximum number of members, counting all roles. */
     public static final int MEMBERS_MAX = 32;
 
     private final SortedMap<NodeId, Member> members;
@@ -52,22 +52,22 @@ public final class Membership {
         return new Membership(members);
     }
 
-    /** All members, by name. */
+    /** Returns all members, sorted by name. */
     public List<Member> members() {
         return List.copyOf(members.values());
     }
 
-    /** The names of the voters, in order. */
+    /** Returns the sorted names of the voters. */
     public SortedSet<NodeId> voters() {
         return voters;
     }
 
-    /** Empty if no member has this name. */
+    /** Returns the member with this name, if any. */
     public Optional<Member> member(NodeId id) {
         return Optional.ofNullable(members.get(id));
     }
 
-    /** Whether {@code id} is a member of any role. */
+    /** Returns whether {@code id} is a member of any role. */
     public boolean contains(NodeId id) {
         return members.containsKey(id);
     }
@@ -76,18 +76,20 @@ public final class Membership {
         return voters.contains(id);
     }
 
-    /** Whether {@code id} is a voter, and the promises of {@code disk} count. */
+    /**
+     * Returns whether {@code id} is a voter whose votes and acknowledgements count when they come from {@code disk}.
+     */
     public boolean countsFrom(NodeId id, long disk) {
         return isVoter(id) && names(id, disk);
     }
 
-    /** Whether {@code id} is a member of any role, and {@code disk} is its disk or its disk is not known. */
+    /** Returns whether {@code id} is a member of any role whose recorded disk is {@code disk} or unknown. */
     boolean names(NodeId id, long disk) {
         Member member = members.get(id);
         return member != null && (member.disk() == 0 || member.disk() == disk);
     }
 
-    /** Whether {@code ids} contains a majority of the voters. */
+    /** Returns whether {@code ids} contains a majority of the voters. */
     boolean hasQuorum(SortedSet<NodeId> ids) {
         int count = 0;
         for (NodeId id : ids) {
@@ -120,7 +122,7 @@ public final class Membership {
         return text.toString().getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** @throws IllegalArgumentException if these are not the bytes of a membership */
+    /** @throws IllegalArgumentException if the bytes are not an encoded membership */
     public static Membership decode(byte[] bytes) {
         List<Member> members = new ArrayList<>();
         for (String line : new String(bytes, StandardCharsets.US_ASCII).split("\n")) {

@@ -1,9 +1,8 @@
 package dlsms.engine.raft;
 
 /**
- * A membership and where it begins.
+ * A membership and the log index at which it takes effect.
  *
- * @param index index of the entry that carries it and from which on it is in force; 0 for the founders, before the
- *     first entry
+ * @param index index of the entry that carries the membership; 0 for the founding members
  */
 public record MembershipAt(long index, Membership membership) {}

@@ -3,12 +3,12 @@ package dlsms.engine.raft;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The memberships in the log, starting with the one in force at its base. The newest one counts (T§4.1). */
+/** The memberships in the log, starting with the one in effect at the log's base. The newest one applies (T§4.1). */
 final class Memberships {
 
     private final ArrayList<MembershipAt> inLog = new ArrayList<>(); // in the order of the log; never empty
 
-    /** @param restored empty if the node has known only the founders */
+    /** @param restored the memberships read from disk; empty if the membership has never changed */
     Memberships(Membership founders, List<MembershipAt> restored) {
         if (restored.isEmpty() || restored.getFirst().index() > 0) {
             inLog.add(new MembershipAt(0, founders));
@@ -18,12 +18,12 @@ final class Memberships {
         }
     }
 
-    /** The membership in force, committed or not. */
+    /** Returns the membership in effect, whether or not it is committed. */
     MembershipAt current() {
         return inLog.getLast();
     }
 
-    /** Returns the membership in force at {@code index}, which is not before the base. */
+    /** Returns the membership in effect at {@code index}, which must not be before the log's base. */
     Membership upTo(long index) {
         int last = inLog.size() - 1;
         while (last > 0 && inLog.get(last).index() > index) {
@@ -40,7 +40,7 @@ final class Memberships {
         inLog.add(newer);
     }
 
-    /** Removes the memberships at {@code index} and after it. The previous one is in force again (T§4.1). */
+    /** Removes the memberships at or after {@code index}, so that the previous one applies again (T§4.1). */
     void cutFrom(long index) {
         while (inLog.size() > 1 && current().index() >= index) {
             inLog.removeLast();

@@ -8,24 +8,24 @@ import java.util.List;
  */
 public sealed interface Message {
 
-    /** The sender's term; see above for a PreVote. */
+    /** Returns the sender's term or, for a PreVote, the term in which the sender would campaign. */
     long term();
 
     /**
-     * RequestVote (§5.2). A PreVote (T§9.6) only asks whether the vote would be granted. Voters grant a transfer
-     * (T§3.10) even while they hear a leader.
+     * RequestVote (§5.2). A PreVote (T§9.6) only asks whether the vote would be granted. For a leadership transfer
+     * (T§3.10), voters grant the vote even while they are in contact with a leader.
      *
-     * @param voterDisk the disk that the candidate's membership names for this voter, which doesn't answer from another
-     *     one; 0 for any
+     * @param voterDisk the voter's disk according to the candidate's membership; a voter with a different disk doesn't
+     *     answer; 0 for any
      */
     record RequestVote(long term, LogPosition last, Reason reason, long voterDisk) implements Message {
 
-        /** Asks a voter on any disk. */
+        /** Creates a request that the voter may answer from any disk. */
         public RequestVote(long term, LogPosition last, Reason reason) {
             this(term, last, reason, 0);
         }
 
-        /** Why the vote is requested. */
+        /** The reason for a vote request. */
         public enum Reason {
             PRE_VOTE,
             ELECTION,
@@ -37,25 +37,25 @@ public sealed interface Message {
     record Vote(long term, boolean preVote, boolean granted) implements Message {}
 
     /**
-     * AppendEntries (§5.3); also the heartbeat if it has no entries.
+     * AppendEntries (§5.3); without entries, a heartbeat.
      *
      * @param previousChain rolling hash up to {@code previous}; 0 if the leader doesn't have it in memory
-     * @param round number of the leader's latest round, repeated in the answer. A round checks whether the leader still
-     *     leads, for reads (T§6.4), or whether a member answers from another disk
+     * @param round number of the leader's latest round, echoed in the answer. A round confirms leadership for reads
+     *     (T§6.4), or confirms that a member has a different disk
      */
     record Append(
             long term, LogPosition previous, long previousChain, List<LogEntry> entries, long leaderCommit, long round)
             implements Message {}
 
     /**
-     * AppendEntries succeeded: up to {@code matchIndex}, the last entry that the request covered, this log equals the
-     * leader's and is durable.
+     * AppendEntries succeeded: the sender's log matches the leader's and is durable up to {@code matchIndex}, the last
+     * entry that the request covered.
      *
-     * @param disk number of the disk that has the entries
+     * @param disk id of the disk that stores the entries
      */
     record Appended(long term, long matchIndex, long round, long disk) implements Message {
 
-        /** Comes from a node whose disk has no number. */
+        /** Creates the answer of a node whose disk has no id. */
         public Appended(long term, long matchIndex, long round) {
             this(term, matchIndex, round, 0);
         }
@@ -67,11 +67,11 @@ public sealed interface Message {
      * @param rejectedIndex the request's previous index
      * @param hint the follower's last position whose term is at most the request's, so that the leader can go back a
      *     whole term at a time (§5.3)
-     * @param disk number of the follower's disk
+     * @param disk id of the follower's disk
      */
     record AppendRejected(long term, long rejectedIndex, LogPosition hint, long round, long disk) implements Message {
 
-        /** Comes from a node whose disk has no number. */
+        /** Creates the answer of a node whose disk has no id. */
         public AppendRejected(long term, long rejectedIndex, LogPosition hint, long round) {
             this(term, rejectedIndex, hint, round, 0);
         }
@@ -82,7 +82,10 @@ public sealed interface Message {
      */
     record ReadRequest(long term, long round) implements Message {}
 
-    /** Confirms that the sender still led after the read was requested. The state at {@code index} answers the read. */
+    /**
+     * Confirms that the sender was still the leader after the read was requested. The read may be served from the state
+     * at {@code index}.
+     */
     record ReadGranted(long term, long round, long index) implements Message {}
 
     /** The leader asks the recipient to campaign at once: leadership transfer (T§3.10). */

@@ -2,12 +2,12 @@ package dlsms.engine.raft;
 
 import java.util.regex.Pattern;
 
-/** The name of a member, which stays the same while its disk lives: 1 to 32 letters, digits, {@code -} or {@code _}. */
+/** The name of a member, fixed for the lifetime of its disk: 1 to 32 letters, digits, {@code -} or {@code _}. */
 public record NodeId(String value) implements Comparable<NodeId> {
 
     private static final Pattern FORM = Pattern.compile("[A-Za-z0-9_-]{1,32}");
 
-    /** @throws IllegalArgumentException if the text has another form */
+    /** @throws IllegalArgumentException if the text is not a valid node id */
     public NodeId {
         if (!FORM.matcher(value).matches()) {
             throw new IllegalArgumentException("a node id has 1 to 32 letters, digits, '-' or '_', not: " + value);
@@ -19,8 +19,7 @@ public record NodeId(String value) implements Comparable<NodeId> {
         return value.compareTo(other.value);
     }
 
-    // Does the same as the record's own method. The JVM would generate that one at its first call, which delays the
-    // start.
+    // Implemented explicitly, because generating a record's method at the first call slows down startup.
     @Override
     public boolean equals(Object other) {
         return other instanceof NodeId id && value.equals(id.value);

@@ -7,13 +7,13 @@ import java.util.Locale;
 final class Progress {
 
     enum State {
-        /** It is unknown where the logs agree. One Append at a time is sent to find out. */
+        /** The last matching index is unknown. The leader sends one Append at a time to find it. */
         PROBING,
-        /** It is known where the logs agree. Appends are sent without waiting for answers, within the window. */
+        /** The last matching index is known. Appends are pipelined, up to the in-flight limits. */
         REPLICATING,
         /** Like REPLICATING, but the next entries are no longer in memory and are being read from the disk. */
         LOADING,
-        /** The peer accepts no entries, because its disk is full. Each heartbeat carries some entries to try again. */
+        /** The peer refuses entries because its disk is full. Each heartbeat retries with some entries. */
         REFUSING,
         /**
          * The log no longer has the peer's next entries. The peer waits for a snapshot, or hasn't yet confirmed one.
@@ -25,14 +25,14 @@ final class Progress {
 
     private static final long UNKNOWN = -1;
 
-    private Member member; // the member as the membership in force describes it
-    private boolean departed; // removed from the membership; messages are sent until it knows that
+    private Member member; // as described by the current membership
+    private boolean departed; // removed from the membership; still receives messages until it learns of that
     private long departedTick = Long.MAX_VALUE;
-    private long disk = UNKNOWN; // the disk from which it answered last
-    // an answer to this round or a later one is needed to accept another disk; 0 if none was asked for
+    private long disk = UNKNOWN; // id of the disk from which the peer last answered
+    // A new disk id is accepted only in an answer to this round or a later one; 0 if no such check is pending.
     private long diskRound;
     private State state = State.PROBING;
-    private long matchIndex; // durable on that disk
+    private long matchIndex; // last index known to be durable on the peer's disk
     private long nextIndex; // the next entry to send; always greater than matchIndex
     private boolean probeOwed = true; // the probe has not been sent yet
     private boolean probeLikely = true; // the probe will probably match, so it may carry entries
@@ -70,24 +70,24 @@ final class Progress {
         return nextIndex;
     }
 
-    /** Whether it has ever answered this leader. */
+    /** Returns whether the peer has ever answered this leader. */
     boolean hasAnswered() {
         return disk != UNKNOWN;
     }
 
-    /** The disk from which it answered last; negative if it has never answered. */
+    /** Returns the id of the disk from which the peer last answered; negative if it has never answered. */
     long disk() {
         return disk;
     }
 
-    /** Takes over its description from the membership in force. */
+    /** Updates the peer's description from the current membership. */
     void becomes(Member named) {
         member = named;
         departed = false;
         departedTick = Long.MAX_VALUE;
     }
 
-    /** Marks it as removed from the membership in force. */
+    /** Marks the peer as removed from the membership. */
     void departs() {
         departed = true;
     }
@@ -97,31 +97,31 @@ final class Progress {
     }
 
     /**
-     * Whether nothing needs to be sent to this removed member any more: it was told that the entry at {@code index},
-     * which removes it, is committed, or {@code ticks} have passed since then.
+     * Returns whether the leader may stop sending to this removed member: the member was notified that its removal at
+     * {@code index} is committed, or {@code ticks} have passed since the commit.
      */
-    boolean hasGone(long index, int ticks, long nowTick) {
+    boolean mayBeDropped(long index, int ticks, long nowTick) {
         departedTick = Math.min(departedTick, nowTick);
         return (matchIndex >= index && sentCommitIndex >= index) || nowTick - departedTick >= ticks;
     }
 
-    /** Whether it counts for majorities: it is a voter and answers from the disk that the membership names. */
+    /** Returns whether the peer counts towards majorities: it is a voter and answers from its recorded disk. */
     boolean counts() {
         return !departed && member.isVoter() && (disk == UNKNOWN || member.disk() == 0 || member.disk() == disk);
     }
 
-    /** The index that counts for commits; 0 if this member doesn't count. */
+    /** Returns the index that counts towards commits; 0 if this member doesn't count. */
     long countedIndex() {
         return counts() ? matchIndex : 0;
     }
 
     /**
-     * Records an answer from a disk. If the disk is not the known one, everything that the known one acknowledged is
-     * lost. But the answer may also be an old message that was delayed. So the member is asked again in a new round,
-     * and only an answer to that round is accepted. Returns false if this answer is not accepted; then only the new
-     * round has begun.
+     * Records an answer from the peer. A new disk id means that everything the old disk acknowledged is lost, but the
+     * answer may also be an old, delayed message. So a new round is started, and the new id is accepted only in an
+     * answer to that round.
      *
-     * @param round the round that is answered
+     * @param round the round that the answer echoes
+     * @return false if the answer must be ignored until the disk id is confirmed
      */
     boolean heard(long fromDisk, long round, Rounds rounds, long nowTick) {
         long known = disk == UNKNOWN ? member.disk() : disk;
@@ -144,7 +144,7 @@ final class Progress {
         return nowTick - heardTick < ticks;
     }
 
-    /** Whether an Append with entries may be sent now. */
+    /** Returns whether an Append with entries may be sent now. */
     boolean mayCarryEntries(RaftSettings.Limits limits) {
         return switch (state) {
             case PROBING -> probeOwed && probeLikely;
@@ -157,10 +157,8 @@ final class Progress {
         };
     }
 
-    /**
-     * Whether an Append must be sent even without entries: as a probe, to report the commit index, or for a read round.
-     */
-    boolean owesWord(long commitIndex, long round) {
+    /** Returns whether an empty Append is due: as a probe, to report the commit index, or for a read round. */
+    boolean needsEmptyAppend(long commitIndex, long round) {
         return switch (state) {
             case PROBING -> probeOwed || round > sentRound;
             case REPLICATING, LOADING, REFUSING ->
@@ -171,7 +169,7 @@ final class Progress {
 
     /** Records that an Append with entries was sent. */
     void sent(long lastIndex, long bytes, Message.Append append) {
-        said(append);
+        recordAppend(append);
         if (state == State.REPLICATING) {
             nextIndex = lastIndex + 1;
             inflight.addLast(new Sent(lastIndex, bytes));
@@ -179,8 +177,8 @@ final class Progress {
         }
     }
 
-    /** Records that any Append was sent. */
-    void said(Message.Append append) {
+    /** Records that an Append was sent, with or without entries. */
+    void recordAppend(Message.Append append) {
         probeOwed = false;
         sentCommitIndex = Math.max(sentCommitIndex, Math.min(append.leaderCommit(), coveredBy(append)));
         sentRound = Math.max(sentRound, append.round());
@@ -191,7 +189,8 @@ final class Progress {
     }
 
     /**
-     * Records that its log is durable and agrees up to {@code index}. The leader's log begins after {@code baseIndex}.
+     * Records that the peer's log is durable and matches up to {@code index}. The leader's log begins after {@code
+     * baseIndex}.
      */
     void matched(long index, long baseIndex) {
         boolean takes = index >= nextIndex;
@@ -212,26 +211,24 @@ final class Progress {
     }
 
     /**
-     * Whether a rejection of {@code rejectedIndex} is new information: it is not outdated, and it answers the current
-     * probe.
+     * Returns whether a rejection of {@code rejectedIndex} is current, rather than the answer to an outdated request.
      */
-    boolean isNews(long rejectedIndex) {
+    boolean isCurrentRejection(long rejectedIndex) {
         return switch (state) {
             case PROBING -> rejectedIndex == nextIndex - 1;
             case REPLICATING, LOADING -> rejectedIndex >= matchIndex && rejectedIndex < nextIndex;
-            // The peer either has the requested position or lacks everything, so the rejection only shows that it
-            // answers.
+            // The peer has either the requested position or nothing, so a rejection only shows that it is alive.
             case REFUSING, SNAPSHOT -> false;
         };
     }
 
     /**
-     * Handles a new rejection: probes again at {@code agreeingIndex}. {@code likely} is true if the logs certainly
-     * agreed there when the peer answered.
+     * Handles a current rejection by probing again at {@code agreeingIndex}. {@code likely} is true if the logs are
+     * known to have matched at that index when the peer answered.
      */
     void rejected(long rejectedIndex, long agreeingIndex, boolean likely) {
         if (state == State.PROBING && rejectedIndex == matchIndex) {
-            matchIndex = Math.min(matchIndex, agreeingIndex); // its disk was replaced, so acknowledged entries are lost
+            matchIndex = Math.min(matchIndex, agreeingIndex); // a replaced disk loses acknowledged entries
         }
         probeAfter(agreeingIndex, likely);
     }
@@ -251,14 +248,14 @@ final class Progress {
         inflightBytes = 0;
     }
 
-    /** The peer's log agrees up to {@code index}, but it accepted no entries after that. */
+    /** Records that the peer's log matches up to {@code index}, but that the peer refused the entries after it. */
     void refused(long index) {
         goBackTo(State.REFUSING, index);
         probeOwed = false;
     }
 
     /** Makes a heartbeat carry entries again for a peer that refused them. */
-    void askAgain(boolean inMemory) {
+    void retryEntries(boolean inMemory) {
         if (state == State.REFUSING) {
             probeOwed = true;
             state = inMemory ? state : State.REPLICATING; // the entries must be read from the disk first
@@ -273,29 +270,30 @@ final class Progress {
         state = State.REPLICATING;
     }
 
-    /** Its next entries are no longer in the log. */
+    /** Records that the entries which the peer needs next are no longer in the log. */
     void needsSnapshot() {
         goBackTo(State.SNAPSHOT, nextIndex - 1);
         snapshotTick = snapshotUnderWay ? 0 : snapshotTick;
         snapshotUnderWay = false;
     }
 
-    /** Whether a snapshot should be started now. There is a pause after one was sent or broke off. */
+    /** Returns whether a snapshot transfer should start now. After each transfer there is a delay before the next. */
     boolean mayBeginSnapshot(int electionTicks, long nowTick) {
-        // It must have answered in this term first. Then it won't acknowledge the snapshot to an earlier leader.
+        // The peer must first have answered in this term, so that it won't acknowledge the snapshot to an earlier
+        // leader.
         boolean waits = state == State.SNAPSHOT && !departed && disk != UNKNOWN;
         return waits && nowTick >= snapshotTick && activeWithin(electionTicks, nowTick);
     }
 
-    /** A snapshot was requested. If no result is reported by {@code againTick}, it is requested again. */
+    /** Records that a snapshot was requested. If no result is reported by {@code againTick}, it is requested again. */
     void snapshotBegins(long againTick) {
         snapshotUnderWay = true;
         snapshotTick = againTick;
     }
 
     /**
-     * The snapshot arrived and the follower's confirmation is awaited, or the transfer broke off. The next one starts
-     * at {@code nextTick} at the earliest.
+     * Records that the snapshot transfer has completed or failed. The next transfer starts no earlier than {@code
+     * nextTick}.
      */
     void snapshotEnded(long nextTick) {
         if (snapshotUnderWay) {

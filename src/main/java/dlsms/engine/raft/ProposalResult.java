@@ -5,16 +5,16 @@ import java.util.Optional;
 /** The result of a proposal in the step that received it. */
 public sealed interface ProposalResult {
 
-    /** The ticket of the {@link Input.Propose}. */
+    /** Returns the ticket of the {@link Input.Propose}. */
     long ticket();
 
     /**
-     * The proposal is in the leader's log at {@code position}. It commits there, or never, if another entry commits at
-     * this index.
+     * The proposal is in the leader's log at {@code position}. It either commits at that position or, if another entry
+     * commits at the same index, never commits.
      */
     record Appended(long ticket, LogPosition position) implements ProposalResult {}
 
-    /** This node doesn't lead. The proposal was not appended and never will be. */
+    /** This node is not the leader. The proposal was not appended and never will be. */
     record NotLeader(long ticket, Optional<NodeId> leader) implements ProposalResult {}
 
     /** The proposal was not appended, but may be tried again. */
@@ -30,6 +30,6 @@ public sealed interface ProposalResult {
         }
     }
 
-    /** The change of members is impossible now. Nothing was appended. */
+    /** The membership change was refused. Nothing was appended. */
     record Refused(long ticket, String why) implements ProposalResult {}
 }

@@ -7,7 +7,7 @@ final class Quorum {
 
     private Quorum() {}
 
-    /** Whether {@code count} is a majority of {@code members}. */
+    /** Returns whether {@code count} is a majority of {@code members}. */
     static boolean reached(int count, int members) {
         return count > members / 2;
     }

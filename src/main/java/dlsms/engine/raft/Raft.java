@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 /** Raft as a function from inputs to outputs. It uses no clock, disk or network. Not thread-safe. */
 public final class Raft {
 
-    private static final int FOLLOWED_ENTRIES_MAX = 256;
+    private static final int FOLLOWER_SUFFIX_ENTRIES_MAX = 256;
 
     private final RaftState state;
     private final StepOutput outbox = new StepOutput();
@@ -36,8 +36,8 @@ public final class Raft {
     }
 
     /**
-     * Processes the inputs since the last step and returns what the node must do. Everything that the last step
-     * returned must have been done.
+     * Processes the inputs since the last step and returns the actions that the node must perform. All actions of the
+     * previous step must be complete.
      *
      * @throws LogDivergedException if this log and the leader's have different histories; the node must stop
      * @throws IllegalStateException if an invariant of the algorithm is broken; the node must stop
@@ -58,12 +58,12 @@ public final class Raft {
         return ready;
     }
 
-    // Only a leader needs old entries in memory. On other nodes they would only survive long enough to be expensive to
-    // collect.
+    // Returns how many applied entries to keep in memory. Only a leader needs old entries; on other nodes they would
+    // just live long enough to make garbage collection expensive.
     private int suffixEntriesMax(RaftSettings.Limits limits) {
         return state.role() instanceof Leader
                 ? limits.suffixEntriesMax()
-                : Math.min(limits.suffixEntriesMax(), FOLLOWED_ENTRIES_MAX);
+                : Math.min(limits.suffixEntriesMax(), FOLLOWER_SUFFIX_ENTRIES_MAX);
     }
 
     private void take(Input input) {
@@ -92,10 +92,10 @@ public final class Raft {
     }
 
     private void receive(NodeId from, Message message) {
-        if (!concerns(from, message)) {
+        if (!accepts(from, message)) {
             return;
         }
-        if (message.term() > state.term() && tellsTerm(message)) {
+        if (message.term() > state.term() && forcesTermUpdate(message)) {
             state.adopt(message.term());
         }
         switch (message) {
@@ -116,10 +116,10 @@ public final class Raft {
         }
     }
 
-    // This node's membership may be outdated, so Appends and vote requests are accepted from anybody (§6). Other
-    // messages must come from a member. A removed member may still answer as long as the leader sends to it, but can't
-    // make anybody adopt its term.
-    private boolean concerns(NodeId from, Message message) {
+    // Returns whether a message from this sender is processed. This node's membership may be outdated, so Appends and
+    // vote requests are accepted from any node (§6). Other messages must come from a member. A removed member may still
+    // answer while the leader sends to it, but its term is never adopted.
+    private boolean accepts(NodeId from, Message message) {
         boolean speaks = message instanceof Message.Append || message instanceof Message.RequestVote;
         if (speaks || from.equals(state.self()) || state.membership().contains(from)) {
             return true;
@@ -130,10 +130,10 @@ public final class Raft {
         return leads || (sentTo && message.term() <= state.term());
     }
 
-    // "If RPC request or response contains term T > currentTerm: set currentTerm = T" (figure 2), with two exceptions.
-    // A PreVote and its granted answer name a term that nobody has begun. And whether a candidate's term is adopted
-    // depends on whether a leader is heard (see Election).
-    private static boolean tellsTerm(Message message) {
+    // Returns whether a newer term in this message must be adopted. The rule is "If RPC request or response contains
+    // term T > currentTerm: set currentTerm = T" (figure 2), with two exceptions. A PreVote and its granted answer
+    // carry a term that has not started. A candidate's term is adopted only without a live leader (see Election).
+    private static boolean forcesTermUpdate(Message message) {
         return switch (message) {
             case Message.RequestVote request -> false;
             case Message.Vote vote -> !(vote.preVote() && vote.granted());
@@ -150,7 +150,7 @@ public final class Raft {
         return answerTerm == state.term() ? round : 0;
     }
 
-    /** Returns the node's status after the last step. Only for the thread that calls {@link #step}. */
+    /** Returns the node's status after the last step. Must be called on the thread that calls {@link #step}. */
     public RaftStatus status() {
         RaftLog log = state.log();
         return new RaftStatus(

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The log (§5.3): the terms of all entries, and the newest entries themselves, the suffix. The suffix always contains
- * every uncommitted entry. It also contains the last committed one, because an entry that replaces the next one needs
- * its chain.
+ * The in-memory part of the log (§5.3): the terms of all entries, and the newest entries in full (the suffix). The
+ * suffix always contains every uncommitted entry. It also contains the last committed entry, whose rolling hash is
+ * needed if the entry after it is replaced.
  */
 final class RaftLog {
 
@@ -15,13 +15,13 @@ final class RaftLog {
     private LogBase base; // the position before the oldest entry on disk
     private final ArrayList<LogEntry> suffix;
     private long forgottenIndex; // index of the entry before the suffix; at least the base's
-    private long forgottenChain; // 0 if unknown
-    private long commitIndex; // never goes back
+    private long forgottenChain; // rolling hash at forgottenIndex; 0 if unknown
+    private long commitIndex; // never decreases
     private long handedOutIndex; // last entry that was returned for applying; at most commitIndex
-    private long changedFromIndex = Long.MAX_VALUE; // from here on the disk is not up to date
+    private long changedFromIndex = Long.MAX_VALUE; // first index that must still be written to disk
     private long suffixBytes;
     private long uncommittedBytes;
-    private List<LogEntry> lastSlice = List.of(); // cached, because all followers that keep up get the same entries
+    private List<LogEntry> lastSlice = List.of(); // cached, because all up-to-date followers get the same entries
 
     /** @throws IllegalArgumentException if the restored parts don't form one log */
     RaftLog(Membership founders, RecoveredState restored) {
@@ -73,19 +73,20 @@ final class RaftLog {
         return suffix.isEmpty() ? base.chain() : suffix.getLast().chain();
     }
 
-    /** The position before the oldest entry on disk. */
+    /** Returns the position before the oldest entry on disk. */
     LogBase base() {
         return base;
     }
 
     /**
-     * Whether the entry at {@code index} was compacted. It is committed then, so every leader's log had the same one.
+     * Returns whether the entry at {@code index} was compacted. Such an entry is committed, so it matches every
+     * leader's log.
      */
     boolean compacted(long index) {
         return index < base.index();
     }
 
-    /** The newest membership in the log, committed or not. */
+    /** Returns the newest membership in the log, whether or not it is committed. */
     MembershipAt membership() {
         return memberships.current();
     }
@@ -94,17 +95,20 @@ final class RaftLog {
         return commitIndex;
     }
 
-    /** The total size of the entries after {@link #commitIndex}. */
+    /** Returns the total size of the entries after {@link #commitIndex}. */
     long uncommittedBytes() {
         return uncommittedBytes;
     }
 
-    /** The newest membership that is known to be committed. */
+    /** Returns the newest membership that is known to be committed. */
     Membership committedMembership() {
         return memberships.upTo(commitIndex);
     }
 
-    /** Whether the log has an entry at this position, or begins directly after it (the consistency check of §5.3). */
+    /**
+     * Returns whether the log has an entry at this position, or begins directly after it (the consistency check of
+     * §5.3).
+     */
     boolean contains(LogPosition position) {
         return !compacted(position.index())
                 && position.index() <= lastIndex()
@@ -140,7 +144,7 @@ final class RaftLog {
         return terms.lastAtMost(Math.min(index, lastIndex()), term);
     }
 
-    /** Whether the entry is in memory. */
+    /** Returns whether the entry at {@code index} is in memory. */
     boolean holds(long index) {
         return index > forgottenIndex && index <= lastIndex();
     }
@@ -149,7 +153,10 @@ final class RaftLog {
         return suffix.get((int) (index - forgottenIndex - 1));
     }
 
-    /** Returns entries in memory from {@code fromIndex} on: at least one, further ones up to {@code bytesMax}. */
+    /**
+     * Returns in-memory entries starting at {@code fromIndex}: at least one, and more as long as they fit into {@code
+     * bytesMax}.
+     */
     List<LogEntry> slice(long fromIndex, int bytesMax) {
         if (!lastSlice.isEmpty() && lastSlice.getFirst().index() == fromIndex) {
             return lastSlice;
@@ -165,7 +172,7 @@ final class RaftLog {
         return lastSlice;
     }
 
-    /** Appends an entry. Its chain is computed again, so that it is correct for this log. */
+    /** Appends an entry, recomputing its rolling hash for this log. */
     void append(LogEntry entry) {
         var chained = entry.after(lastChain());
         suffix.add(chained);
@@ -179,9 +186,9 @@ final class RaftLog {
     }
 
     /**
-     * Removes the entry at {@code index} and all later ones (§5.3).
+     * Removes the entry at {@code index} and all later entries (§5.3).
      *
-     * @throws IllegalStateException if one of them is committed
+     * @throws IllegalStateException if a committed entry would be removed
      */
     void cutFrom(long index) {
         if (index <= commitIndex) {
@@ -204,7 +211,7 @@ final class RaftLog {
         lastSlice = List.of();
     }
 
-    /** Commits up to {@code index}, which is in the log. Never goes back. */
+    /** Commits up to {@code index}, which must be in the log. The commit index never decreases. */
     void commitTo(long index) {
         while (commitIndex < index) {
             commitIndex++;
@@ -237,8 +244,8 @@ final class RaftLog {
     }
 
     /**
-     * Drops the oldest applied entries from memory if there are more than {@code entriesMax} or {@code bytesMax}. It
-     * drops down to three quarters of the limit, so that the remaining ones are seldom moved.
+     * Evicts the oldest applied entries from memory if they exceed {@code entriesMax} or {@code bytesMax}. Evicts down
+     * to three quarters of the limit, so that the remaining entries are rarely shifted.
      */
     void forget(long bytesMax, int entriesMax) {
         if (!exceeds(bytesMax, entriesMax)) {
@@ -260,7 +267,8 @@ final class RaftLog {
     }
 
     /**
-     * Records that the disk has deleted the entries up to {@code newer}. An older base than the present one is ignored.
+     * Records that the entries up to {@code newer} were deleted from disk. A base older than the current one is
+     * ignored.
      *
      * @throws IllegalArgumentException if that position was not yet returned for applying, or is not in the log
      */

@@ -18,20 +18,24 @@ import java.util.SortedSet;
  */
 sealed interface RaftRole permits RaftRole.Follower, RaftRole.PreCandidate, RaftRole.Candidate, Leader {
 
-    /** @param leader the leader whose Appends it accepts; empty until the first one of the term */
+    /**
+     * A node that accepts entries from a leader.
+     *
+     * @param leader the current leader; empty until the first Append of the term arrives
+     */
     record Follower(Optional<NodeId> leader) implements RaftRole {}
 
     /**
-     * Asks whether it would be elected, in a term that it hasn't begun (T§9.6).
+     * A node that asks whether it would be elected, without starting a new term (T§9.6).
      *
-     * @param granted the nodes that agreed, including itself
+     * @param granted the nodes that agreed, including this node
      */
     record PreCandidate(SortedSet<NodeId> granted) implements RaftRole {}
 
     /**
-     * Asks to be elected (§5.2).
+     * A node that asks to be elected (§5.2).
      *
-     * @param granted the nodes that voted for it; contains itself only when its own vote is durable
+     * @param granted the nodes that voted for it; includes this node only once its own vote is durable
      */
     record Candidate(SortedSet<NodeId> granted) implements RaftRole {}
 }

@@ -3,13 +3,13 @@ package dlsms.engine.raft;
 import java.util.SortedSet;
 
 /**
- * The identity of a node and the limits of its Raft.
+ * The identity of a node and its Raft settings.
  *
- * @param disk number of this node's data folder; 0 if disks have no numbers
- * @param founders the members before the first entry that changes them
+ * @param disk id of this node's data folder; 0 if disks have no ids
+ * @param founders the initial members, before any membership change
  * @param electionTicks a follower's timeout is random, between this many and twice as many ticks (§9.3)
- * @param heartbeatTicks much smaller than {@code electionTicks}
- * @param limits limits of messages and memory
+ * @param heartbeatTicks the heartbeat interval; much smaller than {@code electionTicks}
+ * @param limits limits on messages and memory
  */
 public record RaftSettings(
         NodeId self, long disk, Membership founders, int electionTicks, int heartbeatTicks, Limits limits) {
@@ -38,7 +38,7 @@ public record RaftSettings(
         return members;
     }
 
-    /** The names of the founders that vote. */
+    /** Returns the names of the founding voters. */
     public SortedSet<NodeId> members() {
         return founders.voters();
     }
@@ -48,12 +48,14 @@ public record RaftSettings(
     }
 
     /**
+     * Limits on messages and memory.
+     *
      * @param appendBytesMax bytes of entries in one Append; a larger entry is sent alone
      * @param inflightMessagesMax unanswered Appends with entries to one peer
-     * @param inflightBytesMax their total size
+     * @param inflightBytesMax total size of those Appends
      * @param uncommittedBytesMax bytes of uncommitted entries, above which a leader refuses proposals
      * @param suffixBytesMax bytes of committed and applied entries that stay in memory for slow followers
-     * @param suffixEntriesMax number of these entries, because small ones take more memory than their size
+     * @param suffixEntriesMax number of such entries; needed because small entries use more memory than their size
      */
     public record Limits(
             int appendBytesMax,

@@ -8,26 +8,26 @@ import java.util.random.RandomGenerator;
 /** The state of a node (figure 2). Its term, vote and role change only here. */
 final class RaftState {
 
-    private static final int HURRY_TICKS = 4;
+    private static final int SHORT_TIMEOUT_TICKS = 4;
 
-    /** The pause between two nodes that campaign one after the other: about the duration of an election. */
-    private static final int TURN_TICKS = 2;
+    /** The delay between two nodes that campaign in turn: about the duration of an election. */
+    private static final int CAMPAIGN_STAGGER_TICKS = 2;
 
     private final RaftSettings settings;
     private final RaftLog log;
     private final StepOutput outbox;
     private final RandomGenerator dice;
-    private HardState hardState; // its term never goes back, and its vote never changes within a term
+    private HardState hardState; // the term never decreases, and the vote never changes within a term
     private boolean hardStateChanged;
     private RaftRole role = new RaftRole.Follower(Optional.empty());
     private long roleEpoch; // counts the changes of role and leader
     private long nowTick;
     private long timerStartTick;
     private int timeoutTicks;
-    private long hurryUntilTick; // until then this node uses short election timeouts
+    private long shortTimeoutsUntilTick; // this node uses short election timeouts until this tick
     private DiskHealth health = DiskHealth.GOOD;
     private boolean letOthersTry; // a timeout has passed in which a healthier node could have been elected
-    // since the last leader was heard, a candidate needed this node's vote but had an outdated log
+    // Whether, since the last contact with a leader, a candidate with an outdated log has asked for this node's vote.
     private boolean needed;
 
     RaftState(RaftSettings settings, RecoveredState restored, StepOutput outbox, RandomGenerator dice) {
@@ -38,7 +38,7 @@ final class RaftState {
         this.hardState = restored.hardState();
         boolean snapshotOnly = log.last().equals(log.base().position());
         if (log.last().term() > hardState.term() && snapshotOnly) {
-            // The snapshot was installed, and the node crashed before it wrote the term. So it did nothing in that
+            // The node crashed after installing a snapshot but before writing the term, so it has not acted in that
             // term.
             hardState = new HardState(log.last().term(), Optional.empty());
             hardStateChanged = true;
@@ -62,7 +62,7 @@ final class RaftState {
         return log;
     }
 
-    /** The newest membership in the log, committed or not (T§4.1). */
+    /** Returns the newest membership in the log, whether or not it is committed (T§4.1). */
     Membership membership() {
         return log.membership().membership();
     }
@@ -71,16 +71,16 @@ final class RaftState {
         return log.membership();
     }
 
-    /** Whether this node is a voter and has the disk that the membership names. */
+    /** Returns whether this node is a voter and has the disk that the membership records. */
     boolean isVoter() {
         return membership().countsFrom(self(), settings.disk());
     }
 
     /**
-     * Whether it may campaign now. A node with a full disk still has space for a vote and a NOOP, and reads need a
-     * leader. So it campaigns if a whole timeout has passed without another leader.
+     * Returns whether this node may campaign now. A node with a full disk still has space for a vote and a NOOP, and
+     * reads need a leader. So it campaigns if no other node was elected within a whole timeout.
      */
-    boolean mayStand() {
+    boolean mayCampaign() {
         return switch (health) {
             case GOOD -> mayLead();
             case FULL -> mayLead() && letOthersTry;
@@ -88,15 +88,16 @@ final class RaftState {
         };
     }
 
-    /** Whether it may accept a transfer of leadership. It must be able to append entries. */
+    /** Returns whether this node may accept a leadership transfer, which requires that it can append entries. */
     boolean mayTakeOver() {
         return health == DiskHealth.GOOD && mayLead();
     }
 
-    // These may lead too: a voter whose removal isn't committed yet, and a member that doesn't know that it is a voter
-    // but whose vote is needed. Perhaps nobody else can be elected, because only this node has certain entries
-    // (T§4.2.2). Such a leader counts neither for its own election nor for commits. A voter with another disk than the
-    // membership names must not lead, because it would be counted.
+    // Returns whether this node may become leader. Besides voters, this includes a voter whose removal isn't committed
+    // yet, and a member whose vote is needed although it doesn't know that it is a voter. Such a node may be the only
+    // one that can be elected, because only it has certain entries (T§4.2.2). It counts neither towards its own
+    // election nor towards commits. A voter whose disk differs from the recorded one must not lead, because it would be
+    // counted.
     private boolean mayLead() {
         if (membership().isVoter(self())) {
             return isVoter();
@@ -110,7 +111,7 @@ final class RaftState {
      * Records that a candidate considers this node a voter but can't get its vote, because the candidate lacks entries
      * of this log.
      */
-    void isNeeded() {
+    void markNeeded() {
         needed = true;
     }
 
@@ -135,12 +136,15 @@ final class RaftState {
         return role;
     }
 
-    /** Changes with each change of role, leader or term. Anything that was begun in an older epoch is void. */
+    /**
+     * Returns a counter that changes with each change of role, leader or term. Work started in an older epoch is
+     * invalid.
+     */
     long roleEpoch() {
         return roleEpoch;
     }
 
-    /** The leader of this term, if this node knows it. */
+    /** Returns the leader of the current term, if known. */
     Optional<NodeId> leader() {
         return switch (role) {
             case RaftRole.Follower(Optional<NodeId> leader) -> leader;
@@ -151,8 +155,8 @@ final class RaftState {
     }
 
     /**
-     * Whether this node leads, or heard its leader within the shortest election timeout. Then it doesn't support an
-     * election (T§4.2.3).
+     * Returns whether this node is the leader, or has heard from the leader within the minimum election timeout. If so,
+     * it grants no votes (T§4.2.3).
      */
     boolean hearsLeader() {
         return switch (role) {
@@ -173,7 +177,8 @@ final class RaftState {
     }
 
     /**
-     * Whether the election timeout has passed since this node last heard a leader, gave its vote or changed its role.
+     * Returns whether the election timeout has passed since this node last heard from a leader, voted or changed its
+     * role.
      */
     boolean timedOut() {
         return nowTick - timerStartTick >= timeoutTicks;
@@ -192,8 +197,8 @@ final class RaftState {
     void heardLeader(NodeId leader) {
         letOthersTry = false;
         needed = false;
-        if (hurries()) {
-            hurryUntilTick = 0; // the leader that was thought dead is alive
+        if (usesShortTimeouts()) {
+            shortTimeoutsUntilTick = 0; // the leader that was presumed dead is alive
             drawTimeout(false);
         }
         switch (role) {
@@ -220,9 +225,9 @@ final class RaftState {
         follow(Optional.empty());
     }
 
-    /** Forgets the leader after a timeout and waits for the next one. For a node that must not campaign, or not yet. */
+    /** Forgets the leader after a timeout and waits for the next one. Used by a node that may not campaign now. */
     void waitForLeader() {
-        letOthersTry = !hurries();
+        letOthersTry = !usesShortTimeouts();
         if (leader().isPresent() || !(role instanceof RaftRole.Follower)) {
             become(new RaftRole.Follower(Optional.empty()));
         }
@@ -230,33 +235,34 @@ final class RaftState {
     }
 
     /**
-     * Handles a broken connection to {@code peer}. If that is the leader, it is considered dead and an election starts
-     * soon. The voters campaign one after the other, in the order of their names after the lost leader, until one is
-     * elected. Voters that are still connected to the leader ignore them, so one bad link removes no leader.
+     * Handles a broken connection to {@code peer}. If the peer is the leader, it is presumed dead and an election
+     * starts soon. The voters campaign in turn, in name order starting after the lost leader, until one is elected.
+     * Voters that are still connected to the leader ignore these candidates, so a single bad link doesn't depose a
+     * leader.
      */
     void lost(NodeId peer) {
         if (role instanceof RaftRole.Follower(Optional<NodeId> leader)
                 && leader.filter(peer::equals).isPresent()) {
-            hurryUntilTick = nowTick + settings.electionTicks();
+            shortTimeoutsUntilTick = nowTick + settings.electionTicks();
             become(new RaftRole.Follower(Optional.empty()));
             timerStartTick = nowTick;
-            timeoutTicks = 1 + TURN_TICKS * placesAfter(peer);
+            timeoutTicks = 1 + CAMPAIGN_STAGGER_TICKS * placesAfter(peer);
         }
     }
 
-    // All nodes notice the loss at the same time. With random timeouts two of four would often campaign at once and
-    // split the votes.
+    // Returns this node's place in the campaign order. All nodes notice a lost leader at the same time, so with random
+    // timeouts two of four would often campaign at once and split the vote.
     private int placesAfter(NodeId lost) {
         List<NodeId> voters = List.copyOf(membership().voters());
         int distance = voters.indexOf(self()) - voters.indexOf(lost);
         return Math.floorMod(distance - 1, voters.size());
     }
 
-    private boolean hurries() {
-        return nowTick < hurryUntilTick;
+    private boolean usesShortTimeouts() {
+        return nowTick < shortTimeoutsUntilTick;
     }
 
-    /** Votes in this term. The vote counts when it is durable. */
+    /** Votes for a candidate in the current term. The vote counts once it is durable. */
     void voteFor(NodeId candidate) {
         if (vote().isPresent() && !vote().get().equals(candidate)) {
             throw new IllegalStateException("in term " + term() + " the vote is " + vote().get() + "'s already");
@@ -266,12 +272,12 @@ final class RaftState {
             hardStateChanged = true;
         }
         timerStartTick = nowTick;
-        if (hurries()) {
+        if (usesShortTimeouts()) {
             drawTimeout(true);
         }
     }
 
-    /** Asks whether an election could be won (T§9.6). Term and vote don't change. */
+    /** Starts a PreVote, which asks whether an election could be won (T§9.6). Term and vote don't change. */
     RaftRole.PreCandidate becomePreCandidate() {
         var candidate = new RaftRole.PreCandidate(new TreeSet<>());
         become(candidate);
@@ -287,17 +293,17 @@ final class RaftState {
     }
 
     /**
-     * Starts to lead after a majority voted for this node. The leader's first entry will follow the last one of the
+     * Becomes leader after winning a majority of the votes. The leader's first entry will follow the last entry of the
      * log.
      */
     Leader becomeLeader() {
         if (!mayLead()) {
             throw new IllegalStateException(self() + " was elected, but is no voter on its disk: " + membership());
         }
-        needed = false; // the other nodes will get this leader's entries; if not, a candidate will need this node again
+        needed = false; // set again if this leader fails to replicate its entries and a candidate needs its vote
         var leader = new Leader(self(), log.lastIndex() + 1);
         leader.lead(membership(), log.lastIndex() + 1, nowTick);
-        hurryUntilTick = 0;
+        shortTimeoutsUntilTick = 0;
         letOthersTry = false;
         become(leader);
         return leader;
@@ -309,7 +315,8 @@ final class RaftState {
         outbox.withdrawPromises();
     }
 
-    // A follower's timer isn't restarted. Otherwise candidates with a short log could prevent it from ever campaigning.
+    // Becomes a follower. A node that is already a follower keeps its election timer; otherwise candidates with a short
+    // log could prevent it from ever campaigning.
     private void follow(Optional<NodeId> leader) {
         boolean wasFollower = role instanceof RaftRole.Follower;
         become(new RaftRole.Follower(leader));
@@ -328,14 +335,14 @@ final class RaftState {
         drawTimeout(role instanceof RaftRole.Candidate);
     }
 
-    // Chosen at random for each campaign (§9.3). A single voter has nobody to wait for. A node that lost its leader
+    // Picks a random election timeout for each campaign (§9.3). A sole voter need not wait. A node that lost its leader
     // uses short timeouts; they are a little longer after it has voted or campaigned, because an election takes two
     // writes and two messages.
     private void drawTimeout(boolean electing) {
         if (membership().voters().size() == 1 && isVoter()) {
             timeoutTicks = 1;
-        } else if (hurries()) {
-            timeoutTicks = (electing ? HURRY_TICKS : 0) + 1 + dice.nextInt(HURRY_TICKS);
+        } else if (usesShortTimeouts()) {
+            timeoutTicks = (electing ? SHORT_TIMEOUT_TICKS : 0) + 1 + dice.nextInt(SHORT_TIMEOUT_TICKS);
         } else {
             timeoutTicks = settings.electionTicks() + dice.nextInt(settings.electionTicks());
         }

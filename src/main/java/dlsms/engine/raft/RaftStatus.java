@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * The status of a node after a step, for operators, health checks and the routing of proposals.
  *
- * @param heardCommitIndex the greatest commit index that this node has or heard from a leader; the difference from
- *     {@code commitIndex} shows how far it is behind
+ * @param heardCommitIndex the greatest commit index that this node has reached or that a leader has reported; the
+ *     difference from {@code commitIndex} is the node's lag
  * @param base the position before the oldest entry of the log
  * @param membership the newest membership in the log, committed or not
  */

@@ -3,10 +3,10 @@ package dlsms.engine.raft;
 /** The result of a read. */
 public sealed interface ReadAnswer {
 
-    /** The ticket of the {@link Input.Read}. */
+    /** Returns the ticket of the {@link Input.Read}. */
     long ticket();
 
-    /** The state at {@code index} or later answers the read linearizably. */
+    /** The read is linearizable if it is served from the state at {@code index} or later. */
     record At(long ticket, long index) implements ReadAnswer {}
 
     /** No leader confirmed the read; it may be tried again. */

@@ -12,9 +12,9 @@ import java.util.TreeSet;
 
 /**
  * Linearizable reads without log entries (T§6.4). A leader notes its commit index and confirms with a majority that it
- * still leads. Then that index reflects every write that completed before. All waiting reads share one such round;
- * reads that arrive meanwhile wait for the next one. A follower asks its leader for an index in the same way, one batch
- * at a time.
+ * is still the leader. That index then reflects every write that completed earlier. All waiting reads share one
+ * confirmation round; reads that arrive during a round wait for the next. A follower asks its leader for an index in
+ * the same way, one batch at a time.
  */
 final class ReadIndex {
 
@@ -23,14 +23,15 @@ final class ReadIndex {
     private final AppendHandler following;
     private final Rounds rounds;
 
-    private List<Long> waiting = new ArrayList<>(); // not yet part of a round or batch
+    private List<Long> waiting = new ArrayList<>(); // reads that are not yet part of a round or batch
     private long waitingSinceTick;
-    private List<Long> asked = new ArrayList<>(); // in the current round (of a leader) or batch (of a follower)
+    private List<Long> asked = new ArrayList<>(); // reads in the current round (leader) or batch (follower)
     private long askedSinceTick;
     private long number; // number of the current round or batch; 0 if there is none
-    private long roleEpoch; // the epoch in which it was sent; it is void in a later one
+    private long roleEpoch; // the epoch in which the round or batch began; a later epoch invalidates it
 
-    // Only for leaders: followers with the numbers of their batches, and the members that confirmed the round.
+    // Leader only: the followers that requested an index, with their batch numbers, and the members that confirmed the
+    // round.
     private SortedMap<NodeId, Long> askersWaiting = new TreeMap<>();
     private SortedMap<NodeId, Long> askers = new TreeMap<>();
     private final SortedSet<NodeId> confirmedBy = new TreeSet<>();
@@ -54,7 +55,7 @@ final class ReadIndex {
      * Handles a follower's request. A follower repeats it if the answer is late, so the same batch may arrive twice.
      */
     void onReadRequest(NodeId follower, ReadRequest request) {
-        dropWhatIsVoid();
+        dropIfEpochChanged();
         if (state.role() instanceof Leader
                 && request.term() == state.term()
                 && state.membership().contains(follower)) {
@@ -67,7 +68,7 @@ final class ReadIndex {
 
     /** Handles the leader's answer to this follower's batch. */
     void onReadGranted(NodeId leader, ReadGranted answer) {
-        dropWhatIsVoid();
+        dropIfEpochChanged();
         boolean fits = answer.round() == number && answer.term() == state.term();
         if (number != 0 && fits && state.leader().filter(leader::equals).isPresent()) {
             following.learnCommit(answer.index());
@@ -76,12 +77,12 @@ final class ReadIndex {
     }
 
     /**
-     * Counts an answer to an Append of this term that carried {@code round}: when it was sent, the follower knew no
-     * newer leader. An answer from another disk than the membership's proves nothing, because the lost disk may have
-     * known one.
+     * Counts a follower's answer to an Append of this term as a confirmation of {@code round}: when it answered, the
+     * follower knew of no newer leader. An answer from a different disk than the recorded one proves nothing, because
+     * the lost disk may have known of a newer leader.
      */
     void confirm(NodeId follower, long round, long disk) {
-        dropWhatIsVoid();
+        dropIfEpochChanged();
         boolean asked = number != 0 && round >= number && state.role() instanceof Leader;
         if (asked && state.membership().countsFrom(follower, disk)) {
             confirmedBy.add(follower);
@@ -106,9 +107,9 @@ final class ReadIndex {
         number = 0;
     }
 
-    /** Repeats lost requests, and fails reads that have waited too long. */
+    /** Retries lost requests, and fails reads that have timed out. */
     void onTick() {
-        dropWhatIsVoid();
+        dropIfEpochChanged();
         int patienceTicks = 2 * state.settings().electionTicks();
         if (!waiting.isEmpty() && state.nowTick() - waitingSinceTick >= patienceTicks) {
             fail(waiting);
@@ -130,7 +131,7 @@ final class ReadIndex {
 
     /** Runs at the end of a step. Starts the next round or batch if none is under way. */
     void flush() {
-        dropWhatIsVoid();
+        dropIfEpochChanged();
         if (number != 0) {
             return;
         }
@@ -147,8 +148,8 @@ final class ReadIndex {
         }
     }
 
-    // Waits until an entry of the leader's own term is committed: before that, the leader may not know the newest
-    // commit index (§8).
+    // Starts a confirmation round, but only once an entry of the leader's own term is committed. Before that, the
+    // leader may not know the newest commit index (§8).
     private void beginRound(Leader leader) {
         boolean nobodyWaits = waiting.isEmpty() && askersWaiting.isEmpty();
         if (nobodyWaits || state.log().commitIndex() < leader.firstIndex()) {
@@ -158,9 +159,9 @@ final class ReadIndex {
         askers = askersWaiting;
         askersWaiting = new TreeMap<>();
         confirmedBy.clear();
-        confirmedBy.add(state.self()); // counts only while this node is a voter
+        confirmedBy.add(state.self()); // counts only if this node is a voter
         roundIndex = state.log().commitIndex();
-        grantIfConfirmed(); // at once if this node is the only voter
+        grantIfConfirmed(); // succeeds immediately if this node is the only voter
     }
 
     private void begin() {
@@ -170,7 +171,7 @@ final class ReadIndex {
         askedSinceTick = state.nowTick();
     }
 
-    private void dropWhatIsVoid() {
+    private void dropIfEpochChanged() {
         if (roleEpoch != state.roleEpoch()) {
             roleEpoch = state.roleEpoch();
             failAsked();

@@ -4,12 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The actions that a step requires, to be done in this order (see {@code NodeLoop.turn}).
+ * The actions that a step requires, to be performed in this order (see {@code NodeLoop.turn}).
  *
- * @param messages messages that promise nothing, so they may be sent before the writes
+ * @param messages messages that don't depend on this step's writes, so they may be sent first
  * @param hardState to be made durable together with the entries
- * @param entries to be made durable; the log on disk is first truncated at the first one's index
- * @param promises messages that may be sent only when the two above are durable; some are for the node itself
+ * @param entries to be made durable; the log on disk is first truncated at the index of the first entry
+ * @param promises messages that may be sent only after {@code hardState} and {@code entries} are durable; some are
+ *     addressed to the node itself
  * @param committed entries to apply, in order, each once
  * @param proposalResults results of the proposals in this step
  * @param reads results of reads

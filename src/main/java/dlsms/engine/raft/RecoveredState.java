@@ -3,16 +3,15 @@ package dlsms.engine.raft;
 import java.util.List;
 
 /**
- * What a node recovers from its disk at start.
+ * The state that a node recovers from its disk at startup.
  *
  * @param base the position before the first entry of the log on disk
- * @param terms for each term in the log the position of its first entry, in order: a compact form of all terms
- * @param memberships the newest one at or before {@code base} and all later ones, in order; empty if the node has known
- *     only the founders
- * @param suffix the newest entries without a gap, up to the last; starts at the last applied entry or before, if the
- *     log has that one
- * @param appliedIndex last entry that the state has applied; it is committed, so it is never removed; at least the
- *     index of {@code base}
+ * @param terms the position of the first entry of each term in the log, in order
+ * @param memberships the newest membership at or before {@code base} and all later ones, in order; empty if the
+ *     membership has never changed
+ * @param suffix consecutive entries up to the end of the log; includes the last applied entry if the log still has it
+ * @param appliedIndex the last applied entry, which is committed and so never truncated; at least the index of {@code
+ *     base}
  */
 public record RecoveredState(
         HardState hardState,
@@ -26,7 +25,7 @@ public record RecoveredState(
     public static final RecoveredState EMPTY =
             new RecoveredState(HardState.INITIAL, LogBase.NONE, List.of(), List.of(), List.of(), 0);
 
-    /** For a log that was never compacted and members that never changed. */
+    /** Creates the state for a log that was never compacted and a membership that never changed. */
     public RecoveredState(HardState hardState, List<LogPosition> terms, List<LogEntry> suffix, long appliedIndex) {
         this(hardState, LogBase.NONE, terms, List.of(), suffix, appliedIndex);
     }

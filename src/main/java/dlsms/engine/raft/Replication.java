@@ -18,11 +18,12 @@ final class Replication {
     private final RaftSettings settings;
     private final Rounds rounds;
     private boolean heartbeatDue;
-    // Whether peers are told a new commit index even if there are no entries to send. Once per tick is enough, because
-    // nobody waits for it: the leader answers the callers, and a read on a follower asks for the index. A message for
-    // each commit would double their number.
-    private boolean newsDue;
-    // whether entries were appended since the last flush, so that this node's own disk must acknowledge them
+    // Whether to send peers a new commit index even if there are no entries to send. Once per tick is enough, because
+    // no caller waits for it: the leader answers writes, and a read on a follower asks for the index. A message for
+    // each commit would double the number of messages.
+    private boolean commitUpdateDue;
+    // Whether entries were appended since the last flush. This node then acknowledges them to itself once they are
+    // durable.
     private boolean appended;
 
     Replication(RaftState state, StepOutput outbox, Rounds rounds) {
@@ -33,13 +34,13 @@ final class Replication {
         this.rounds = rounds;
     }
 
-    /** Begins the leader's term with an entry of its own, which commits those of earlier terms (§8, §5.4.2). */
+    /** Begins the leader's term with a NOOP entry, which commits the entries of earlier terms (§8, §5.4.2). */
     void begin() {
         append(LogEntry.Kind.NOOP, 0, EMPTY);
         heartbeatDue = false;
     }
 
-    /** Appends a new membership, which is in force at once (T§4.1). */
+    /** Appends a new membership, which takes effect immediately (T§4.1). */
     LogPosition appendMembers(Leader leader, Membership members) {
         LogPosition position = append(LogEntry.Kind.MEMBERS, 0, members.encode());
         leader.lead(members, position.index(), state.nowTick());
@@ -53,7 +54,7 @@ final class Replication {
         return position;
     }
 
-    /** Appends a proposal, or reports why that is impossible. */
+    /** Appends a proposal, or reports why it is refused. */
     void onPropose(Input.Propose proposal) {
         if (!(state.role() instanceof Leader leader)) {
             outbox.decide(new ProposalResult.NotLeader(proposal.ticket(), state.leader()));
@@ -74,7 +75,7 @@ final class Replication {
     }
 
     void onTick() {
-        newsDue = true;
+        commitUpdateDue = true;
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
@@ -89,11 +90,11 @@ final class Replication {
                 peer.probeAfter(peer.matchIndex(), false);
             }
             if (heartbeatDue) {
-                peer.askAgain(log.holds(peer.nextIndex()));
+                peer.retryEntries(log.holds(peer.nextIndex()));
             }
         }
         if (state.membershipAt().index() <= log.commitIndex()) {
-            leader.letGo(state.membershipAt(), settings.electionTicks(), state.nowTick());
+            leader.dropRemovedPeers(state.membershipAt(), settings.electionTicks(), state.nowTick());
         }
     }
 
@@ -127,13 +128,13 @@ final class Replication {
         });
     }
 
-    // Goes back a term at a time (§5.3). If the hint is not before the rejected index and is in this log, the logs
-    // agree, and the peer only refused the entries.
+    // Moves the peer's next index back, a whole term at a time (§5.3). If the hint is in this log and not before the
+    // rejected index, the logs match and the peer merely refused the entries.
     private void goBack(Progress peer, AppendRejected answer) {
         boolean refused = answer.hint().index() >= answer.rejectedIndex() && log.contains(answer.hint());
         if (refused && peer.state() != Progress.State.SNAPSHOT) {
             peer.refused(answer.hint().index());
-        } else if (peer.isNews(answer.rejectedIndex())) {
+        } else if (peer.isCurrentRejection(answer.rejectedIndex())) {
             long before = Math.min(answer.hint().index(), answer.rejectedIndex() - 1);
             LogPosition agreeing = log.lastAtMost(before, answer.hint().term());
             peer.rejected(answer.rejectedIndex(), agreeing.index(), agreeing.equals(answer.hint()));
@@ -149,7 +150,7 @@ final class Replication {
             if (peer.state() != Progress.State.LOADING) {
                 continue;
             }
-            if (entries.isEmpty()) { // the log no longer has them
+            if (entries.isEmpty()) { // the requested entries were compacted
                 peer.probeAfter(peer.matchIndex(), false);
                 continue;
             }
@@ -173,8 +174,8 @@ final class Replication {
     }
 
     /**
-     * Handles the end of a snapshot transfer to {@code to}: either the snapshot arrived, and the follower must still
-     * confirm it, or the transfer broke off.
+     * Handles the end of a snapshot transfer to {@code to}: either the snapshot arrived and the follower must still
+     * confirm it, or the transfer failed.
      */
     void onSnapshotSent(NodeId to, boolean arrived) {
         if (state.role() instanceof Leader leader) {
@@ -183,31 +184,31 @@ final class Replication {
         }
     }
 
-    /** Commits what a majority of the voters has. */
+    /** Commits the entries that are durable on a majority of the voters. */
     void commit() {
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
         long agreed = leader.agreedIndex();
-        // An entry of an earlier term may sit on a majority and still be overwritten (§5.4.2, figure 8).
-        // So only entries of our own term are counted; the earlier ones commit along with them.
+        // An entry of an earlier term may be stored on a majority and still be overwritten (§5.4.2, figure 8). So only
+        // entries of our own term are counted; earlier entries commit along with them.
         if (agreed > log.commitIndex() && log.termAt(agreed) == state.term()) {
             log.commitTo(agreed);
         }
     }
 
-    /** Sends each peer what it lacks, once in a step. */
+    /** Sends each peer the entries that it lacks. Runs once per step. */
     void flush() {
         if (!(state.role() instanceof Leader leader)) {
             return;
         }
-        long news = newsDue ? log.commitIndex() : 0;
+        long commitToReport = commitUpdateDue ? log.commitIndex() : 0;
         for (Progress peer : leader.peers()) {
-            sendSnapshotWhereNeeded(peer);
+            sendSnapshotIfNeeded(peer);
             boolean sent = sendMissing(peer);
-            if (!sent && (heartbeatDue || peer.owesWord(news, rounds.last()))) {
+            if (!sent && (heartbeatDue || peer.needsEmptyAppend(commitToReport, rounds.last()))) {
                 var append = appendOf(peer, List.of());
-                peer.said(append);
+                peer.recordAppend(append);
                 outbox.send(peer.id(), append);
             }
         }
@@ -217,10 +218,10 @@ final class Replication {
         }
         appended = false;
         heartbeatDue = false;
-        newsDue = false;
+        commitUpdateDue = false;
     }
 
-    private void sendSnapshotWhereNeeded(Progress peer) {
+    private void sendSnapshotIfNeeded(Progress peer) {
         if (peer.state() != Progress.State.SNAPSHOT && log.compacted(peer.nextIndex() - 1)) {
             peer.needsSnapshot();
         }
@@ -250,15 +251,14 @@ final class Replication {
     }
 
     private Append appendOf(Progress peer, List<LogEntry> entries) {
-        // For a peer that needs a snapshot this is the base of the log. The peer agrees with it as soon as it has the
-        // snapshot.
+        // For a peer that needs a snapshot, this is the log's base, which will match once the peer has the snapshot.
         long before = Math.max(peer.nextIndex() - 1, log.base().index());
         return new Append(
                 state.term(), log.positionAt(before), log.chainAt(before), entries, log.commitIndex(), rounds.last());
     }
 
-    // Reads from the disk once in a step, for the follower that is furthest behind. When it has caught up with the next
-    // one, both are served together.
+    // Requests one disk read per step, for the follower that is furthest behind. Once it catches up with the next
+    // follower, one read serves both.
     private void loadForSlowest(Leader leader) {
         long fromIndex = Long.MAX_VALUE;
         for (Progress peer : leader.peers()) {

@@ -3,14 +3,14 @@ package dlsms.engine.raft;
 import java.util.random.RandomGenerator;
 
 /**
- * Numbers the rounds in which a leader checks that its peers still follow it. Numbers only grow. Each Append carries
- * the latest one, and its answer repeats it. So an answer with a number was sent after that round began.
+ * Numbers the rounds in which a leader checks that its peers still follow it. The numbers only increase. Each Append
+ * carries the latest number and the answer echoes it, which proves that the answer was sent after that round began.
  */
 final class Rounds {
 
     private long last;
 
-    /** @param dice for the first number, so that an answer from before a restart doesn't match a new round */
+    /** @param dice picks the first number, so that an answer from before a restart doesn't match a new round */
     Rounds(RandomGenerator dice) {
         last = dice.nextLong(1L << 62);
     }

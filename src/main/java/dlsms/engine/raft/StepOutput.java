@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects the output of a step. At its end it becomes a {@link Ready}. */
+/** Collects the output of a step, and turns it into a {@link Ready} when the step ends. */
 final class StepOutput {
 
     private List<Envelope> messages = new ArrayList<>();
@@ -25,8 +25,8 @@ final class StepOutput {
     }
 
     /**
-     * Drops the promises of an older term when a newer one begins within the step, because the writes they refer to
-     * won't happen in that form.
+     * Drops the pending votes and acknowledgements when a newer term begins within the step, because the writes that
+     * they depend on are superseded.
      */
     void withdrawPromises() {
         promises.clear();
@@ -54,7 +54,7 @@ final class StepOutput {
         snapshots.add(to);
     }
 
-    /** Returns the collected output with what must be written and applied, and clears it. */
+    /** Returns the collected output, together with the data to write and apply, and resets this collector. */
     Ready take(Optional<HardState> hardState, List<LogEntry> entries, List<LogEntry> committed) {
         var ready = new Ready(
                 messages, hardState, entries, promises, committed, proposalResults, reads, wanted, install, snapshots);

@@ -4,14 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The term of each entry in the whole log, in compact form: one position for each term, that of its first entry. The
- * first run starts at the log's base if it has one.
+ * The terms of all entries in the log, run-length encoded: for each term, the position of its first entry. If the log
+ * has a base, the first run starts there.
  */
 final class TermRuns {
 
     private final ArrayList<LogPosition> starts;
 
-    /** @param starts in order; positions at or before {@code base} are ignored */
+    /** @param starts the first position of each term, in order; positions at or before {@code base} are ignored */
     TermRuns(LogPosition base, List<LogPosition> starts) {
         this.starts = new ArrayList<>();
         startAfter(base);
@@ -22,7 +22,7 @@ final class TermRuns {
         }
     }
 
-    /** Drops everything before {@code base}, after which the log now begins. */
+    /** Drops the runs before {@code base}, the log's new base. */
     void startAfter(LogPosition base) {
         starts.removeIf(start -> start.index() <= base.index());
         if (base.index() > 0) {
@@ -30,7 +30,7 @@ final class TermRuns {
         }
     }
 
-    /** Drops everything except {@code base}. */
+    /** Drops all runs and starts again at {@code base}. */
     void restartAfter(LogPosition base) {
         starts.clear();
         startAfter(base);
@@ -43,14 +43,14 @@ final class TermRuns {
         }
     }
 
-    /** Drops everything from {@code index} on. */
+    /** Drops the runs that start at or after {@code index}. */
     void cutFrom(long index) {
         while (!starts.isEmpty() && starts.getLast().index() >= index) {
             starts.removeLast();
         }
     }
 
-    /** The start of the last run; NONE if the log is empty. */
+    /** Returns the start of the last run; NONE if the log is empty. */
     LogPosition last() {
         return starts.isEmpty() ? LogPosition.NONE : starts.getLast();
     }

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The time on which the clocks of a majority agree, as its offset from the monotonic clock against which all readings
- * were taken.
+ * The time on which a majority of the clocks agree, as an offset from the local monotonic clock.
  *
  * @param clocks number of clocks that agree, including those that don't report their time
  */
@@ -23,16 +22,16 @@ public record ClockAgreement(long aheadMicros, int clocks) {
      */
     public record Clocks(Optional<Reading> own, List<Reading> others, int silent, int voters) {
 
-        /** Whether enough clocks answered for a majority. */
+        /** Returns whether enough clocks answered for a majority. */
         public boolean isMajority() {
             return own.stream().count() + others.size() + silent > voters / 2;
         }
     }
 
     /**
-     * Marzullo's algorithm. Each reading is an interval that contains the right time if that clock is right. The right
-     * time lies where most intervals overlap, provided that they belong to a majority. The result is the median clock,
-     * so a clock at the edge of the overlap has no influence.
+     * Finds the agreed time with Marzullo's algorithm. Each reading is an interval that contains the true time if that
+     * clock is correct. The true time lies where the most intervals overlap, provided that they form a majority. The
+     * result is the median clock, so a clock at the edge of the overlap has no influence.
      *
      * <p>A silent clock counts as agreeing with the largest group. If two groups are equally large and neither is a
      * majority without silent clocks, the group with the node's own clock wins.
@@ -45,7 +44,7 @@ public record ClockAgreement(long aheadMicros, int clocks) {
         }
         List<Reading> all = new ArrayList<>(clocks.others());
         clocks.own().ifPresent(all::add);
-        List<Reading> agreeing = mostThatMeet(all, clocks.own(), apartMicrosMax / 2);
+        List<Reading> agreeing = largestOverlap(all, clocks.own(), apartMicrosMax / 2);
         int agreed = agreeing.size() + clocks.silent();
         if (agreeing.isEmpty() || agreed <= clocks.voters() / 2) {
             return Optional.empty();
@@ -56,9 +55,10 @@ public record ClockAgreement(long aheadMicros, int clocks) {
     }
 
     /**
-     * The region where most intervals overlap starts at the beginning of one of them, so only these points are tried.
+     * Returns the largest group of overlapping readings. The overlap begins at the start of some interval, so only
+     * those points are tried.
      */
-    private static List<Reading> mostThatMeet(List<Reading> all, Optional<Reading> own, long toleranceMicros) {
+    private static List<Reading> largestOverlap(List<Reading> all, Optional<Reading> own, long toleranceMicros) {
         List<Reading> most = List.of();
         for (Reading first : all) {
             long point = first.leastAheadMicros() - toleranceMicros;
@@ -66,8 +66,8 @@ public record ClockAgreement(long aheadMicros, int clocks) {
                     .filter(each -> each.leastAheadMicros() - toleranceMicros <= point)
                     .filter(each -> each.mostAheadMicros() + toleranceMicros >= point)
                     .toList();
-            boolean tips = own.isPresent() && meeting.contains(own.get()) && !most.contains(own.get());
-            if (meeting.size() > most.size() || meeting.size() == most.size() && tips) {
+            boolean winsTie = own.isPresent() && meeting.contains(own.get()) && !most.contains(own.get());
+            if (meeting.size() > most.size() || meeting.size() == most.size() && winsTie) {
                 most = meeting;
             }
         }

@@ -6,8 +6,8 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * The newest readings of one clock. The most exact one is used. A reading that contradicts the newest one was taken
- * before somebody set the clock, and is dropped. Not thread-safe.
+ * The recent readings of one clock, of which the most precise is used. A reading that contradicts the newest one is
+ * dropped, because the clock was set in between. Not thread-safe.
  */
 public final class ClockReadings {
 
@@ -17,8 +17,10 @@ public final class ClockReadings {
     private final Deque<Reading> readings = new ArrayDeque<>();
 
     /**
+     * Limits on the age and the drift of readings.
+     *
      * @param ageMicrosMax older readings are ignored
-     * @param driftPerMillion the most by which two clocks drift apart, in parts per million
+     * @param driftPerMillion the maximum drift between two clocks, in parts per million
      */
     public record Limits(long ageMicrosMax, long driftPerMillion) {}
 
@@ -34,7 +36,7 @@ public final class ClockReadings {
         }
     }
 
-    /** Returns the most exact reading, extrapolated to now; empty if the clock was not read recently. */
+    /** Returns the most precise reading, extrapolated to now; empty if the clock was not read recently. */
     public Optional<Reading> best(long nowMicros) {
         readings.removeIf(reading -> nowMicros - reading.atMicros() > limits.ageMicrosMax());
         return readings.stream()

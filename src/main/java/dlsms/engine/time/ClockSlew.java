@@ -10,15 +10,15 @@ package dlsms.engine.time;
  */
 public record ClockSlew(long fromMicros, long towardMicros, long sinceMicros) {
 
-    /** The clock runs at most one part in this many faster or slower: an error of one second is gone after twenty. */
+    /** The clock runs at most 1/20 faster or slower, so an error of one second is corrected in twenty seconds. */
     private static final long SLOWNESS = 20;
 
-    /** Sets the offset at once. */
+    /** Returns a clock that has the given offset immediately, without slewing. */
     public static ClockSlew at(long aheadMicros, long nowMicros) {
         return new ClockSlew(aheadMicros, aheadMicros, nowMicros);
     }
 
-    /** Starts to move towards another agreed offset. */
+    /** Returns a clock that slews towards a new agreed offset. */
     public ClockSlew toward(long agreedMicros, long nowMicros, long jumpMicros) {
         long ahead = aheadMicros(nowMicros);
         return Math.abs(agreedMicros - ahead) > jumpMicros

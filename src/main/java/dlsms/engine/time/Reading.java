@@ -13,11 +13,11 @@ public record Reading(long atMicros, long aheadMicros, long errorMicros) {
     private static final long PARTS_PER_MILLION = 1_000_000;
 
     /**
-     * Creates a reading of another node's clock, which showed {@code toldMicros} at some moment between the question
-     * and the answer.
+     * Creates a reading of another node's clock, which showed {@code toldMicros} at some moment between request and
+     * response.
      *
-     * @param askedMicros when the question was sent, on the asking node's monotonic clock
-     * @param answeredMicros when the answer arrived, on the same clock
+     * @param askedMicros when the request was sent, on the local monotonic clock
+     * @param answeredMicros when the response arrived, on the same clock
      */
     public static Reading of(long askedMicros, long answeredMicros, long toldMicros) {
         long error = (answeredMicros - askedMicros + 1) / 2;
@@ -41,7 +41,7 @@ public record Reading(long atMicros, long aheadMicros, long errorMicros) {
         return aheadMicros + errorMicros;
     }
 
-    /** Whether both readings can come from one clock that nobody set in between. */
+    /** Returns whether both readings are consistent with one clock that was not set in between. */
     boolean agreesWith(Reading other) {
         return leastAheadMicros() <= other.mostAheadMicros() && other.leastAheadMicros() <= mostAheadMicros();
     }

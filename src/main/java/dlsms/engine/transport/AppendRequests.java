@@ -12,11 +12,11 @@ import java.util.Optional;
 final class AppendRequests {
 
     private final String self;
-    // Even if peers need different Appends, these share encoded entries.
+    // A cache of encoded entries, shared by the Appends for different peers.
     private final IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry> entries = new IdentityHashMap<>();
-    private Optional<Made> last = Optional.empty();
+    private Optional<Encoded> last = Optional.empty();
 
-    private record Made(Message.Append append, AppendEntriesRequest request) {}
+    private record Encoded(Message.Append append, AppendEntriesRequest request) {}
 
     AppendRequests(String self) {
         this.self = self;
@@ -26,8 +26,8 @@ final class AppendRequests {
         return last.filter(made -> made.append.equals(append)).orElseGet(() -> make(append)).request;
     }
 
-    private Made make(Message.Append append) {
-        var made = new Made(append, WireMessages.append(append, self, entries));
+    private Encoded make(Message.Append append) {
+        var made = new Encoded(append, WireMessages.append(append, self, entries));
         last = Optional.of(made);
         return made;
     }

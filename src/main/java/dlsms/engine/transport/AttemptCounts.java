@@ -13,12 +13,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
- * The attempts to sign in that this node has counted while it led. They aren't in the log: after a change of leader the
- * count begins anew. Thread-safe.
+ * Counts sign-in attempts while this node is the leader. The counts are not replicated, so they restart after a leader
+ * change. Thread-safe.
  */
 public final class AttemptCounts {
 
-    /** The accounts remembered, which take a few megabytes. The least recently used one is dropped. */
+    /** The number of accounts tracked, which take a few megabytes. The least recently used account is evicted. */
     private static final int ACCOUNTS_MAX = 50_000;
 
     private final LongSupplier nanoClock;
@@ -35,9 +35,9 @@ public final class AttemptCounts {
     private record Count(int attempts, long lastNanos) {}
 
     /**
-     * An attempt that must be counted before it is made.
+     * A sign-in attempt, which must be counted before it is made.
      *
-     * @param attemptsMax how many are allowed without a pause; 0 forgets those of the account
+     * @param attemptsMax the number of attempts allowed before the caller must wait; 0 resets the account's count
      */
     public record Attempt(String account, int attemptsMax, Duration pause) {
 
@@ -53,7 +53,7 @@ public final class AttemptCounts {
             try {
                 return MessageDigest.getInstance("SHA-256").digest(account.getBytes(StandardCharsets.UTF_8));
             } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException(e); // every JDK has it
+                throw new IllegalStateException(e); // every JDK has SHA-256
             }
         }
     }
@@ -63,7 +63,10 @@ public final class AttemptCounts {
         this.nanoClock = nanoClock;
     }
 
-    /** An attempt that isn't allowed isn't counted, so the pause ends although somebody goes on trying. */
+    /**
+     * Counts an attempt, or returns how long to wait. A refused attempt isn't counted, so further tries don't extend
+     * the wait.
+     */
     synchronized CountAttemptResponse count(CountAttemptRequest request) {
         if (request.getAttemptsMax() == 0) {
             counts.remove(request.getAccount());

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * The delay before the next attempt. It doubles from a minimum to a maximum, and is reduced by up to half at random, so
- * that nodes don't retry in step.
+ * Exponential back-off with jitter. The delay doubles from a minimum to a maximum, and is randomly reduced by up to
+ * half so that nodes don't retry in lockstep.
  */
 final class Backoff {
 

@@ -7,13 +7,13 @@ import java.util.Optional;
 public sealed interface DiscoveryOutcome {
 
     /**
-     * The members are known and must be stored before the node starts: the founders, or the members of an existing
-     * cluster. If they name this node's disk, it is a member; otherwise it joins.
+     * The members were found: either the founders or the members of an existing cluster. They must be stored before the
+     * node starts. If they include this node's disk, the node is a member; otherwise it joins.
      *
-     * @param clusterId id of the existing cluster, if there is one that has an id
+     * @param clusterId id of the existing cluster, if it has one
      */
     record Known(Membership membership, Optional<String> clusterId) implements DiscoveryOutcome {}
 
-    /** The node can't start like this. Somebody must change its options or those of another node. */
+    /** The node can't start until an operator changes its options or those of another node. */
     record Refused(String why) implements DiscoveryOutcome {}
 }

@@ -13,15 +13,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Decides from the answers of the other nodes who the members are. Pure. */
+/** Determines the membership from the answers of the other nodes. Has no side effects. */
 final class DiscoveryRules {
 
     private DiscoveryRules() {}
 
-    /** The present decision. */
+    /** The current state of the discovery. */
     sealed interface State {
 
-        /** No node knows any members, and these nodes have not answered yet. */
+        /** No node knows any members yet, and the nodes in {@code silent} have not answered. */
         record Waiting(SortedSet<NodeId> silent) implements State {}
 
         record Decided(DiscoveryOutcome outcome) implements State {}
@@ -29,7 +29,7 @@ final class DiscoveryRules {
 
     static State state(Hello self, SortedMap<NodeId, Hello> answers) {
         Optional<DiscoveryOutcome> decided =
-                twoClusters(answers).or(() -> takenOver(answers)).or(() -> twoLists(self, answers));
+                refuseDifferentClusters(answers).or(() -> existingMembership(answers)).or(() -> refuseDifferentPeerLists(self, answers));
         if (decided.isPresent()) {
             return new State.Decided(decided.get());
         }
@@ -39,7 +39,7 @@ final class DiscoveryRules {
         return silent.isEmpty() ? new State.Decided(founded(self, answers)) : new State.Waiting(silent);
     }
 
-    private static Optional<DiscoveryOutcome> twoClusters(SortedMap<NodeId, Hello> answers) {
+    private static Optional<DiscoveryOutcome> refuseDifferentClusters(SortedMap<NodeId, Hello> answers) {
         SortedMap<String, NodeId> clusters = new TreeMap<>();
         answers.forEach((id, answer) -> answer.clusterId().ifPresent(cluster -> clusters.put(cluster, id)));
         if (clusters.size() < 2) {
@@ -49,15 +49,18 @@ final class DiscoveryRules {
                 "those named in --peers are of different clusters: by cluster " + clusters));
     }
 
-    private static Optional<DiscoveryOutcome> takenOver(SortedMap<NodeId, Hello> answers) {
+    private static Optional<DiscoveryOutcome> existingMembership(SortedMap<NodeId, Hello> answers) {
         return answers.values().stream()
                 .filter(Hello::knowsMembers)
                 .max(Comparator.comparingLong(answer -> answer.membership().index()))
                 .map(answer -> new DiscoveryOutcome.Known(answer.membership().membership(), answer.clusterId()));
     }
 
-    /** Refuses to start if the nodes have different lists, because each list would become a cluster of its own. */
-    private static Optional<DiscoveryOutcome> twoLists(Hello self, SortedMap<NodeId, Hello> answers) {
+    /**
+     * Refuses to start if the nodes have different {@code --peers} lists, because each list would form a separate
+     * cluster.
+     */
+    private static Optional<DiscoveryOutcome> refuseDifferentPeerLists(Hello self, SortedMap<NodeId, Hello> answers) {
         return answers.values().stream()
                 .filter(answer -> !answer.peers().keySet().equals(self.peers().keySet()))
                 .findFirst()
@@ -77,8 +80,8 @@ final class DiscoveryRules {
     }
 
     /**
-     * All founders must store the same addresses. If they know a node by different addresses, none is stored and each
-     * node uses its own options.
+     * Returns the address to store for a founder. All founders must store the same address, so if they disagree, none
+     * is stored and each node uses its own options.
      */
     private static String address(NodeId id, SortedMap<NodeId, Hello> all) {
         List<String> called = all.values().stream()
@@ -88,7 +91,7 @@ final class DiscoveryRules {
         return called.size() == 1 ? called.getFirst() : "";
     }
 
-    /** The membership of a node that knows no members yet. */
+    /** Returns the empty membership of a node that knows no members yet. */
     static MembershipAt unknown() {
         return new MembershipAt(0, Membership.NONE);
     }

@@ -8,17 +8,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The disk numbers that each node has reported. A node may lose its disk and return with a new number, but a number is
- * never used again. So if an older number appears again, two nodes use the same name. Thread-safe.
+ * The disk ids that each node has reported. A node may lose its disk and return with a new id, but an id is never
+ * reused. So if an older id appears again, two nodes are using the same name. Thread-safe.
  */
 final class DisksSeen {
 
     private static final int KEPT_MAX = 100;
 
-    // Newest last; guarded by this object's lock.
+    // The disk ids of each node, newest last. Guarded by this object's lock.
     private final SortedMap<NodeId, List<Long>> seen = new TreeMap<>();
 
-    /** Records a disk number. Returns a description of the problem if there is one. */
+    /** Records a node's disk id. Returns an error message if two nodes use the same name. */
     synchronized Optional<String> saw(NodeId id, long disk) {
         List<Long> disks = seen.computeIfAbsent(id, unseen -> new ArrayList<>());
         if (!disks.isEmpty() && disks.getLast() == disk) {

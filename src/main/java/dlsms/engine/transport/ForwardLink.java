@@ -27,9 +27,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
 /**
- * Forwards the proposals and reads of this node's callers to one peer, the leader, on one stream. Any thread adds
- * requests. The I/O thread sends everything that was added meanwhile as one message, so batches grow with the load.
- * Answers are matched by ticket.
+ * Forwards the proposals and reads of this node's callers to the leader, over one stream. Any thread may add requests.
+ * The I/O thread sends all queued requests as one message, so batches grow with the load. Answers are matched by
+ * ticket.
  */
 final class ForwardLink {
 
@@ -52,7 +52,7 @@ final class ForwardLink {
     private final AtomicBoolean flushing = new AtomicBoolean();
     private volatile boolean closed;
 
-    // Only for the I/O thread.
+    // The fields below are confined to the I/O thread.
     private Optional<ForwardStream> stream = Optional.empty();
     private long openAfterNanos = System.nanoTime();
 
@@ -95,7 +95,7 @@ final class ForwardLink {
         return forwarded.answer;
     }
 
-    /** Sends a read request. A newer one replaces all earlier ones. */
+    /** Sends a read request, replacing any earlier request that has not been sent yet. */
     void read(ReadIndexRequest request) {
         if (channel.isReady()) {
             read.set(Optional.of(request));
@@ -103,7 +103,7 @@ final class ForwardLink {
         }
     }
 
-    /** Answers proposals whose deadline has passed. Only for the I/O thread. */
+    /** Answers proposals whose deadline has passed. Must be called on the I/O thread. */
     void expire() {
         sent.values()
                 .removeIf(forwarded -> forwarded.deadline.passed(clock)
@@ -118,7 +118,7 @@ final class ForwardLink {
         queued.removeIf(forwarded -> forwarded.answer.isDone());
     }
 
-    /** Soon answers all waiting and all later proposals. Any thread. */
+    /** Closes the link asynchronously, failing all waiting and future proposals. Thread-safe. */
     Future<?> close() {
         closed = true;
         return loop.submit(() -> {
@@ -187,7 +187,10 @@ final class ForwardLink {
         }
     }
 
-    /** Answers Unknown for proposals that were sent. The others were certainly not appended. */
+    /**
+     * Answers Unknown for proposals that were sent, and Refused for those still queued, which were certainly not
+     * appended.
+     */
     private void answerAll(String why) {
         sent.values().removeIf(forwarded -> finish(forwarded, new ProposalOutcome.Unknown(why)));
         refuseQueued(why);
@@ -199,7 +202,7 @@ final class ForwardLink {
         }
     }
 
-    /** Always returns true, also if the proposal was already finished. */
+    /** Completes a proposal unless it is already complete. Always returns true, for use in {@code removeIf}. */
     private boolean finish(Forwarded forwarded, ProposalOutcome result) {
         if (forwarded.answer.complete(result)) {
             waiting.decrementAndGet();

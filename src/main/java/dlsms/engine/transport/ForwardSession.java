@@ -23,9 +23,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * One peer's stream of proposals and reads for this node. Answers are collected until the I/O thread sends them, many
- * in one message. The stream is ended if the peer has more open proposals than the limit that all nodes share, or never
- * reads its answers.
+ * The server side of a stream on which a peer forwards proposals and reads. The I/O thread sends the answers in
+ * batches. The stream is closed if the peer exceeds the cluster-wide limit on open proposals, or never reads its
+ * answers.
  */
 final class ForwardSession implements StreamObserver<ForwardRequest> {
 
@@ -88,13 +88,16 @@ final class ForwardSession implements StreamObserver<ForwardRequest> {
         end(Status.OK);
     }
 
-    /** Sends Raft's answer to a read of the peer. A newer one replaces all earlier ones. Any thread. */
+    /**
+     * Sends Raft's answer to the peer's read request, replacing any earlier answer that has not been sent yet.
+     * Thread-safe.
+     */
     void grant(Message.ReadGranted answer) {
         granted.set(Optional.of(WireMessages.granted(answer)));
         flushSoon();
     }
 
-    /** Ends the stream once. Any thread. */
+    /** Ends the stream unless it has already ended. Thread-safe. */
     void end(Status status) {
         loop.execute(() -> {
             if (!ended) {

@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a node reports about itself in a Hello.
+ * A node's description of itself, exchanged during member discovery.
  *
- * @param disk number of its data folder; 0 if it has members
+ * @param disk id of its data folder; 0 if it already knows the members
  * @param peers the nodes in its options, including itself: {@code HOST:PORT} by name
- * @param membership the newest one that it knows; without members if it knows none
+ * @param membership the newest membership that it knows; empty if it knows none
  */
 record Hello(
         NodeId id, long disk, SortedMap<NodeId, String> peers, MembershipAt membership, Optional<String> clusterId) {
@@ -51,7 +51,7 @@ record Hello(
                 .build();
     }
 
-    /** @throws IllegalArgumentException if no node could have sent this */
+    /** @throws IllegalArgumentException if the message is malformed */
     static Hello of(HelloRequest wire) {
         return new Hello(
                 new NodeId(wire.getNodeId()),
@@ -61,7 +61,7 @@ record Hello(
                 Optional.empty());
     }
 
-    /** @throws IllegalArgumentException if no node could have sent this */
+    /** @throws IllegalArgumentException if the message is malformed */
     static Hello of(HelloResponse wire) {
         boolean knowsMembers = !wire.getMembership().isEmpty();
         Membership members =

@@ -21,12 +21,12 @@ final class InboundCalls {
 
     private final ConcurrentHashMap<NodeId, StreamSender<AppendEntriesResponse>> appends = new ConcurrentHashMap<>();
     private final ConcurrentHashMap<NodeId, ForwardSession> forwards = new ConcurrentHashMap<>();
-    // Guarded by its own lock.
+    // The vote requests that wait for an answer. Guarded by the deque's own lock.
     private final ArrayDeque<PendingVote> votes = new ArrayDeque<>();
 
     record PendingVote(NodeId from, long term, boolean preVote, StreamObserver<VoteResponse> call) {}
 
-    /** Registers a peer's stream. The newest one replaces the others, because the peer reads only that one. */
+    /** Registers a peer's stream and closes its previous stream, because the peer reads only the newest. */
     void opened(NodeId from, StreamSender<AppendEntriesResponse> stream) {
         Optional.ofNullable(appends.put(from, stream))
                 .ifPresent(old -> old.fail(Status.ABORTED
@@ -34,7 +34,7 @@ final class InboundCalls {
                         .asRuntimeException()));
     }
 
-    /** Returns whether it was the peer's newest stream. */
+    /** Unregisters a stream, and returns whether it was the peer's newest. */
     boolean closed(NodeId from, StreamSender<AppendEntriesResponse> stream) {
         return appends.remove(from, stream);
     }
@@ -48,7 +48,7 @@ final class InboundCalls {
         forwards.remove(from, session);
     }
 
-    /** Registers a candidate's call. If one peer has too many, its oldest one is ended. */
+    /** Registers a vote request. If the peer has too many open requests, its oldest is aborted. */
     void opened(PendingVote vote) {
         Optional<PendingVote> tooMany = Optional.empty();
         synchronized (votes) {
@@ -80,7 +80,10 @@ final class InboundCalls {
         Optional.ofNullable(forwards.get(to)).ifPresent(session -> session.grant(granted));
     }
 
-    /** A refusal carries the voter's own term, so it may answer a call for another term. */
+    /**
+     * Answers a pending vote request. A rejection carries the voter's own term, so it may answer a request for another
+     * term.
+     */
     void answer(NodeId to, Message.Vote vote) {
         take(to, vote).ifPresent(pending -> {
             pending.call.onNext(WireMessages.voted(vote));

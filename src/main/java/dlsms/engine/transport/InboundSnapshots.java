@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Receives snapshots, one at a time. A separate thread writes them. A stream may have only a few unprocessed messages,
- * so little waits for that thread. Thread-safe.
+ * Receives snapshots, one at a time, and writes them on a separate thread. Flow control limits each stream to a few
+ * unprocessed messages, which bounds that thread's queue. Thread-safe.
  */
 final class InboundSnapshots implements AutoCloseable {
 
@@ -62,7 +62,7 @@ final class InboundSnapshots implements AutoCloseable {
         Optional<String> busy = busy(from);
         if (busy.isPresent()) {
             call.onError(Status.RESOURCE_EXHAUSTED.withDescription(busy.get()).asRuntimeException());
-            return new Deaf();
+            return new IgnoringObserver();
         }
         current.ifPresent(older -> older.fail(Status.ABORTED.withDescription("a newer stream took its place")));
         var session = new SnapshotSession(this, from, call);
@@ -78,7 +78,7 @@ final class InboundSnapshots implements AutoCloseable {
         return current.flatMap(SnapshotSession::progress).stream().toList();
     }
 
-    /** When this method returns, nothing is written any more. */
+    /** Aborts the current transfer. Nothing is written after this method returns. */
     @Override
     public void close() {
         synchronized (this) {
@@ -100,13 +100,13 @@ final class InboundSnapshots implements AutoCloseable {
         return snapshots;
     }
 
-    /** Runs work on the writing thread; drops it if this object is closed. */
+    /** Runs a task on the writer thread; drops the task if this object is closed. */
     void later(Runnable work) {
         writer.execute(work);
     }
 
-    /** Whether this node lacks entries that the snapshot contains. */
-    boolean isNews(SnapshotMeta meta) {
+    /** Returns whether this node lacks entries that the snapshot contains. */
+    boolean isNeeded(SnapshotMeta meta) {
         return events.get().commitIndex().getAsLong() < meta.base().index();
     }
 
@@ -124,9 +124,10 @@ final class InboundSnapshots implements AutoCloseable {
         current = current.filter(each -> each != session);
     }
 
-    // Starting another snapshot would drop the one that is about to be installed.
+    // Returns the reason to refuse a new transfer, if any. A new transfer would discard a snapshot that is being
+    // received or is about to be installed.
     private Optional<String> busy(NodeId from) {
-        complete = complete.filter(each -> isNews(each.meta) && System.nanoTime() - each.untilNanos < 0);
+        complete = complete.filter(each -> isNeeded(each.meta) && System.nanoTime() - each.untilNanos < 0);
         if (complete.isPresent()) {
             return Optional.of("a snapshot is about to be installed");
         }
@@ -135,7 +136,7 @@ final class InboundSnapshots implements AutoCloseable {
     }
 
     /** Ignores the messages of a refused stream. */
-    private static final class Deaf implements StreamObserver<SnapshotRequest> {
+    private static final class IgnoringObserver implements StreamObserver<SnapshotRequest> {
 
         @Override
         public void onNext(SnapshotRequest request) {}

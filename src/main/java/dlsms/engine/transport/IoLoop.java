@@ -25,9 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /**
- * The single thread for all connections, between nodes and with clients, and for their timers. It also sends and
- * receives heartbeats, so no task on it may wait or take long. Uses Linux's epoll if its library can be loaded,
- * otherwise the JDK's selector.
+ * The single thread for all peer and client connections and their timers. It also sends and receives heartbeats, so no
+ * task on it may block or take long. Uses Linux's epoll if its library can be loaded, otherwise the JDK's selector.
  */
 public final class IoLoop implements IoThread, AutoCloseable {
 
@@ -69,10 +68,10 @@ public final class IoLoop implements IoThread, AutoCloseable {
     /**
      * Serves the public port on this thread.
      *
-     * @param watched prepares the port before its first connection
+     * @param watched installs the connection limits on the port before its first connection
      */
     public NettyServerBuilder serve(NettyServerBuilder server, UnaryOperator<ServerChannel> watched) {
-        // The watcher comes before TLS, so connections that it refuses cause no handshake.
+        // The connection limits are checked before TLS, so a refused connection causes no handshake.
         return serveAs(
                 server,
                 port -> watched.apply(tls.map(each -> each.forCallers(port)).orElse(port)));
@@ -91,16 +90,16 @@ public final class IoLoop implements IoThread, AutoCloseable {
     }
 
     /**
-     * Holds an outgoing connection on this thread.
+     * Runs an outgoing connection on this thread.
      *
-     * @param prepared prepares each attempt to connect
+     * @param prepared configures the socket of each connection attempt
      */
     NettyChannelBuilder connect(NettyChannelBuilder channel, UnaryOperator<Channel> prepared) {
         return channel.eventLoopGroup(group)
                 .channelFactory(() -> prepared.apply(EPOLL ? new EpollSocketChannel() : new NioSocketChannel()));
     }
 
-    /** The TLS settings for connections to a peer, if TLS is used. */
+    /** Returns the TLS settings for connections to a peer, if TLS is used. */
     Optional<SecurePorts.Peer> secure(String peer, InetSocketAddress address) {
         return tls.map(each -> each.to(peer, address));
     }
@@ -109,7 +108,7 @@ public final class IoLoop implements IoThread, AutoCloseable {
         return loop;
     }
 
-    /** To be closed after everything that uses it. */
+    /** Stops the thread. Must be called after all its users are closed. */
     @Override
     public void close() {
         group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);

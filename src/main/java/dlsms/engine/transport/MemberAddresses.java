@@ -27,7 +27,7 @@ final class MemberAddresses {
     private static final int ADDRESS_CHARS_MAX = 300;
 
     private final TransportSettings settings;
-    private final SortedMap<NodeId, InetSocketAddress> told = new ConcurrentSkipListMap<>();
+    private final SortedMap<NodeId, InetSocketAddress> reportedAddresses = new ConcurrentSkipListMap<>();
     private volatile SortedSet<NodeId> ids;
     private volatile SortedMap<NodeId, InetSocketAddress> inLog = Collections.emptySortedMap();
     private volatile Optional<String> calledAs = Optional.empty();
@@ -55,30 +55,32 @@ final class MemberAddresses {
         return others;
     }
 
-    /** Records the metadata of a member's call: its own address, and the address by which it reached this node. */
+    /**
+     * Records the metadata of a member's call: the member's own address, and the address at which it reached this node.
+     */
     void heard(NodeId caller, String address, String calledAs) {
         if (contains(caller)) {
             Optional.ofNullable(address)
                     .filter(text -> text.length() <= ADDRESS_CHARS_MAX)
                     .flatMap(MemberAddresses::parse)
-                    .ifPresent(parsed -> told.put(caller, parsed));
+                    .ifPresent(parsed -> reportedAddresses.put(caller, parsed));
             this.calledAs = Optional.ofNullable(calledAs);
         }
     }
 
-    /** The address by which a member reached this node last. */
+    /** Returns the address at which a member most recently reached this node. */
     Optional<String> calledAs() {
         return calledAs;
     }
 
     /**
-     * Returns the next address to try for a member that isn't found at {@code address}. A wrong address costs only
-     * time, because each call also names its target. The order is: the log's address, that of the options, the one that
-     * the member reported.
+     * Returns the next address to try for a member that isn't found at {@code address}. The order is: the address in
+     * the log, the one in the options, the one that the member reported. A wrong address only costs time, because each
+     * call also names its target.
      */
     Optional<InetSocketAddress> elsewhere(NodeId id, InetSocketAddress address) {
         List<InetSocketAddress> known = Stream.of(
-                        inLog.get(id), settings.members().get(id), told.get(id))
+                        inLog.get(id), settings.members().get(id), reportedAddresses.get(id))
                 .filter(Objects::nonNull)
                 .distinct()
                 .toList();
@@ -90,7 +92,7 @@ final class MemberAddresses {
         return ids.contains(id);
     }
 
-    /** Includes this node if it is a member. */
+    /** Returns the number of members, including this node if it is a member. */
     int size() {
         return ids.size();
     }

@@ -28,17 +28,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out who the members are when a node starts with an empty data folder. The node asks all nodes in its options,
- * and answers the same question. A node that knows members sends them. If none does, the nodes in the options are the
- * founders, as soon as all of them have reported their disks. Must be closed before the node opens its own
- * {@link PeerServer} at the same port.
+ * Discovers the members when a node starts with an empty data folder. The node asks all nodes in its options, and
+ * answers their requests in turn. A node that knows the members returns them. If none does, the nodes in the options
+ * become the founders as soon as all of them have reported their disks. Must be closed before the node opens its own
+ * {@link PeerServer} on the same port.
  */
 public final class MemberDiscovery implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberDiscovery.class);
     private static final Duration ASK_EVERY = Duration.ofMillis(200);
 
-    /** How long an answer is valid. For as long after the start, the node decides only if all nodes have answered. */
+    /**
+     * How long an answer stays valid. During this time after startup, the node decides only if all nodes have answered.
+     */
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     private static final int ROUNDS_PER_LINE = 50;
@@ -59,8 +61,8 @@ public final class MemberDiscovery implements AutoCloseable {
     private record Answer(Hello hello, long atNanos) {}
 
     /**
-     * @param settings have the nodes from the options
-     * @param disk number of this node's data folder, above 0
+     * @param settings the settings, with the nodes from the options
+     * @param disk id of this node's data folder, greater than 0
      * @param listen address of the peer port
      */
     public MemberDiscovery(TransportSettings settings, long disk, InetSocketAddress listen, IoLoop io) {
@@ -82,7 +84,7 @@ public final class MemberDiscovery implements AutoCloseable {
     }
 
     /**
-     * Starts to ask and to answer. A cluster of one node is founded at once.
+     * Starts asking the other nodes and answering them. A single-node cluster is founded immediately.
      *
      * @throws IOException if the peer port can't be opened
      */
@@ -95,12 +97,15 @@ public final class MemberDiscovery implements AutoCloseable {
         rounds = Optional.of(io.loop().scheduleWithFixedDelay(this::round, 0, millis, TimeUnit.MILLISECONDS));
     }
 
-    /** Completes with the decision. This may take until the last founder is started. Cancelled by {@link #close}. */
+    /**
+     * Returns a future for the outcome, which may not be known until the last founder starts. {@link #close} cancels
+     * it.
+     */
     public CompletableFuture<DiscoveryOutcome> outcome() {
         return outcome.copy();
     }
 
-    /** The highest cluster level that was reported; 0 if none was. It shows whether this release is too old. */
+    /** Returns the highest cluster level that another node reported, or 0. It shows whether this release is too old. */
     public int level() {
         return level;
     }
@@ -140,7 +145,7 @@ public final class MemberDiscovery implements AutoCloseable {
         } else if (asked.add(id)) {
             RaftServiceGrpc.newStub(peer.channel())
                     .withDeadlineAfter(FRESH.toMillis(), TimeUnit.MILLISECONDS)
-                    .hello(self.request(), new Answering(id));
+                    .hello(self.request(), new HelloObserver(id));
         }
     }
 
@@ -167,9 +172,9 @@ public final class MemberDiscovery implements AutoCloseable {
     }
 
     /**
-     * Answers other nodes before this node takes part. It also answers readClock, but reports that it knows no agreed
-     * time. If that method were unimplemented, a founder that already leads would think that this node runs the first
-     * release, and would count its clock as agreeing. No other method is available.
+     * Answers other nodes before this node has joined the cluster. It also answers readClock, reporting that it has no
+     * agreed time. If readClock were unimplemented, a founder that is already leader would assume that this node runs
+     * an old release, and would count its clock as agreeing. No other method is available.
      */
     private final class HelloService extends RaftServiceGrpc.RaftServiceImplBase {
 
@@ -196,11 +201,11 @@ public final class MemberDiscovery implements AutoCloseable {
         }
     }
 
-    private final class Answering implements StreamObserver<HelloResponse> {
+    private final class HelloObserver implements StreamObserver<HelloResponse> {
 
         private final NodeId from;
 
-        Answering(NodeId from) {
+        HelloObserver(NodeId from) {
             this.from = from;
         }
 

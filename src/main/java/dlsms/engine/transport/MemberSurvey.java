@@ -24,21 +24,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Asks running nodes for the members of their cluster, on behalf of a node that doesn't run. Changes nothing on them.
+ * Asks running nodes for the members of their cluster, on behalf of a stopped node. It changes nothing on those nodes.
  *
- * @param self the node that doesn't run
+ * @param self the stopped node
  * @param cluster id of its cluster; empty if unknown
  */
 public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
 
-    /** The limit for connection and answer, long enough for busy machines. An attempt that is refused ends sooner. */
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    /** The timeout for connecting and answering, long enough for busy machines. A refused connection fails sooner. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    /** The name of the asking tool. Founders record the disk of each node that sends a Hello, and the tool has none. */
+    /**
+     * The name that this tool uses in a Hello instead of the node's. Founders record the disk of each node that sends a
+     * Hello, and the tool has no disk.
+     */
     private static final String NAME = "survey";
 
     private static final int ATTEMPTS_MAX = 4;
-    private static final Duration PAUSE = Duration.ofMillis(300);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(300);
 
     /**
      * The answer of a running node.
@@ -48,7 +51,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
      */
     public record Answer(MembershipAt members, String cluster, boolean succeeds) {}
 
-    /** Asks all nodes at once. Nodes that don't answer within seconds, or have no data yet, are left out. */
+    /** Asks all nodes in parallel. Nodes that time out or have no data yet are omitted. */
     public SortedMap<NodeId, Answer> ask(Map<NodeId, InetSocketAddress> nodes) {
         SortedMap<NodeId, Answer> answers = new ConcurrentSkipListMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -67,7 +70,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
                 .proxyDetector(target -> null)
                 .build();
         try {
-            Hello hello = patiently(channel, id);
+            Hello hello = helloWithRetries(channel, id);
             return hello.clusterId().filter(any -> hello.knowsMembers()).map(theirs -> {
                 boolean same = cluster.isEmpty() || cluster.get().equals(theirs);
                 return new Answer(hello.membership(), theirs, !same && succeeds(channel, id));
@@ -79,8 +82,8 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
         }
     }
 
-    // If both TLS and plain text are allowed, the next attempt uses the other one.
-    private Hello patiently(ManagedChannel channel, NodeId id) {
+    // Sends a Hello, with retries. If both TLS and plain text are allowed, the attempts alternate between them.
+    private Hello helloWithRetries(ManagedChannel channel, NodeId id) {
         for (int attempt = 1; ; attempt++) {
             try {
                 return hello(channel, id, Optional.empty());
@@ -88,13 +91,14 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
                 if (e.getStatus().getCode() != Status.Code.UNAVAILABLE || attempt == ATTEMPTS_MAX) {
                     throw e;
                 }
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(RETRY_DELAY.toNanos());
                 channel.resetConnectBackoff();
             }
         }
     }
 
-    // A node reports this only when it refuses a call from the cluster from which its own was recovered.
+    // Returns whether the node's cluster was recovered from the stopped node's cluster. A node reveals this only when
+    // it refuses a call from that former cluster.
     private boolean succeeds(ManagedChannel channel, NodeId id) {
         try {
             hello(channel, id, cluster);
@@ -114,7 +118,7 @@ public record MemberSurvey(NodeId self, Optional<String> cluster, IoLoop io) {
         var request = HelloRequest.newBuilder().setNodeId(NAME).setDisk(1);
         return Hello.of(RaftServiceGrpc.newBlockingStub(channel)
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
-                .withDeadlineAfter(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .hello(request.build()));
     }
 }

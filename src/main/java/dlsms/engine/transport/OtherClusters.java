@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 
 /**
- * Members that reported another cluster than this node's. A single one may have the wrong data folder. If a majority
- * reports the same cluster, this node has the wrong one. Thread-safe.
+ * Tracks members that belong to a different cluster than this node. A single such member probably has the wrong data
+ * folder. If a majority reports the same other cluster, this node has the wrong data folder. Thread-safe.
  */
 final class OtherClusters {
 
@@ -47,20 +47,17 @@ final class OtherClusters {
         }
     }
 
-    /** Records that another node continues this node's cluster {@code clusterId} without this node. */
+    /** Records that this node's cluster {@code clusterId} was recovered on other nodes, without this node. */
     void succeeded(String clusterId) {
         succeeded.complete(clusterId);
     }
 
-    /** Completes with the id of this node's cluster when other nodes turn out to continue it without this node. */
+    /** Returns a future that completes with this node's cluster id if that cluster was recovered without this node. */
     CompletableFuture<String> succeeded() {
         return succeeded;
     }
 
-    /**
-     * Completes with the id of the cluster to which a majority of the members belong, if that isn't this node's
-     * cluster.
-     */
+    /** Returns a future that completes with the id of another cluster if a majority of the members belong to it. */
     CompletableFuture<String> outvoted() {
         return outvoted;
     }

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends snapshots. Each has its own thread and connection, so that it doesn't delay Appends, and only a few run at
- * once. A snapshot whose transfer broke off is kept for a while, so that the next attempt can continue it. Thread-safe;
- * no method waits, except close.
+ * Sends snapshots. Each transfer has its own thread and connection, so that it doesn't delay Appends, and only a few
+ * run at once. The snapshot of an interrupted transfer is kept for a while, so that the next attempt can resume it.
+ * Thread-safe; only {@link #close} blocks.
  */
 final class OutboundSnapshots implements AutoCloseable {
 
@@ -37,7 +37,7 @@ final class OutboundSnapshots implements AutoCloseable {
     private final AtomicLong bytes = new AtomicLong();
     private final OncePerMinute once = new OncePerMinute();
 
-    // Guarded by this object's lock. A peer is in at most one of the first two.
+    // The fields below are guarded by this object's lock. A peer is never in both {@code waiting} and {@code sending}.
     private final Map<NodeId, InetSocketAddress> waiting = new LinkedHashMap<>();
     private final SortedMap<NodeId, Sending> sending = new TreeMap<>();
     private final SortedMap<NodeId, Kept> kept = new TreeMap<>();
@@ -45,7 +45,7 @@ final class OutboundSnapshots implements AutoCloseable {
 
     private record Kept(SnapshotReader reader, long untilNanos) {}
 
-    /** A sending thread. Its transfer is set after the start. */
+    /** A thread that sends a snapshot. {@code transfer} is set after the thread has started. */
     private static final class Sending {
 
         private final Thread thread;
@@ -64,7 +64,7 @@ final class OutboundSnapshots implements AutoCloseable {
         this.outcome = outcome;
     }
 
-    /** Does nothing if a snapshot to this peer is already being sent. */
+    /** Queues a snapshot transfer, unless one to this peer is already running. */
     synchronized void send(PeerChannel.Peer to) {
         if (!closed && !sending.containsKey(to.id())) {
             waiting.put(to.id(), to.address());
@@ -72,7 +72,7 @@ final class OutboundSnapshots implements AutoCloseable {
         }
     }
 
-    /** Closes snapshots that were kept for another attempt for too long. */
+    /** Closes the snapshots of interrupted transfers that were not resumed in time. */
     synchronized void expire() {
         kept.values().removeIf(each -> {
             boolean over = System.nanoTime() - each.untilNanos > 0;
@@ -153,7 +153,7 @@ final class OutboundSnapshots implements AutoCloseable {
     }
 
     private boolean send(PeerChannel.Peer to, SnapshotReader reader) {
-        boolean mayGoOn = false;
+        boolean mayResume = false;
         var transfer = new SnapshotTransfer(reader, limits, bytes);
         try (var channel =
                 new PeerChannel(settings, to, io, new OtherClusters(new MemberAddresses(settings)), peer -> {})) {
@@ -162,12 +162,12 @@ final class OutboundSnapshots implements AutoCloseable {
             sent(to.id(), transfer, first);
             return true;
         } catch (BrokenOffException e) {
-            mayGoOn = e.mayGoOn();
+            mayResume = e.mayResume();
             brokeOff(to.id(), transfer, e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            keepOrClose(to.id(), reader, mayGoOn);
+            keepOrClose(to.id(), reader, mayResume);
         }
         return false;
     }
@@ -179,8 +179,8 @@ final class OutboundSnapshots implements AutoCloseable {
         }
     }
 
-    private synchronized void keepOrClose(NodeId to, SnapshotReader reader, boolean mayGoOn) {
-        if (mayGoOn && !closed) {
+    private synchronized void keepOrClose(NodeId to, SnapshotReader reader, boolean mayResume) {
+        if (mayResume && !closed) {
             kept.put(to, new Kept(reader, System.nanoTime() + limits.resume().toNanos()));
         } else {
             reader.close();

@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connection to one peer. If it breaks or can't be established, it is retried with our own back-off, because gRPC's
+ * The connection to one peer. If it breaks or can't be established, it is retried with our own back-off. That of gRPC
  * grows to two minutes, which is too long for a cluster that waits for its majority. Thread-safe.
  */
 final class PeerChannel implements AutoCloseable {
@@ -29,7 +29,8 @@ final class PeerChannel implements AutoCloseable {
     private static final int CONNECT_MILLIS = 1_000;
 
     /**
-     * An attempt to connect that takes longer than any round trip is abandoned, because a new one may succeed at once.
+     * A connection attempt that takes longer than this (more than any round trip) is abandoned, because a new attempt
+     * may succeed immediately.
      */
     private static final Duration STUCK = Duration.ofMillis(300);
 
@@ -47,10 +48,10 @@ final class PeerChannel implements AutoCloseable {
     private final Consumer<NodeId> broke;
     private final AtomicBoolean started = new AtomicBoolean();
     private volatile boolean ready;
-    private volatile boolean ownDoing;
+    private volatile boolean closedLocally;
     private volatile long stateSinceNanos;
-    private volatile boolean stranger;
-    private volatile long turnedNanos = System.nanoTime();
+    private volatile boolean wrongNodeAnswered;
+    private volatile long readinessChangedNanos = System.nanoTime();
 
     /** A peer's name and address. */
     record Peer(NodeId id, InetSocketAddress address) {}
@@ -66,14 +67,14 @@ final class PeerChannel implements AutoCloseable {
         this.secure = io.secure(peer.id.value(), peer.address);
         this.managed = build(settings, io, peer.address);
         this.channel = ClientInterceptors.intercept(
-                managed, PeerIdentity.toward(peer.id, settings, others, () -> stranger = true));
+                managed, PeerIdentity.toward(peer.id, settings, others, () -> wrongNodeAnswered = true));
     }
 
     /** Starts to connect. Later calls have no effect. */
     void start() {
         if (started.compareAndSet(false, true)) {
-            // Another thread may already have connected (tryNow). So changes are observed from the first state, not
-            // from the present one.
+            // Another thread may already have connected through tryNow, so watch for changes from the initial state
+            // rather than the current one.
             managed.notifyWhenStateChanged(ConnectivityState.IDLE, this::changed);
             managed.getState(true);
         }
@@ -83,30 +84,34 @@ final class PeerChannel implements AutoCloseable {
         return channel;
     }
 
-    /** Whether there is a connection. Without one, nothing should be sent. */
+    /** Returns whether the connection is established. Nothing should be sent otherwise. */
     boolean isReady() {
         return ready;
     }
 
-    /** Whether there has been no connection, or another node than the peer answered, for {@code forLong}. */
-    boolean isAstray(Duration forLong) {
-        return (!ready || stranger) && System.nanoTime() - turnedNanos > forLong.toNanos();
+    /**
+     * Returns whether the peer has been unreachable at this address for {@code forLong}, because there is no connection
+     * or a different node answers.
+     */
+    boolean isUnreachable(Duration forLong) {
+        return (!ready || wrongNodeAnswered) && System.nanoTime() - readinessChangedNanos > forLong.toNanos();
     }
 
-    /** Records an answer of the peer, which resets the back-off. */
+    /** Records an answer from the peer, which resets the back-off. */
     void answered() {
         backoff.reset();
     }
 
     /**
-     * Connects at once instead of waiting for the next attempt. Called when another node has connected to this one: it
-     * may be this peer, which has just started.
+     * Connects immediately instead of waiting for the back-off. Called when any node connects to this node, because it
+     * may be this peer, just restarted.
      */
     void tryNow() {
         if (started.get() && !ready) {
             backoff.reset();
             if (managed.getState(false) == ConnectivityState.CONNECTING && isStuck()) {
-                // the machine was down, so the first packet was lost and TCP would wait a second to repeat it
+                // The peer's machine was down, so the first packet was lost, and TCP would wait a second to retransmit
+                // it.
                 managed.enterIdle();
             }
             managed.getState(true);
@@ -117,15 +122,15 @@ final class PeerChannel implements AutoCloseable {
         return System.nanoTime() - stateSinceNanos > STUCK.toNanos();
     }
 
-    /** Replaces the connection by a new one. */
+    /** Closes the connection and opens a new one. */
     void renew() {
-        ownDoing = true;
+        closedLocally = true;
         managed.enterIdle();
     }
 
     @Override
     public void close() {
-        ownDoing = true;
+        closedLocally = true;
         managed.shutdownNow();
     }
 
@@ -134,7 +139,7 @@ final class PeerChannel implements AutoCloseable {
                         NettyChannelBuilder.forAddress(address.getHostString(), address.getPort()),
                         attempt -> secure.map(each -> each.secure(attempt)).orElse(attempt))
                 .usePlaintext() // plain text for gRPC, because TLS is applied below it
-                // Ignores the machine's proxy settings for the web.
+                // Ignores the system's HTTP proxy settings.
                 .proxyDetector(target -> null)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .directExecutor()
@@ -154,12 +159,12 @@ final class PeerChannel implements AutoCloseable {
         boolean wasReady = ready;
         ready = state == ConnectivityState.READY;
         if (ready != wasReady) {
-            turned();
+            onReadinessChanged();
         }
         stateSinceNanos = System.nanoTime();
         switch (state) {
             case IDLE -> later(backoff.next(), change, () -> managed.getState(true));
-            // gRPC would stay in this state and retry less and less often.
+            // Left alone, gRPC would stay in this state and retry with a growing back-off.
             case TRANSIENT_FAILURE -> later(Duration.ZERO, change, managed::enterIdle);
             case CONNECTING -> later(waits.connect(), change, managed::enterIdle);
             case READY -> secure.ifPresent(SecurePorts.Peer::works);
@@ -170,12 +175,12 @@ final class PeerChannel implements AutoCloseable {
         managed.notifyWhenStateChanged(state, this::changed);
     }
 
-    private void turned() {
-        turnedNanos = System.nanoTime();
-        if (!ready && !ownDoing) {
+    private void onReadinessChanged() {
+        readinessChangedNanos = System.nanoTime();
+        if (!ready && !closedLocally) {
             broke.accept(peer);
         }
-        ownDoing = false;
+        closedLocally = false;
         if (managed.isShutdown()) {
             return;
         }

@@ -11,15 +11,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The callbacks for events between the nodes. They run on the I/O thread, so they must not wait.
+ * The callbacks through which the transport talks to the node. They run on the I/O thread, so they must not block.
  *
  * @param received a message from a peer arrived
  * @param lost a connection to or from a peer broke
- * @param snapshotSent a snapshot was sent completely, or its transfer broke off
+ * @param snapshotSent a snapshot transfer completed or failed
  * @param snapshotReceived a snapshot from a peer is complete
- * @param commitIndex asks for this node's commit index; snapshots up to there aren't needed
+ * @param commitIndex supplies this node's commit index; snapshots up to that index aren't needed
  * @param reported a peer reported its state
- * @param report asks for the report about this node's state
+ * @param report supplies the report about this node's state
  */
 public record PeerEvents(
         BiConsumer<NodeId, Message> received,
@@ -30,7 +30,7 @@ public record PeerEvents(
         Consumer<StateReport> reported,
         Supplier<StateReport> report) {
 
-    /** Ignores all events until the node exists. */
+    /** Callbacks that ignore all events, used until the node exists. */
     static final PeerEvents UNHEARD = new PeerEvents(
             (from, message) -> {},
             peer -> {},
@@ -40,7 +40,7 @@ public record PeerEvents(
             report -> {},
             () -> StateReport.NONE);
 
-    /** Connects the events to a node. */
+    /** Returns callbacks that pass the events to {@code node}. */
     public static PeerEvents of(Node node) {
         return new PeerEvents(
                 node::received,

@@ -23,13 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds to the metadata of each call between nodes who calls, which node is meant, and the caller's cluster. A call for
- * another node or from another cluster is refused. So a wrong address in the options can't make one node's vote count
- * twice.
+ * Identifies the caller, the intended target and the caller's cluster in the metadata of each call between nodes. A
+ * call that is meant for another node or comes from another cluster is refused. So a wrong address in the options can't
+ * make one node's vote count twice.
  *
- * <p>A caller that this node doesn't know as a member may still be one: this node may be behind, and the caller its new
- * leader. So Raft's messages are accepted from all nodes of the same cluster, and Raft decides about them. A Hello is
- * accepted from everybody.
+ * <p>A caller that this node doesn't know may still be a member: this node may be behind, and the caller may be its new
+ * leader. So Raft messages are accepted from all nodes of the same cluster, and Raft filters them. A Hello is accepted
+ * from any node.
  */
 final class PeerIdentity implements ServerInterceptor {
 
@@ -37,12 +37,13 @@ final class PeerIdentity implements ServerInterceptor {
     static final Metadata.Key<String> TARGET_ID = key("x-dlsms-target-id");
     static final Metadata.Key<String> CLUSTER_ID = key("x-dlsms-cluster-id");
 
-    /**
-     * In the trailers of a call that was refused because of the caller's cluster: the cluster of the node that refused.
-     */
+    /** The trailer that carries the refusing node's cluster id when a call from another cluster is refused. */
     static final Metadata.Key<String> OTHER_CLUSTER_ID = key("x-dlsms-other-cluster-id");
 
-    /** Sent in addition if the refusing node's cluster was recovered from the caller's cluster without the caller. */
+    /**
+     * An additional trailer, sent if the refusing node's cluster was recovered from the caller's cluster without the
+     * caller.
+     */
     static final Metadata.Key<String> SUCCEEDED_CLUSTER_ID = key("x-dlsms-succeeded-cluster-id");
 
     /** The caller's own address according to its options. */
@@ -70,16 +71,16 @@ final class PeerIdentity implements ServerInterceptor {
         this.memberAddresses = memberAddresses;
     }
 
-    /** Returns the caller, inside a call that passed {@link #interceptCall}. */
+    /** Returns the calling node. Valid only inside a call that passed {@link #interceptCall}. */
     static NodeId caller() {
         return CALLER.get();
     }
 
     /**
-     * Adds this node's identity to all calls to {@code target}.
+     * Returns an interceptor that adds this node's identity to all calls to {@code target}.
      *
-     * @param others receives the cluster of a node that refuses a call
-     * @param stranger called if another node than {@code target} answers
+     * @param others receives the cluster id of a node that refuses a call
+     * @param stranger called if a node other than {@code target} answers
      */
     static ClientInterceptor toward(
             NodeId target, TransportSettings settings, OtherClusters others, Runnable stranger) {
@@ -95,7 +96,7 @@ final class PeerIdentity implements ServerInterceptor {
                         headers.put(TARGET_ID, target.value());
                         settings.clusterId().get().ifPresent(id -> headers.put(CLUSTER_ID, id));
                         address.ifPresent(text -> headers.put(ADDRESS, text));
-                        say(settings.peerMetadata(), headers);
+                        writeMetadata(settings.peerMetadata(), headers);
                         super.start(watched(listener, target, others, stranger, settings.peerMetadata()), headers);
                     }
                 };
@@ -103,14 +104,14 @@ final class PeerIdentity implements ServerInterceptor {
         };
     }
 
-    private static void say(PeerMetadata peerMetadata, Metadata headers) {
+    private static void writeMetadata(PeerMetadata peerMetadata, Metadata headers) {
         String own = peerMetadata.own().get();
         if (!own.isEmpty()) {
             headers.put(PEER_METADATA, own);
         }
     }
 
-    private static void hear(PeerMetadata peerMetadata, NodeId peer, Metadata headers) {
+    private static void readMetadata(PeerMetadata peerMetadata, NodeId peer, Metadata headers) {
         Optional.ofNullable(headers.get(PEER_METADATA))
                 .ifPresent(text -> peerMetadata.heard().accept(peer, text));
     }
@@ -124,7 +125,7 @@ final class PeerIdentity implements ServerInterceptor {
         return new SimpleForwardingClientCallListener<>(listener) {
             @Override
             public void onHeaders(Metadata headers) {
-                hear(peerMetadata, target, headers);
+                readMetadata(peerMetadata, target, headers);
                 super.onHeaders(headers);
             }
 
@@ -161,7 +162,7 @@ final class PeerIdentity implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         memberAddresses.heard(caller.orElseThrow(), headers.get(ADDRESS), call.getAuthority());
-        hear(settings.peerMetadata(), caller.orElseThrow(), headers);
+        readMetadata(settings.peerMetadata(), caller.orElseThrow(), headers);
         Context context = Context.current().withValue(CALLER, caller.orElseThrow());
         return Contexts.interceptCall(context, answering(call), headers, next);
     }
@@ -170,7 +171,7 @@ final class PeerIdentity implements ServerInterceptor {
         return new SimpleForwardingServerCall<>(call) {
             @Override
             public void sendHeaders(Metadata headers) {
-                say(settings.peerMetadata(), headers);
+                writeMetadata(settings.peerMetadata(), headers);
                 super.sendHeaders(headers);
             }
         };

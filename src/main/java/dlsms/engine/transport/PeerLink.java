@@ -82,7 +82,7 @@ final class PeerLink {
         }
     }
 
-    /** The result is empty if the peer's release lacks this method. */
+    /** Reads the peer's clock. The result is empty if the peer's release lacks this method. */
     CompletableFuture<Optional<Peers.ClockTold>> readClock() {
         var answer = new CompletableFuture<Optional<Peers.ClockTold>>();
         if (channel.isReady()) {
@@ -95,7 +95,7 @@ final class PeerLink {
         return answer;
     }
 
-    /** Fails if the peer doesn't answer, or its release lacks this method. */
+    /** Asks the peer to count a sign-in attempt. Fails if the peer doesn't answer, or its release lacks this method. */
     CompletableFuture<CountAttemptResponse> countAttempt(CountAttemptRequest request) {
         var answer = new CompletableFuture<CountAttemptResponse>();
         long millis = settings.limits().waits().vote().toMillis();
@@ -104,8 +104,8 @@ final class PeerLink {
     }
 
     /**
-     * Ends a stream without answers together with its connection, because TCP may take minutes to detect a dead one.
-     * Also ends a stream that was opened before this node knew its cluster, so that the peer can compare the clusters.
+     * Closes an unresponsive stream together with its connection, because TCP may take minutes to detect a dead peer.
+     * Also closes a stream that was opened before this node knew its cluster id, so that the peer can compare the ids.
      */
     void check() {
         long silenceNanos = settings.limits().waits().silence().toNanos();
@@ -118,7 +118,7 @@ final class PeerLink {
                 .ifPresent(AppendStream::complete);
     }
 
-    /** Suppresses log lines about everything that breaks from now on. */
+    /** Marks the link as closed, which suppresses warnings about later failures. */
     void close() {
         closed = true;
     }
@@ -127,12 +127,12 @@ final class PeerLink {
         if (appends.filter(current -> current == stream).isPresent()) {
             openAfterNanos = System.nanoTime() + backoff.next().toNanos();
             appends = Optional.empty();
-            told(why);
+            logStreamEnd(why);
         }
     }
 
-    /** The end of a stream together with its connection is not worth a warning. */
-    private void told(Throwable why) {
+    /** Logs why a stream ended. A stream that ends together with its connection is logged only at debug level. */
+    private void logStreamEnd(Throwable why) {
         Status.Code code = Status.fromThrowable(why).getCode();
         if (code == Status.Code.UNAVAILABLE || code == Status.Code.CANCELLED) {
             LOG.debug("event=append-stream-broke node={} peer={} why=\"{}\"", settings.self(), peer, why.toString());
@@ -162,7 +162,7 @@ final class PeerLink {
         private final Optional<String> openedAs = settings.clusterId().get();
         private ClientCallStreamObserver<AppendEntriesRequest> call;
         private StreamSender<AppendEntriesRequest> sender;
-        // 0 if there is no unanswered request, as far as this node knows.
+        // When the oldest unanswered request was sent; 0 if none is known to be outstanding.
         private volatile long unansweredSinceNanos;
 
         @Override
@@ -183,7 +183,7 @@ final class PeerLink {
             return since != 0 && System.nanoTime() - since > nanos;
         }
 
-        /** Ends the stream normally, so that the peer doesn't think that this node is dead. */
+        /** Ends the stream normally, so that the peer doesn't presume this node dead. */
         void complete() {
             sender.complete();
             appends = Optional.empty();
@@ -230,7 +230,7 @@ final class PeerLink {
 
         @Override
         public void onError(Throwable why) {
-            // The vote was not granted or got lost. The candidate will ask again.
+            // The vote was not granted or was lost. The candidate will ask again.
             LOG.debug("event=no-vote node={} peer={} why=\"{}\"", settings.self(), peer, why.toString());
         }
 

@@ -27,16 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections to the other nodes over gRPC. Each node has its own connection with a bounded queue, so a slow one
- * doesn't delay the others. Create it before the node, {@link #start} it with the node, and close it after the node.
+ * The gRPC connections to the other nodes. Each peer has its own connection with a bounded queue, so a slow peer
+ * doesn't delay the rest. Create it before the node, {@link #start} it with the node, and close it after the node.
  */
 public final class PeerLinks implements Peers, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PeerLinks.class);
     private static final long CHECK_MILLIS = 100;
 
-    /** How long a peer is tried at one address before the next one is tried. */
-    private static final Duration ELSEWHERE_AFTER = Duration.ofSeconds(1);
+    /** How long to try one address of a peer before moving on to its next address. */
+    private static final Duration NEXT_ADDRESS_AFTER = Duration.ofSeconds(1);
 
     private final TransportSettings settings;
     private final IoLoop io;
@@ -56,7 +56,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     private volatile boolean closing;
     private Optional<ScheduledFuture<?>> checks = Optional.empty();
     private final OncePerMinute once = new OncePerMinute();
-    private final AtomicInteger handedOver = new AtomicInteger(); // lists of messages that wait for the I/O thread
+    private final AtomicInteger handedOver = new AtomicInteger(); // number of message lists queued for the I/O thread
 
     private record Link(InetSocketAddress address, PeerChannel channel, PeerLink peer, ForwardLink forward) {
 
@@ -68,7 +68,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
         }
     }
 
-    /** For a node that neither sends nor receives snapshots. */
+    /** Creates the links of a node that neither sends nor receives snapshots. */
     public PeerLinks(TransportSettings settings, IoLoop io) {
         this(settings, io, Optional.empty());
     }
@@ -102,7 +102,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     /**
-     * Hands the list to the I/O thread as one task. Messages above the limit are dropped, because Raft repeats them.
+     * Passes the messages to the I/O thread as one task. If its queue is full they are dropped, and Raft retries them.
      */
     @Override
     public void send(List<Envelope> messages) {
@@ -143,8 +143,8 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     /**
-     * Counts an attempt for the whole cluster. The leader does that; if it can't, this node counts those that came to
-     * it. Never fails.
+     * Counts a sign-in attempt for the whole cluster, on the leader. If the leader can't do so, this node counts the
+     * attempt locally. The future never fails.
      */
     public CompletableFuture<Duration> countAttempt(Optional<NodeId> leader, AttemptCounts.Attempt attempt) {
         CountAttemptRequest request = attempt.request();
@@ -167,35 +167,34 @@ public final class PeerLinks implements Peers, AutoCloseable {
     }
 
     /**
-     * Completes with the id of another cluster if a majority of the members turn out to belong to it. Then this node
-     * has the wrong data and must stop.
+     * Returns a future that completes with the id of another cluster if a majority of the members belong to it. This
+     * node then has the wrong data and must stop.
      */
     public CompletableFuture<String> outvoted() {
         return others.outvoted();
     }
 
-    /** The current reports of the other nodes' state, by name. Nodes that don't report are left out. Any thread. */
+    /**
+     * Returns the current state reports of the other nodes, by name. Nodes that don't report are omitted. Thread-safe.
+     */
     public SortedMap<String, StateReport> reports() {
         return reports.fresh();
     }
 
-    /**
-     * Completes with the id of this node's cluster if other nodes turn out to have been told to continue it without
-     * this node.
-     */
+    /** Returns a future that completes with this node's cluster id if that cluster was recovered without this node. */
     public CompletableFuture<String> succeeded() {
         return others.succeeded();
     }
 
     /**
-     * Returns the address at which {@code member}, possibly this node, is reached now; empty if it isn't reached or the
-     * address is unknown.
+     * Returns the address at which {@code member}, possibly this node, is currently reachable; empty if it is
+     * unreachable or the address is unknown.
      */
     public Optional<String> reachedAt(NodeId member) {
         return member.equals(settings.self())
                 ? memberAddresses.calledAs()
                 : Optional.ofNullable(links.get(member))
-                        .filter(link -> link.channel.isReady() && !link.channel.isAstray(Duration.ZERO))
+                        .filter(link -> link.channel.isReady() && !link.channel.isUnreachable(Duration.ZERO))
                         .flatMap(link -> MemberAddresses.text(link.address));
     }
 
@@ -209,18 +208,21 @@ public final class PeerLinks implements Peers, AutoCloseable {
         links.values().forEach(link -> link.close().awaitUninterruptibly(1, TimeUnit.SECONDS));
     }
 
-    /** Called when a node connects to the peer port. A peer that was down may be back. Any thread. */
+    /**
+     * Retries all broken connections. Called when a node connects to the peer port, because a peer that was down may be
+     * back. Thread-safe.
+     */
     public void somebodyConnected() {
         links.values().forEach(link -> link.channel.tryNow());
     }
 
-    /** Delivers a message. Any thread. */
+    /** Delivers a peer's message to this node. Thread-safe. */
     void received(NodeId from, Message message) {
         losses.heard(from);
         events.received().accept(from, message);
     }
 
-    /** Reports that a connection to or from a peer broke without this node's doing. Any thread. */
+    /** Reports that a connection to or from a peer broke unexpectedly. Thread-safe. */
     void broke(NodeId peer) {
         if (!closing) {
             settings.peerMetadata().heard().accept(peer, "");
@@ -278,7 +280,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
             link.peer.check();
             link.forward.expire();
             reports.ask(id, link.channel);
-            if (link.channel.isAstray(ELSEWHERE_AFTER) && memberAddresses.contains(id)) {
+            if (link.channel.isUnreachable(NEXT_ADDRESS_AFTER) && memberAddresses.contains(id)) {
                 memberAddresses.elsewhere(id, link.address).ifPresent(address -> connect(id, address));
             }
         });
@@ -295,7 +297,7 @@ public final class PeerLinks implements Peers, AutoCloseable {
         }
     }
 
-    /** Statistics of sent and received snapshots. Any thread. */
+    /** Returns statistics of sent and received snapshots. Thread-safe. */
     public SnapshotTraffic snapshotTraffic() {
         List<SnapshotTraffic.Transfer> running = new ArrayList<>();
         outboundSnapshots.ifPresent(each -> running.addAll(each.running()));
@@ -316,12 +318,15 @@ public final class PeerLinks implements Peers, AutoCloseable {
         links.forEach((id, link) -> {
             if (!memberAddresses.contains(id)) {
                 long millis = settings.limits().waits().farewell().toMillis();
-                io.loop().schedule(() -> leave(id, link), millis, TimeUnit.MILLISECONDS);
+                io.loop().schedule(() -> closeRemovedLink(id, link), millis, TimeUnit.MILLISECONDS);
             }
         });
     }
 
-    /** If the address is unchanged, the link stays with everything that is being sent. */
+    /**
+     * Creates or replaces the link to a peer. If the address is unchanged, the existing link and its pending messages
+     * are kept.
+     */
     private synchronized void connect(NodeId id, InetSocketAddress address) {
         Link before = links.get(id);
         if (before != null && before.address.equals(address)) {
@@ -337,8 +342,8 @@ public final class PeerLinks implements Peers, AutoCloseable {
         }
     }
 
-    /** Closes the link to a removed node after a delay, so that the node can be told of its removal. */
-    private void leave(NodeId id, Link link) {
+    /** Closes the link to a removed node. Runs after a delay, so that the node can first learn of its removal. */
+    private void closeRemovedLink(NodeId id, Link link) {
         if (!memberAddresses.contains(id) && links.remove(id, link)) {
             link.close();
         }

@@ -7,25 +7,26 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Reports the loss of a peer once. A dead peer breaks two connections, the one from it and the one to it. A further
- * loss is reported only if the peer was heard while the connection to it existed, because its last messages may be read
- * after the first connection broke. If a peer can never be reached, only the first loss is reported. Thread-safe.
+ * Reports the loss of a peer only once, although a dead peer breaks both the incoming and the outgoing connection.
+ * Another loss is reported only after a message from the peer arrives while the outgoing connection is up; a message
+ * alone is not enough, because the peer's last messages may be read after the first connection broke. For a peer that
+ * is never reachable, only the first loss is reported. Thread-safe.
  */
 final class PeerLossDetector {
 
     private final Set<NodeId> lost = ConcurrentHashMap.newKeySet();
     private final Predicate<NodeId> connected;
-    private final Consumer<NodeId> told;
+    private final Consumer<NodeId> onLost;
 
     /** @param connected whether a connection to a peer exists */
-    PeerLossDetector(Predicate<NodeId> connected, Consumer<NodeId> told) {
+    PeerLossDetector(Predicate<NodeId> connected, Consumer<NodeId> onLost) {
         this.connected = connected;
-        this.told = told;
+        this.onLost = onLost;
     }
 
     void broke(NodeId peer) {
         if (lost.add(peer)) {
-            told.accept(peer);
+            onLost.accept(peer);
         }
     }
 

@@ -5,7 +5,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Metadata that nodes attach to their calls and answers. Unknown keys are ignored. Called by any thread.
+ * Metadata that nodes attach to their calls and answers. Unknown keys are ignored. The callbacks may run on any thread.
  *
  * @param own returns this node's metadata in ASCII; an empty text is not sent
  * @param heard receives a peer and its metadata; an empty text means that the connection broke, so the metadata may be
@@ -13,6 +13,6 @@ import java.util.function.Supplier;
  */
 public record PeerMetadata(Supplier<String> own, BiConsumer<NodeId, String> heard) {
 
-    /** Sends nothing and ignores what others send. */
+    /** Sends no metadata and ignores received metadata. */
     public static final PeerMetadata NONE = new PeerMetadata(() -> "", (peer, text) -> {});
 }

@@ -62,7 +62,7 @@ public final class PeerServer implements AutoCloseable {
                 .build();
     }
 
-    /** Inside a call: the flag that tells whether this node is closing the port. */
+    /** Returns the flag that shows whether this node is closing the port. Valid only inside a call. */
     static AtomicBoolean closing() {
         return CLOSING.get();
     }
@@ -77,7 +77,7 @@ public final class PeerServer implements AutoCloseable {
         server.start();
     }
 
-    /** The actual port, for servers that were created with port 0. */
+    /** Returns the bound port, which is useful if the server was created with port 0. */
     public int port() {
         return server.getPort();
     }

@@ -33,8 +33,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The service for the other nodes on the peer port. Each call only puts a message into the node's inbox. The sender of
- * a message is the identified caller (see {@link PeerIdentity}), whatever the message's fields say.
+ * The gRPC service on the peer port. Each call only puts a message into the node's inbox. The sender of a message is
+ * the caller that {@link PeerIdentity} identified, regardless of the message's fields.
  */
 public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
 
@@ -201,7 +201,10 @@ public final class PeerService extends RaftServiceGrpc.RaftServiceImplBase {
             ended();
         }
 
-        /** A living peer completes the stream instead of cancelling it, so this peer may be dead. */
+        /**
+         * Handles a cancelled stream. A live peer completes its stream rather than cancelling it, so the peer may be
+         * dead.
+         */
         private void cancelled() {
             boolean newest = ended();
             if (newest && !closing.get()) {

@@ -17,7 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A stream on which a peer sends a snapshot. Messages are handed to the writing thread, which alone answers and then
+ * The receiving side of a snapshot stream. Messages are passed to the writer thread; only that thread answers them and
  * requests more.
  */
 final class SnapshotSession implements StreamObserver<SnapshotRequest> {
@@ -56,7 +56,7 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
                 each -> new SnapshotTraffic.Transfer(from, false, each.base().index(), bytes.get(), since));
     }
 
-    /** Ends the stream soon. */
+    /** Ends the stream with an error, asynchronously. */
     void fail(Status status) {
         inbound.later(() -> end(status));
     }
@@ -106,8 +106,8 @@ final class SnapshotSession implements StreamObserver<SnapshotRequest> {
 
     private void begin(SnapshotMeta begun) {
         meta = Optional.of(begun);
-        // Otherwise the whole snapshot would be sent although Raft would ignore it.
-        if (inbound.isNews(begun)) {
+        // Skip the transfer if Raft would ignore the snapshot anyway.
+        if (inbound.isNeeded(begun)) {
             answer(inbound.snapshots().staging().begin(begun), false);
         } else {
             answer(0, true);

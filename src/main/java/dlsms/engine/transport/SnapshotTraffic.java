@@ -7,15 +7,17 @@ import java.util.List;
 /**
  * Statistics of snapshot transfers, for operators.
  *
- * @param sentBytes bytes since this node started; repeated chunks count again
- * @param receivedBytes the same for received bytes
+ * @param sentBytes bytes sent since this node started, including resent chunks
+ * @param receivedBytes bytes received since this node started, including resent chunks
  * @param running the current transfers
  */
 public record SnapshotTraffic(long sentBytes, long receivedBytes, List<Transfer> running) {
 
     /**
+     * A snapshot transfer in progress.
+     *
      * @param peer the receiver or the sender
-     * @param outgoing whether this node sends it
+     * @param outgoing whether this node is the sender
      * @param index last entry in the snapshot
      * @param bytes bytes on this connection so far
      */

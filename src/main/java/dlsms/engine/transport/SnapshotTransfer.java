@@ -17,8 +17,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Sends one snapshot to one peer on one stream. It starts at the chunk for which the peer asks, and is limited by the
- * peer's speed and the configured rate. {@link #run} waits, on its own thread; answers arrive on the I/O thread.
+ * Sends one snapshot to one peer on one stream. It starts at the chunk that the peer requests, and is limited by the
+ * peer's speed and the configured rate. {@link #run} blocks on its own thread; answers arrive on the I/O thread.
  */
 final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, SnapshotResponse> {
 
@@ -32,7 +32,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    // Guarded by the lock.
+    // The three fields below are guarded by {@code lock}.
     private Optional<SnapshotResponse> answer = Optional.empty();
     private Optional<Status> ended = Optional.empty();
     private long heardNanos;
@@ -51,8 +51,8 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
             this.code = status.getCode();
         }
 
-        /** Whether the peer may accept the rest in another attempt. */
-        boolean mayGoOn() {
+        /** Returns whether another attempt may resume the transfer. */
+        boolean mayResume() {
             return code != Status.Code.INVALID_ARGUMENT;
         }
     }
@@ -65,8 +65,9 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
     }
 
     /**
-     * Returns when the peer has the whole snapshot. The result is the first chunk for which it asked. Exceptions of the
-     * reader reach the caller.
+     * Sends the snapshot, and blocks until the peer has all of it. Exceptions from the reader propagate to the caller.
+     *
+     * @return the number of the first chunk that the peer requested
      */
     long run(Channel channel) throws BrokenOffException, InterruptedException {
         try {
@@ -83,12 +84,12 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         }
     }
 
-    /** Cancels the transfer. Any thread. */
+    /** Cancels the transfer. Thread-safe. */
     void cancel() {
         end(Status.CANCELLED.withDescription("this node breaks it off"));
     }
 
-    /** The bytes of the chunks sent on this stream so far. Any thread. */
+    /** Returns the bytes of the chunks sent on this stream so far. Thread-safe. */
     long bytes() {
         return bytes.get();
     }
@@ -97,7 +98,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         return since;
     }
 
-    /** The last entry in the snapshot. */
+    /** Returns the index of the last entry in the snapshot. */
     long index() {
         return reader.meta().base().index();
     }
@@ -148,7 +149,7 @@ final class SnapshotTransfer implements ClientResponseObserver<SnapshotRequest, 
         }
     }
 
-    /** Waits until the configured rate allows what was sent so far, or the stream ends. */
+    /** Throttles the transfer: waits until it is back within the configured rate, or the stream ends. */
     private void pace(long startNanos) throws InterruptedException {
         double seconds = (double) bytes.get() / limits.bytesPerSecond();
         long dueNanos = startNanos + (long) (seconds * TimeUnit.SECONDS.toNanos(1));

@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The other nodes' reports about their state. Each connected node is asked once a second. A node that doesn't answer,
- * such as one of the first release, has no report. Asked by the I/O thread, read by any thread.
+ * The other nodes' reports about their state. Each connected node is polled once a second. A node that doesn't answer,
+ * for example because its release lacks the method, has no report. Polling runs on the I/O thread; any thread may read
+ * the reports.
  */
 final class StateReports {
 
@@ -23,10 +24,10 @@ final class StateReports {
 
     private final Supplier<StateReport> own;
     private final Consumer<StateReport> heard;
-    private final ConcurrentSkipListMap<NodeId, Said> said = new ConcurrentSkipListMap<>();
+    private final ConcurrentSkipListMap<NodeId, TimedReport> said = new ConcurrentSkipListMap<>();
     private final ConcurrentSkipListMap<NodeId, Long> askedNanos = new ConcurrentSkipListMap<>();
 
-    private record Said(StateReport report, long atNanos) {
+    private record TimedReport(StateReport report, long atNanos) {
 
         boolean isFresh() {
             return System.nanoTime() - atNanos < FRESH.toNanos();
@@ -39,7 +40,7 @@ final class StateReports {
         this.heard = heard;
     }
 
-    /** Asks the peer if that is due. Called periodically. */
+    /** Requests the peer's report if a poll is due. Called periodically. */
     void ask(NodeId peer, PeerChannel channel) {
         if (!channel.isReady()) {
             said.remove(peer);
@@ -57,13 +58,13 @@ final class StateReports {
         return asked == null || System.nanoTime() - asked >= ASK_EVERY.toNanos();
     }
 
-    /** Stores a report of {@code peer}. */
+    /** Stores a report from {@code peer}. */
     void said(NodeId peer, StateReport report) {
-        said.put(peer, new Said(report, System.nanoTime()));
+        said.put(peer, new TimedReport(report, System.nanoTime()));
         heard.accept(report);
     }
 
-    /** The reports of the last seconds, by name. */
+    /** Returns the reports of the last few seconds, by node name. */
     SortedMap<String, StateReport> fresh() {
         SortedMap<String, StateReport> fresh = new TreeMap<>();
         said.forEach((peer, each) -> {
@@ -87,7 +88,7 @@ final class StateReports {
             said(from, WireMessages.report(report));
         }
 
-        // The peer may have been replaced by an older release that lacks this method.
+        // Drops the peer's report, because the peer may now run an older release that lacks this method.
         @Override
         public void onError(Throwable why) {
             said.remove(from);

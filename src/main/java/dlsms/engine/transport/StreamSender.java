@@ -5,9 +5,9 @@ import io.grpc.stub.CallStreamObserver;
 import java.util.ArrayDeque;
 
 /**
- * The sending side of a stream. Sends what the peer accepts and queues the rest in order, up to a limit. Messages above
- * the limit are dropped, because Raft repeats them. So a peer that doesn't read loses only its own messages and delays
- * nobody. Thread-safe.
+ * The sending side of a stream. Sends as fast as the peer accepts, and queues the rest in order. Messages that exceed
+ * the queue limit are dropped, because Raft retries them. So a peer that stops reading loses only its own messages and
+ * delays no other peer. Thread-safe.
  */
 final class StreamSender<T extends MessageLite> {
 
@@ -17,14 +17,14 @@ final class StreamSender<T extends MessageLite> {
     private long waitingBytes;
     private boolean closed;
 
-    /** Must be created before the stream starts, so that the stream reports when it accepts more. */
+    /** Must be called before the stream starts, because it registers the stream's on-ready handler. */
     StreamSender(CallStreamObserver<T> stream, TransportSettings.Limits limits) {
         this.stream = stream;
         this.limits = limits;
         stream.setOnReadyHandler(this::sendWaiting);
     }
 
-    /** Returns false if the message was dropped. */
+    /** Sends or queues a message. Returns false if it was dropped. */
     synchronized boolean offer(T message) {
         if (closed) {
             return false;

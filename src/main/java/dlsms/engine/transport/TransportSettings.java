@@ -27,7 +27,7 @@ public record TransportSettings(
         Limits limits,
         PeerMetadata peerMetadata) {
 
-    /** For a cluster that was never recovered from another one, and nodes without additional metadata. */
+    /** Creates settings without former clusters and without additional metadata. */
     public TransportSettings(
             NodeId self,
             SortedMap<NodeId, InetSocketAddress> members,
@@ -44,15 +44,16 @@ public record TransportSettings(
     }
 
     /**
+     * Limits on the connections between nodes.
+     *
      * @param messageBytesMax bytes of one received message; must be larger than any message that is sent
-     * @param sendQueueMessagesMax messages of one stream that wait until the peer accepts more; a further one is
-     *     dropped
-     * @param sendQueueBytesMax their total size
-     * @param forwardsMax proposals sent to one peer that wait for an answer; a further one is answered with Busy
+     * @param sendQueueMessagesMax messages queued on one stream; further messages are dropped
+     * @param sendQueueBytesMax total size of the queued messages
+     * @param forwardsMax unanswered proposals forwarded to one peer; further proposals get Busy
      * @param forwardsBytesMax total size of their commands
      * @param forwardsPerMessageMax proposals in one message
-     * @param snapshots limits of snapshot transfers
-     * @param waits time limits
+     * @param snapshots limits on snapshot transfers
+     * @param waits timeouts and delays
      */
     public record Limits(
             int messageBytesMax,
@@ -69,8 +70,8 @@ public record TransportSettings(
          * @param commandBytesMax bytes of the largest command
          */
         public static Limits of(int appendBytesMax, int commandBytesMax) {
-            // The largest Append is smaller than both together. The size of an entry includes an allowance for its
-            // fields. The largest numbers exceed that by 4 bytes, which is less than an eighth.
+            // The largest Append is smaller than appendBytesMax plus commandBytesMax. An entry's size includes a fixed
+            // overhead for its fields; the largest field values exceed it by 4 bytes, which is less than an eighth.
             int entries = Math.addExact(appendBytesMax, appendBytesMax / 8);
             int messageBytesMax = Math.addExact(Math.addExact(entries, commandBytesMax), 64 << 10);
             return new Limits(
@@ -99,18 +100,20 @@ public record TransportSettings(
     }
 
     /**
-     * @param sendingMax snapshots that this node sends at once; a further one waits
+     * Limits on snapshot transfers.
+     *
+     * @param sendingMax snapshots that this node sends at once; further snapshots wait
      * @param bytesPerSecond rate of each transfer
-     * @param resume how long a snapshot is kept after its transfer broke off, so that the next attempt can continue it
-     * @param silence a transfer ends after this time without an answer of the receiver; and after this time without
-     *     data another sender may replace the present one
+     * @param resume how long the snapshot of an interrupted transfer is kept, so that the next attempt can resume it
+     * @param silence the idle timeout: a sender aborts if it gets no answer for this long, and a receiver that gets no
+     *     data for this long accepts another sender
      */
     public record SnapshotLimits(int sendingMax, long bytesPerSecond, Duration resume, Duration silence) {
 
         public static final SnapshotLimits DEFAULT =
                 new SnapshotLimits(2, 16L << 20, Duration.ofMinutes(10), Duration.ofSeconds(30));
 
-        /** A chunk of 256 KiB with its metadata. */
+        /** The largest snapshot message: a chunk of 256 KiB with its metadata. */
         static final int MESSAGE_BYTES_MAX = 512 << 10;
 
         /** @throws IllegalArgumentException if nothing could ever be sent */
@@ -122,12 +125,14 @@ public record TransportSettings(
     }
 
     /**
+     * Timeouts and delays.
+     *
      * @param backoffMin delay before the first retry of a connection or stream; it doubles each time and is reduced by
      *     up to half at random
      * @param backoffMax the longest delay
-     * @param connect time limit of an attempt to connect
-     * @param vote time limit of a vote request
-     * @param silence a stream without answers for this long is ended together with its connection
+     * @param connect timeout of a connection attempt
+     * @param vote timeout of a vote request
+     * @param silence a stream without answers for this long is closed together with its connection
      * @param farewell how long the link to a removed node stays open; longer than an election timeout, so that the node
      *     learns of its removal
      */

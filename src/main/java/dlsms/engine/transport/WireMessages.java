@@ -29,16 +29,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Converts Raft's messages to and from the wire format. Received messages are validated here, once: numbers in range,
- * entries without a gap and with growing terms. So the algorithm never gets a message that no node could have sent.
+ * Converts Raft's messages to and from the wire format. Received messages are validated here, once: numbers must be in
+ * range, and entries must be consecutive with non-decreasing terms. So the algorithm never sees a malformed message.
  *
- * <p>All decoding methods throw {@link IllegalArgumentException} for such a message.
+ * <p>All decoding methods throw {@link IllegalArgumentException} for a malformed message.
  */
 final class WireMessages {
 
     private static final long RETRY_MILLIS_MAX = 60_000;
 
-    /** A moment in the year 9999. */
+    /** The latest valid wall time, in the year 9999. */
     private static final long WALL_MICROS_MAX = 253_000_000_000_000_000L;
 
     private WireMessages() {}
@@ -225,7 +225,7 @@ final class WireMessages {
         return UnsafeByteOperations.unsafeWrap(unchanging);
     }
 
-    /** Checks a term in which a node leads or campaigns. */
+    /** Validates the term of a leader or candidate, which must be at least 1. */
     static long term(long term) {
         check(term > 0, "term is below 1");
         return term;
@@ -296,7 +296,7 @@ final class WireMessages {
         };
     }
 
-    /** Term and index are either both 0 or both at least 1. */
+    /** Validates a log position: term and index must be both 0 or both at least 1. */
     private static LogPosition position(long term, long index) {
         check(term >= 0 && index >= 0 && (term == 0) == (index == 0), "no position of a log: " + term + ", " + index);
         return new LogPosition(term, index);

@@ -13,13 +13,13 @@ final class BoundedCount {
         this(limit, limit.max());
     }
 
-    /** @param max a lower limit than usual */
+    /** @param max overrides the limit's default maximum with a lower value */
     BoundedCount(Limit limit, int max) {
         this.limit = limit;
         this.max = max;
     }
 
-    /** Returns false if the limit is reached. */
+    /** Increments the counter. Returns false, without incrementing, if the limit is reached. */
     boolean take() {
         int before = taken.getAndUpdate(now -> now < max ? now + 1 : now);
         return before < max;

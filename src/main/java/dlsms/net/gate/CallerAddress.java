@@ -6,17 +6,19 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 
 /**
- * The unit to which the limits per address apply: an IPv4 address, or the /64 network of an IPv6 address, which is the
- * smallest network that a customer gets.
+ * The unit to which per-address limits apply: an IPv4 address, or the /64 network of an IPv6 address, which is the
+ * smallest network that an ISP assigns to a customer.
  *
- * @param bits the address, or the network half of it
+ * @param bits the IPv4 address, or the upper 64 bits of the IPv6 address
  */
 public record CallerAddress(boolean isIpv6, long bits) {
 
-    /** For callers whose address is unknown, because they don't call over a network. */
+    /** The address used for callers that don't connect over a network. */
     public static final CallerAddress UNKNOWN = new CallerAddress(false, 0);
 
-    /** The JDK has already converted an IPv4 address in IPv6 notation to IPv4. */
+    /**
+     * Returns the caller address for an IP address. The JDK has already converted IPv4-mapped IPv6 addresses to IPv4.
+     */
     public static CallerAddress of(InetAddress address) {
         var bytes = ByteBuffer.wrap(address.getAddress());
         return address instanceof Inet4Address
@@ -24,7 +26,7 @@ public record CallerAddress(boolean isIpv6, long bits) {
                 : new CallerAddress(true, bytes.getLong());
     }
 
-    /** The address; of an IPv6 network, its first one. */
+    /** Returns the IPv4 address, or the first address of the IPv6 network. */
     public InetAddress address() {
         ByteBuffer bytes = isIpv6
                 ? ByteBuffer.allocate(2 * Long.BYTES).putLong(bits)

@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection of the public port. Reports the begin and end of each stream, and ends streams that only one side keeps
- * open. Confined to the connection's thread.
+ * A connection on the public port. Reports the start and end of each stream, and resets half-closed streams. Confined
+ * to the connection's thread.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
 
-    /** A new connection is closed if nothing arrives within this time. */
+    /** The interval between checks of a connection. A new connection is closed if nothing arrives within this time. */
     static final long LOOK_EVERY_SECONDS = 10;
 
     private final BoundedCount watches = new BoundedCount(Limit.WATCHES_PER_CONNECTION);
-    private boolean heard;
-    private List<Http2Stream> answered = List.of();
+    private boolean receivedData;
+    private List<Http2Stream> halfClosed = List.of();
 
     @Override
     public void channelActive(ChannelHandlerContext context) {
@@ -34,33 +34,33 @@ final class Connection extends ChannelInboundHandlerAdapter {
             return;
         }
         http2.connection().addListener(new Streams(context, http2));
-        var looks = context.executor()
+        var checks = context.executor()
                 .scheduleWithFixedDelay(
-                        () -> look(context, http2), LOOK_EVERY_SECONDS, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
-        context.channel().closeFuture().addListener(closed -> looks.cancel(false));
+                        () -> check(context, http2), LOOK_EVERY_SECONDS, LOOK_EVERY_SECONDS, TimeUnit.SECONDS);
+        context.channel().closeFuture().addListener(closed -> checks.cancel(false));
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        heard = true;
+        receivedData = true;
         context.fireChannelRead(message);
     }
 
-    private void look(ChannelHandlerContext context, Http2ConnectionHandler http2) {
-        if (!heard) {
+    private void check(ChannelHandlerContext context, Http2ConnectionHandler http2) {
+        if (!receivedData) {
             context.close();
             return;
         }
-        List<Http2Stream> before = answered;
-        answered = answered(http2.connection());
-        answered.stream()
+        List<Http2Stream> before = halfClosed;
+        halfClosed = halfClosed(http2.connection());
+        halfClosed.stream()
                 .filter(before::contains)
                 .forEach(stream -> reset(context, http2, stream, Http2Error.NO_ERROR));
         context.flush();
     }
 
-    /** Returns the streams that this side has ended but the client has not. Nothing more will happen on them. */
-    private static List<Http2Stream> answered(Http2Connection connection) {
+    /** Returns the streams that the server has closed but the client has not. Nothing more will happen on them. */
+    private static List<Http2Stream> halfClosed(Http2Connection connection) {
         var found = new ArrayList<Http2Stream>();
         try {
             connection.forEachActiveStream(stream -> {

@@ -25,16 +25,16 @@ public final class Gate {
         return permits;
     }
 
-    /** Counts the port's connections and their streams from now on. */
+    /** Installs the handler that counts and limits the port's connections and their streams. */
     public <C extends ServerChannel> C watch(C port) {
-        port.pipeline().addFirst(new Door());
+        port.pipeline().addFirst(new ConnectionLimiter());
         return port;
     }
 
     /**
      * Takes a permit for the call whose headers are being processed on this thread.
      *
-     * @param forwarded {@code x-forwarded-for}
+     * @param forwarded the value of the {@code x-forwarded-for} header
      */
     public Arrival arrive(Permits.Kind kind, Optional<String> forwarded) {
         Optional<HttpStream> stream = HttpStream.takeNewest();
@@ -55,12 +55,14 @@ public final class Gate {
         return new Arrival(caller, permits.begin(kind, caller, Optional.empty()), Optional.empty());
     }
 
-    /** Takes a permit for data from a caller that is not identified yet. It counts only bytes. */
+    /** Takes a permit for reading data from a caller that is not identified yet. Only the byte limits apply to it. */
     public Permit read(SocketAddress peer, Optional<String> forwarded) {
         return permits.read(proxies.caller(peer, forwarded));
     }
 
-    /** Takes a permit for a connection, to be returned when it closes. The permit may be refused. */
+    /**
+     * Takes a permit for a connection, which must be released when the connection closes. The permit may be refused.
+     */
     public Permit connect(SocketAddress peer) {
         return permits.connect(proxies.caller(peer, Optional.empty()), isProxy(peer));
     }
@@ -71,14 +73,14 @@ public final class Gate {
     }
 
     /**
-     * A call that has arrived.
+     * An incoming call and its permit.
      *
      * @param stream empty if the call didn't use HTTP/2
      */
     public record Arrival(CallerAddress caller, Permit permit, Optional<HttpStream> stream) {}
 
-    /** Handles new connections of the port before any resources are allocated for them. */
-    private final class Door extends ChannelInboundHandlerAdapter {
+    /** Admits or closes each new connection before any resources are allocated for it. */
+    private final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {

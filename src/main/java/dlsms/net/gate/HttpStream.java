@@ -6,19 +6,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An HTTP/2 stream. It reports its end in all cases, even if gRPC rejects the headers and reports nothing. Confined to
- * the connection's thread.
+ * An HTTP/2 stream. It always reports its end, even if gRPC rejects the headers and reports nothing. Confined to the
+ * connection's thread.
  */
 public final class HttpStream {
 
-    // gRPC asks for a tracer of a new call while it processes the headers, on the same thread, but doesn't tell which
-    // stream they belong to. A test with real sockets fails if a new version of gRPC changes the order of these calls.
+    // The stream whose headers this thread is processing. gRPC creates the tracer of a new call on the same thread, but
+    // doesn't say which stream the call belongs to. A test with real sockets fails if a new version of gRPC changes
+    // this order.
     private static final ThreadLocal<HttpStream> NEWEST = new ThreadLocal<>();
 
     private final SocketAddress peer;
     private final BoundedCount watches;
     private final Runnable reset;
-    private final List<Runnable> afterwards = new ArrayList<>(1);
+    private final List<Runnable> endCallbacks = new ArrayList<>(1);
 
     private HttpStream(SocketAddress peer, BoundedCount watches, Runnable reset) {
         this.peer = peer;
@@ -29,8 +30,8 @@ public final class HttpStream {
     /**
      * Registers a stream whose headers are about to be processed.
      *
-     * @param watches the connection's counter of watches
-     * @param reset ends the stream at once
+     * @param watches the connection's counter of watch streams
+     * @param reset ends the stream immediately
      */
     static HttpStream begin(SocketAddress peer, BoundedCount watches, Runnable reset) {
         var stream = new HttpStream(peer, watches, reset);
@@ -39,7 +40,7 @@ public final class HttpStream {
     }
 
     /**
-     * Returns the stream whose headers are being processed on this thread, once. Empty if the call didn't arrive over
+     * Returns and clears the stream whose headers this thread is processing; empty if the call didn't arrive over
      * HTTP/2.
      */
     public static Optional<HttpStream> takeNewest() {
@@ -58,16 +59,16 @@ public final class HttpStream {
 
     /** Runs a task when the stream has ended, for whatever reason. */
     public void whenOver(Runnable task) {
-        afterwards.add(task);
+        endCallbacks.add(task);
     }
 
-    /** Ends the stream at once with an HTTP/2 error. Any thread. */
+    /** Ends the stream immediately with an HTTP/2 error. Thread-safe. */
     public void reset() {
         reset.run();
     }
 
     void isOver() {
-        afterwards.forEach(Runnable::run);
-        afterwards.clear();
+        endCallbacks.forEach(Runnable::run);
+        endCallbacks.clear();
     }
 }

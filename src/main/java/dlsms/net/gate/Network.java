@@ -18,7 +18,7 @@ public final class Network {
     /**
      * Parses an address, or a network such as 192.0.2.0/24.
      *
-     * @throws IllegalArgumentException says what is wrong with it
+     * @throws IllegalArgumentException if the text is invalid; the message says why
      */
     public static Network parse(String text) {
         int slash = text.indexOf('/');
@@ -41,7 +41,7 @@ public final class Network {
         }
     }
 
-    /** The number of leading bits that its addresses share. */
+    /** Returns the prefix length: the number of leading bits that the network's addresses share. */
     public int prefixBits() {
         return prefixBits;
     }

@@ -3,10 +3,13 @@ package dlsms.net.gate;
 import java.util.List;
 import java.util.Optional;
 
-/** The share of the public port that a connection or a stream uses until it returns the permit. Thread-safe. */
+/**
+ * The share of the public port's capacity that a connection or a stream holds until the permit is released.
+ * Thread-safe.
+ */
 public final class Permit {
 
-    /** Each stream may always use this much. */
+    /** The number of bytes that each stream may hold even when a byte limit is reached. */
     private static final long BYTES_FREE = 64 << 10;
 
     private final Permits permits;
@@ -30,7 +33,10 @@ public final class Permit {
         this.refusedFor = refusedFor;
     }
 
-    /** The limit that was reached. Then the caller must be refused, and this permit must still be given back. */
+    /**
+     * Returns the limit that was reached, if any. In that case the caller must be refused, and this permit must still
+     * be released.
+     */
     public Optional<Limit> refusedFor() {
         return refusedFor;
     }
@@ -43,19 +49,19 @@ public final class Permit {
         }
     }
 
-    /** Whether this stream uses much while a limit of bytes is reached. */
+    /** Returns whether this stream holds more than its free allowance while a byte limit is reached. */
     public boolean isTooLarge() {
         return tooLargeFor().isPresent();
     }
 
-    /** The reached limit of bytes, if this stream uses much. */
+    /** Returns the byte limit that is reached, if any, provided that this stream holds more than its free allowance. */
     public synchronized Optional<Limit> tooLargeFor() {
         Optional<Limit> reached = over || bytes <= BYTES_FREE ? Optional.empty() : permits.reachedBytes(share, isOpen);
         reached.ifPresent(permits::refusedFor);
         return reached;
     }
 
-    /** Returns everything. Further calls have no effect. */
+    /** Releases the permit and its bytes. Further calls have no effect. */
     public synchronized void giveBack() {
         if (!over) {
             over = true;

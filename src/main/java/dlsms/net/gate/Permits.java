@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Counts how much of the public port is in use, by each address and in total. The counters of an address are dropped
- * when it uses nothing any more, so there are never more of them than connections and calls. Thread-safe.
+ * Counts how much of the public port is in use, per address and in total. The counters of an address are dropped when
+ * it holds no permit any more, so their number is bounded by the number of connections and calls. Thread-safe.
  */
 public final class Permits {
 
@@ -37,11 +37,11 @@ public final class Permits {
     public enum Kind {
         /** A call of a method that needs a token. */
         CALL,
-        /** A call of a method that needs no token, such as a log-in. */
+        /** A call of a method that needs no token, such as sign-in. */
         OPEN_CALL,
-        /** It needs no token and is endless. */
+        /** A long-lived stream that needs no token. */
         WATCH,
-        /** It has a token and is endless. */
+        /** A long-lived stream that needs a token. */
         LIVE
     }
 
@@ -64,9 +64,9 @@ public final class Permits {
     }
 
     /**
-     * Takes a permit for a connection. Even a refused one must be given back.
+     * Takes a permit for a connection. Even a refused permit must be released.
      *
-     * @param isProxy whether it may carry calls of many addresses
+     * @param isProxy whether the connection may carry calls from many addresses
      */
     Permit connect(CallerAddress address, boolean isProxy) {
         Share share = share(address);
@@ -74,15 +74,15 @@ public final class Permits {
         return take(share, bounds, false, Optional.empty());
     }
 
-    /** Takes a permit that counts only bytes. */
+    /** Takes a permit to which only the byte limits apply. */
     Permit read(CallerAddress address) {
         return take(share(address), List.of(), true, Optional.empty());
     }
 
     /**
-     * Takes a permit for a stream. Even a refused one must be given back.
+     * Takes a permit for a stream. Even a refused permit must be released.
      *
-     * @param watchesOfConnection counter of watches of the stream's connection, if known
+     * @param watchesOfConnection the connection's counter of watch streams, if known
      */
     Permit begin(Kind kind, CallerAddress address, Optional<BoundedCount> watchesOfConnection) {
         Share share = share(address);
@@ -122,7 +122,7 @@ public final class Permits {
         return new Permit(this, share, reached.isPresent() ? List.of() : bounds, isOpen, reached);
     }
 
-    /** Returns the limit of bytes that is reached, if any. */
+    /** Returns the byte limit that is reached, if any. */
     Optional<Limit> reachedBytes(Share share, boolean isOpen) {
         if (share.bytes.get() > Limit.BYTES_PER_ADDRESS.max()) {
             return Optional.of(Limit.BYTES_PER_ADDRESS);
@@ -160,7 +160,7 @@ public final class Permits {
         refused.get(limit).increment();
     }
 
-    /** Returns the limit because of which no caller at all can be served, if there is one. */
+    /** Returns the global limit that currently prevents all callers from being served, if any. */
     public Optional<Limit> fullFor() {
         if (bytes.get() > Limit.BYTES.max()) {
             return Optional.of(Limit.BYTES);
@@ -179,7 +179,7 @@ public final class Permits {
         return watches.taken();
     }
 
-    /** The number of endless streams with a token. */
+    /** Returns the number of long-lived streams that need a token. */
     public int live() {
         return live.taken();
     }
@@ -192,12 +192,12 @@ public final class Permits {
         return bytes.get();
     }
 
-    /** The number of addresses that use something. */
+    /** Returns the number of addresses that hold a permit. */
     public int addresses() {
         return shares.size();
     }
 
-    /** The number of refusals because of this limit since the start. */
+    /** Returns the number of refusals caused by this limit since startup. */
     public long refused(Limit limit) {
         return refused.get(limit).sum();
     }

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The proxies in front of the nodes whose {@code x-forwarded-for} is trusted. All other callers count with their own
- * address.
+ * The proxies in front of the nodes whose {@code x-forwarded-for} header is trusted. All other callers are identified
+ * by the address of their connection.
  */
 public final class TrustedProxies {
 
     /** This machine and the private networks, in the format of {@link #parse}. */
     public static final String USUAL = "127.0.0.0/8,::1,10.0.0.0/8,172.16.0.0/12,192.168.0.0/16,fc00::/7";
 
-    /** The text with which {@link #parse} trusts no proxy. */
+    /** The value for {@link #parse} that trusts no proxy. */
     public static final String NONE = "none";
 
     private final List<Network> networks;
@@ -27,9 +27,9 @@ public final class TrustedProxies {
     }
 
     /**
-     * Parses addresses and networks separated by commas.
+     * Parses comma-separated addresses and networks.
      *
-     * @throws IllegalArgumentException names the invalid part
+     * @throws IllegalArgumentException if a part is invalid; the message names it
      */
     public static TrustedProxies parse(String text) {
         var networks = new ArrayList<Network>();
@@ -49,8 +49,8 @@ public final class TrustedProxies {
      * Returns the address of the caller.
      *
      * @param peer remote address of the connection
-     * @param forwarded {@code x-forwarded-for}. Only its last address was added by the proxy; anybody may have written
-     *     the others
+     * @param forwarded the {@code x-forwarded-for} header. Only its last address was added by the proxy; the earlier
+     *     ones may be forged
      */
     CallerAddress caller(SocketAddress peer, Optional<String> forwarded) {
         if (!(peer instanceof InetSocketAddress inet) || inet.getAddress() == null) {

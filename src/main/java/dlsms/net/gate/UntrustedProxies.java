@@ -9,15 +9,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds proxies that the node doesn't trust, because all callers behind one of them share the limits of one address.
- * Anybody can invent addresses in {@code x-forwarded-for}, so this only writes to the log. Thread-safe.
+ * Detects proxies that are not configured as trusted, because all callers behind such a proxy share the limits of one
+ * address. Anyone can forge {@code x-forwarded-for}, so this class only logs a warning. Thread-safe.
  */
 final class UntrustedProxies {
 
-    /** From this number of callers behind one address on, it is taken for a proxy. */
+    /** The number of distinct callers behind an address at which it is considered a proxy. */
     static final int CALLERS_MIN = 20;
 
-    /** Addresses that are watched at a time. Above it, counting begins again. */
+    /** The maximum number of addresses tracked. When it is reached, all counts are reset. */
     private static final int WATCHED_MAX = 1_000;
 
     private static final int LINES_MAX = 10;
@@ -28,7 +28,7 @@ final class UntrustedProxies {
     private final Set<InetAddress> logged = new HashSet<>();
 
     /**
-     * Counts a caller that an untrusted address names.
+     * Counts a caller that an untrusted address claims to forward.
      *
      * @param caller the last address in {@code x-forwarded-for}
      */

@@ -15,7 +15,7 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.openssl.jcajce.JcaPKCS8Generator;
 
 /**
- * A folder with the certificate authority of one cluster, and with a folder for each node whose certificate it has
+ * The certificate authority of a cluster, stored in a folder with a subfolder for each node whose certificate it has
  * signed.
  */
 public final class Authority {
@@ -33,9 +33,9 @@ public final class Authority {
     }
 
     /**
-     * Reads the authority in the folder, or creates one if there is none.
+     * Reads the certificate authority in the folder, or creates one if there is none.
      *
-     * @throws IllegalArgumentException names the file and the problem
+     * @throws IllegalArgumentException if a file is invalid; the message names the file and the problem
      */
     public static Authority in(Path folder, Instant now) throws IOException {
         Path certificate = folder.resolve(TlsFolder.AUTHORITY);

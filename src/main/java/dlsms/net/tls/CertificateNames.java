@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The names in a certificate: hosts, addresses and possibly a node. */
+/** Reads the subject alternative names of a certificate: hosts, addresses and possibly a node id. */
 final class CertificateNames {
 
-    /** The prefix of a node's id. Only an authority that exists just for DL-SMS writes it. */
+    /** The URI prefix of a node id. Only a certificate authority dedicated to DL-SMS issues such names. */
     static final String NODE = "dlsms:node:";
 
     private static final int URI = 6;

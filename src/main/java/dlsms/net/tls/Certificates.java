@@ -31,13 +31,13 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /** Creates certificates, each with a new key. */
 final class Certificates {
 
-    /** Longer than the machines are expected to be used. */
+    /** The lifetime of the certificate authority: longer than the servers are expected to be in use. */
     private static final Duration AUTHORITY_LIFETIME = Duration.ofDays(3_650);
 
     /** The longest lifetime that browsers accept from a public authority. */
     private static final Duration LIFETIME = Duration.ofDays(397);
 
-    /** Certificates are valid from this long before their creation, because clocks differ. */
+    /** How far certificates are backdated, to allow for clock differences. */
     private static final Duration BEFORE = Duration.ofHours(1);
 
     private static final int SERIAL_BITS = 120;
@@ -46,7 +46,10 @@ final class Certificates {
 
     private Certificates() {}
 
-    /** Creates a certificate authority with a unique name. So a client that trusts another one gets a clear error. */
+    /**
+     * Creates a certificate authority. Its name is unique, so that a client that trusts a different authority gets a
+     * clear error.
+     */
     static KeyAndCertificates authority(Instant now) {
         String name = "DL-SMS " + new BigInteger(NAME_BITS, RANDOM).toString(Character.MAX_RADIX);
         return signed(Optional.empty(), name, now.plus(AUTHORITY_LIFETIME), now, draft -> {

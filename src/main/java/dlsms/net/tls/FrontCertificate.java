@@ -8,12 +8,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches when the certificate ends that nginx or Apache shows to users. No node needs it, so a missing or unreadable
- * file stops nothing.
+ * Monitors the expiry of the certificate that nginx or Apache presents to users. The node itself doesn't need it, so a
+ * missing or unreadable file is not fatal.
  */
 public final class FrontCertificate {
 
-    /** The file's name in the folder of a node's keys. */
+    /** The default file name, in the node's TLS folder. */
     public static final String USUAL_NAME = "front.crt";
 
     private static final Logger LOG = LoggerFactory.getLogger(FrontCertificate.class);
@@ -27,7 +27,7 @@ public final class FrontCertificate {
         this.file = file;
     }
 
-    /** Returns when the certificate ends, as of the last {@link #look}. Any thread. */
+    /** Returns when the certificate expires, as of the last {@link #look}. Thread-safe. */
     public Optional<Instant> end() {
         return end;
     }

@@ -16,7 +16,7 @@ import javax.net.ssl.KeyManagerFactory;
 /** A private key with its certificate chain, which begins with the owner's certificate. */
 public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
 
-    /** {@code clientAuth} in RFC 5280, 4.2.1.12. */
+    /** The OID of {@code clientAuth} (RFC 5280, 4.2.1.12). */
     private static final String CLIENTS = "1.3.6.1.5.5.7.3.2";
 
     private static final String ANY_PURPOSE = "2.5.29.37.0";
@@ -25,7 +25,7 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
         chain = List.copyOf(chain);
     }
 
-    /** @throws IllegalArgumentException names the file and the problem */
+    /** @throws IllegalArgumentException if a file is invalid; the message names the file and the problem */
     static KeyAndCertificates read(Path certificate, Path key) {
         var found = new KeyAndCertificates(Pem.key(key), Pem.certificates(certificate));
         if (!found.belongTogether()) {
@@ -34,7 +34,7 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
         return found;
     }
 
-    /** The moment when the first certificate of the chain expires. */
+    /** Returns the earliest expiry time of the certificates in the chain. */
     public Instant end() {
         return end(chain);
     }
@@ -46,7 +46,10 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
                 .orElseThrow();
     }
 
-    /** Whether the owner may show it to servers that it calls. A certificate that names no purpose is for all. */
+    /**
+     * Returns whether the certificate is valid for client authentication. A certificate without an extended key usage
+     * is valid for all purposes.
+     */
     boolean isForClients() {
         try {
             List<String> purposes = chain.getFirst().getExtendedKeyUsage();
@@ -56,7 +59,7 @@ public record KeyAndCertificates(PrivateKey key, List<X509Certificate> chain) {
         }
     }
 
-    /** For servers that use the JDK's interfaces. */
+    /** Returns key managers for servers that use the JDK's TLS interfaces. */
     public KeyManagerFactory managers() {
         try {
             var store = KeyStore.getInstance("PKCS12");

@@ -15,9 +15,9 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * Accepts the nodes of this cluster. A node's certificate is signed by the authority and names either a node, as
- * certificates of {@code dlsms certs} do, or a host of the members. The second check is needed because a university's
- * authority also signs for others, which must not act as nodes.
+ * A trust manager that accepts only the nodes of this cluster. A node's certificate must be signed by the authority,
+ * and must name either a node, as certificates from {@code dlsms certs} do, or the host of a member. The name check is
+ * needed because a university's authority also signs certificates for other servers, which must not act as nodes.
  */
 final class NodeTrust extends X509ExtendedTrustManager {
 
@@ -26,7 +26,7 @@ final class NodeTrust extends X509ExtendedTrustManager {
     private final Supplier<Set<String>> hosts;
 
     /**
-     * @param called the node to which this one connects; empty for incoming connections
+     * @param called the node being connected to; empty for incoming connections
      * @param hosts hosts of the members
      */
     NodeTrust(List<X509Certificate> authorities, Optional<String> called, Supplier<Set<String>> hosts) {
@@ -68,10 +68,10 @@ final class NodeTrust extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
         if (called.isPresent() && called.equals(CertificateNames.node(chain[0]))) {
-            // accepted at any address, because the certificate names the node
+            // The certificate names the node, so it is accepted at any address.
             authority.checkServerTrusted(chain, type);
         } else {
-            // the engine knows the host that was called, and the certificate must name it
+            // The certificate must name the host that was called, which the SSLEngine knows.
             authority.checkServerTrusted(chain, type, engine);
         }
     }

@@ -22,7 +22,10 @@ import org.bouncycastle.openssl.PEMKeyPair;
 import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 
-/** Reads keys and certificates in the PEM files that OpenSSL and authorities write. All errors name the file. */
+/**
+ * Reads keys and certificates from PEM files, as written by OpenSSL and certificate authorities. All errors name the
+ * file.
+ */
 final class Pem {
 
     private static final String BEGIN = "-----BEGIN ";
@@ -71,7 +74,7 @@ final class Pem {
                     }
                     case PEMEncryptedKeyPair locked -> throw locked(file);
                     case PKCS8EncryptedPrivateKeyInfo locked -> throw locked(file);
-                    default -> {} // parameters of a curve, or certificates
+                    default -> {} // skip curve parameters and certificates
                 }
             } catch (IOException | GeneralSecurityException e) {
                 throw new IllegalArgumentException(file + " has a key of an unknown kind", e);
@@ -118,7 +121,7 @@ final class Pem {
         }
     }
 
-    /** Windows writes redirected output in UTF-16. */
+    /** Detects UTF-16 by its byte order mark, because Windows writes redirected output in UTF-16. */
     private static Charset charset(byte[] bytes) {
         boolean isWide = bytes.length > 1 && (bytes[0] & bytes[1] & 0xFE) == 0xFE && bytes[0] != bytes[1];
         return isWide ? StandardCharsets.UTF_16 : StandardCharsets.ISO_8859_1;

@@ -14,7 +14,10 @@ import java.util.function.Function;
 /** Detects by the first byte of a connection whether the peer uses TLS. Nothing is sent before that byte arrives. */
 final class PlainOrSecure extends ChannelDuplexHandler {
 
-    /** The type of the first TLS record. No HTTP request begins with this byte. */
+    /**
+     * The type of a TLS handshake record, which is the first byte of a TLS connection. No HTTP request begins with this
+     * byte.
+     */
     private static final int HANDSHAKE = 22;
 
     private final Function<Channel, SslHandler> secure;
@@ -36,7 +39,7 @@ final class PlainOrSecure extends ChannelDuplexHandler {
 
     @Override
     public void flush(ChannelHandlerContext context) {
-        // writes are sent when the first byte has arrived
+        // Writes are held back until the peer's first byte has arrived.
     }
 
     @Override

@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds TLS to all connections of a node, below gRPC. Handshakes are computed on separate threads, so that those of
- * strangers don't delay heartbeats. Thread-safe.
+ * Adds TLS to all connections of a node, below gRPC. Handshakes run on separate threads, so that handshakes with
+ * untrusted callers don't delay heartbeats. Thread-safe.
  */
 public final class SecurePorts implements AutoCloseable {
 
@@ -50,7 +50,7 @@ public final class SecurePorts implements AutoCloseable {
             2, Thread.ofPlatform().name("tls-", 0).daemon().factory());
 
     /**
-     * @param allowsPlain also accept and use plain text with other machines, while a cluster is switched to TLS
+     * @param allowsPlain whether plain text is also allowed with other machines, while a cluster is migrated to TLS
      * @param members hosts of the cluster's nodes
      */
     public SecurePorts(TlsFolder folder, boolean allowsPlain, Supplier<Set<String>> members) {
@@ -61,7 +61,7 @@ public final class SecurePorts implements AutoCloseable {
 
     /** Secures the public port. Clients on this machine may use plain text. */
     public <C extends ServerChannel> C forCallers(C port) {
-        return guard(port, callers, caller -> allowsPlain || isHere(caller));
+        return guard(port, callers, caller -> allowsPlain || isLocal(caller));
     }
 
     /** Secures the peer port, where other nodes must present certificates. */
@@ -74,7 +74,7 @@ public final class SecurePorts implements AutoCloseable {
         return new Peer(node, address);
     }
 
-    /** The number of failed handshakes, incoming and outgoing. */
+    /** Returns the number of failed handshakes, incoming and outgoing. */
     public long refused() {
         return refused.get();
     }
@@ -84,8 +84,8 @@ public final class SecurePorts implements AutoCloseable {
         handshakes.shutdownNow();
     }
 
-    /** A connection from one of this machine's addresses to the same address comes from this machine. */
-    private static boolean isHere(Channel caller) {
+    /** Returns whether the caller is on this machine: its address is a loopback address or equals the local address. */
+    private static boolean isLocal(Channel caller) {
         return caller.remoteAddress() instanceof InetSocketAddress from
                 && caller.localAddress() instanceof InetSocketAddress to
                 && (from.getAddress().isLoopbackAddress() || from.getAddress().equals(to.getAddress()));
@@ -107,8 +107,8 @@ public final class SecurePorts implements AutoCloseable {
     }
 
     /**
-     * Connections to one node. They use TLS. If plain text is still allowed, attempts alternate between both until one
-     * succeeds.
+     * The TLS settings for connections to one node. If plain text is still allowed, attempts alternate between TLS and
+     * plain text until one succeeds.
      */
     public final class Peer {
 
@@ -122,7 +122,7 @@ public final class SecurePorts implements AutoCloseable {
             this.keys = made(material -> forPeer(material, node));
         }
 
-        /** Prepares a connection that is about to be made. */
+        /** Adds TLS to an outgoing connection before it connects, unless this attempt uses plain text. */
         public <C extends Channel> C secure(C connection) {
             plain = allowsPlain && plain == worked;
             worked = false;
@@ -143,7 +143,7 @@ public final class SecurePorts implements AutoCloseable {
     private SslHandler handler(SslHandler made, Channel connection) {
         made.setHandshakeTimeoutMillis(HANDSHAKE_MILLIS_MAX);
         made.handshakeFuture().addListener(done -> {
-            // If the peer can't be reached or closes the connection, neither side has refused the other.
+            // Count only TLS errors. An unreachable peer or a closed connection is not a refusal.
             if (done.cause() instanceof SSLException why && connection.remoteAddress() != null) {
                 failed(connection.remoteAddress(), why);
             }
@@ -174,7 +174,7 @@ public final class SecurePorts implements AutoCloseable {
         return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
     }
 
-    /** Creates a TLS context, and a new one whenever the files in the folder were renewed. */
+    /** Returns a supplier that caches a TLS context, and rebuilds it whenever the certificates are renewed. */
     private Supplier<SslContext> made(Function<Material, SslContextBuilder> how) {
         return new Supplier<>() {
             private Optional<Material> of = Optional.empty();

@@ -5,15 +5,15 @@ import java.security.GeneralSecurityException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 
-/** Trusts other servers of the university, whose certificates its own authority has signed. */
+/** Trusts other university servers whose certificates are signed by the university's own authority. */
 public final class ServerTrust {
 
     private ServerTrust() {}
 
     /**
-     * Trusts the authorities in a file, and no others.
+     * Returns a context that trusts only the certificate authorities in {@code file}.
      *
-     * @throws IllegalArgumentException names the file and the problem
+     * @throws IllegalArgumentException if the file is invalid; the message names the file and the problem
      */
     public static SSLContext in(Path file) {
         try {

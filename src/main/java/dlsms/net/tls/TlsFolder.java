@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's keys and certificates on disk. They may be renewed at any time. New connections then use the new ones; if
- * these are invalid, the old ones stay in use. Thread-safe.
+ * A node's keys and certificates on disk. They may be renewed at any time, and new connections then use the new files.
+ * If the new files are invalid, the old certificates stay in use. Thread-safe.
  */
 public final class TlsFolder {
 
@@ -22,7 +22,7 @@ public final class TlsFolder {
     public static final String CERTIFICATE = "node.crt";
     public static final String KEY = "node.key";
 
-    /** The certificate for clients, if it differs from that for nodes. */
+    /** The file of the certificate presented to clients, if it differs from the one presented to nodes. */
     public static final String PUBLIC_CERTIFICATE = "public.crt";
 
     public static final String PUBLIC_KEY = "public.key";
@@ -47,21 +47,21 @@ public final class TlsFolder {
      */
     public record Material(KeyAndCertificates node, KeyAndCertificates callers, List<X509Certificate> authorities) {
 
-        /** The moment when the first certificate of this node expires. */
+        /** Returns the earliest expiry time of this node's certificates. */
         public Instant end() {
             return node.end().isBefore(callers.end()) ? node.end() : callers.end();
         }
 
-        /** The file whose certificate expires first. */
+        /** Returns the name of the file whose certificate expires first. */
         private String firstFile() {
             return callers.end().isBefore(node.end()) ? PUBLIC_CERTIFICATE : CERTIFICATE;
         }
     }
 
     /**
-     * Reads the folder of a node that has others to call.
+     * Reads the folder of a node that connects to other nodes.
      *
-     * @throws IllegalArgumentException names the file and the problem
+     * @throws IllegalArgumentException if a file is invalid; the message names the file and the problem
      */
     public TlsFolder(Path folder) {
         this(folder, true);
@@ -70,8 +70,8 @@ public final class TlsFolder {
     /**
      * Reads the folder of a node.
      *
-     * @param callsNodes whether there are other nodes. One that is alone may have a certificate for servers only
-     * @throws IllegalArgumentException names the file and the problem
+     * @param callsNodes whether there are other nodes; a single node may use a server-only certificate
+     * @throws IllegalArgumentException if a file is invalid; the message names the file and the problem
      */
     public TlsFolder(Path folder, boolean callsNodes) {
         this.folder = folder;
@@ -131,7 +131,7 @@ public final class TlsFolder {
                 .toList();
     }
 
-    // For a symbolic link this is the state of its target.
+    // Returns a fingerprint of the file's identity, size and modification time. Follows symbolic links.
     static String state(Path file) {
         try {
             var attributes = Files.readAttributes(file, BasicFileAttributes.class);
