@@ -27,7 +27,7 @@ class HistoryCodecTest {
     }
 
     @Test
-    void whatBothReleasesWroteIsRead() {
+    void standingWrittenByEarlierReleasesIsDecoded() {
         var released = Standing.newBuilder()
                 .setWeek(WeekUse.newBuilder()
                         .setMonday(MONDAY.toEpochDay())
@@ -41,7 +41,7 @@ class HistoryCodecTest {
     }
 
     @Test
-    void everythingIsRemembered() {
+    void everyFieldSurvivesARoundTrip() {
         Instant now = Instant.parse("2026-12-21T09:00:00Z");
         AccountHistory history = AccountHistory.NONE
                 .withPauses(List.of(new Slot(now, now.plusSeconds(60))), List.of(now))

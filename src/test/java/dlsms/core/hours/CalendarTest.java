@@ -48,14 +48,14 @@ class CalendarTest {
     }
 
     @Test
-    void whereNothingIsSetItIsAlwaysOpen() {
+    void calendarWithoutHoursIsAlwaysOpen() {
         assertThat(Calendar.ALWAYS.openUntil(at("2026-03-02T03:00:00Z"), at("2030-03-02T03:00:00Z")))
                 .isEqualTo(at("2030-03-02T03:00:00Z"));
         assertThat(Calendar.ALWAYS.nextOpening(at("2026-03-02T03:00:00Z"))).isEmpty();
     }
 
     @Test
-    void hoursAreThoseOfTheClockOnTheWall() {
+    void openingHoursFollowLocalTime() {
         var calendar = new Calendar(
                 BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME), DayOfWeek.MONDAY, List.of(DAYTIME)))));
         assertThat(until(calendar, "2026-03-27T07:00:00Z")).isEqualTo(at("2026-03-27T21:00:00Z"));
@@ -66,7 +66,7 @@ class CalendarTest {
     }
 
     @Test
-    void eachDayOfTwoYearsHasItsOwnHoursWhicheverDayWasAskedBefore() {
+    void openingHoursDoNotDependOnTheOrderOfLookups() {
         var calendar = new Calendar(BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME)))));
         var days = new ArrayList<>(
                 LocalDate.of(2026, 1, 1).datesUntil(LocalDate.of(2028, 1, 1)).toList());
@@ -79,14 +79,14 @@ class CalendarTest {
     }
 
     @Test
-    void whatIsOpenAtNightEndsOnTheNextDay() {
+    void overnightHoursEndOnTheNextDay() {
         var calendar = new Calendar(BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME, LATE)))));
         assertThat(until(calendar, "2026-03-27T08:00:00Z")).isEqualTo(at("2026-03-28T01:00:00Z"));
         assertThat(until(calendar, "2026-03-28T00:30:00Z")).isEqualTo(at("2026-03-28T01:00:00Z"));
     }
 
     @Test
-    void aSpecialDayCountsBeforeAWeekAndTheNearestPlaceBeforeWiderOnes() {
+    void specialDayOverridesWeeklyHoursAndNarrowerScopeOverridesWider() {
         Hours usual = week(Map.of(DayOfWeek.FRIDAY, List.of(DAYTIME)));
         LocalDate friday = LocalDate.parse("2026-12-25");
         assertThat(new Calendar(BERLIN, List.of(usual, special("2026-12-25"))).open(friday))
@@ -113,7 +113,7 @@ class CalendarTest {
     }
 
     @Test
-    void aTimeThatComesTwiceIsTheFirstAndOneThatNeverComesIsLater() {
+    void ambiguousLocalTimeUsesTheEarlierInstantAndSkippedTimeMovesForward() {
         assertThat(BERLIN.instant(LocalDateTime.parse("2026-10-25T02:30"))).isEqualTo(at("2026-10-25T00:30:00Z"));
         assertThat(BERLIN.instant(LocalDateTime.parse("2026-10-25T03:00"))).isEqualTo(at("2026-10-25T02:00:00Z"));
         assertThat(BERLIN.instant(LocalDateTime.parse("2026-03-29T02:30"))).isEqualTo(at("2026-03-29T01:30:00Z"));
@@ -122,7 +122,7 @@ class CalendarTest {
     }
 
     @Test
-    void theNextTimeThatIsLongEnoughIsFound() {
+    void openForFindsTheNextOpenPeriodThatIsLongEnough() {
         var noon = new OpenSpan(12 * 60, 13 * 60);
         var calendar = new Calendar(
                 BERLIN, List.of(week(Map.of(DayOfWeek.FRIDAY, List.of(noon), DayOfWeek.SATURDAY, List.of(DAYTIME)))));
@@ -133,7 +133,7 @@ class CalendarTest {
     }
 
     @Test
-    void timesOfDayAreReadAsPeopleWriteThem() {
+    void timesOfDayAreParsedAndFormatted() {
         assertThat(ClockTime.minutes("8:05")).hasValue(485);
         assertThat(ClockTime.minutes(" 24:00")).hasValue(1_440);
         for (String wrong : List.of("", "8", "24:01", "12:60", "-1:00", "08:00:00")) {

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs the Python program of the manual, which computes a draw again. */
+/** Runs the Python program from the manual that recomputes a draw. */
 public final class DrawProgram {
 
     public static final Path FILE = Path.of("docs/using/check-draw.py");
@@ -21,7 +21,11 @@ public final class DrawProgram {
 
     private DrawProgram() {}
 
-    /** Returns all that the program prints. @param draws are answers of {@code GetDraw} as JSON */
+    /**
+     * Runs the program and returns its output.
+     *
+     * @param draws responses of {@code GetDraw} as JSON
+     */
     public static String run(Path folder, String... draws) throws IOException, InterruptedException {
         assumeTrue(Files.isExecutable(PYTHON), "Python is not installed");
         var command = new ArrayList<>(List.of(PYTHON.toString(), FILE.toString()));
@@ -37,7 +41,7 @@ public final class DrawProgram {
         return printed;
     }
 
-    /** Returns the answer as the HTTP port writes it. */
+    /** Returns the draw as JSON, in the format of the HTTP API. */
     public static String json(Draw draw) throws IOException {
         return JsonFormat.printer()
                 .preservingProtoFieldNames()

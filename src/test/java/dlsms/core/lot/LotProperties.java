@@ -15,24 +15,24 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** The order and the places are fair, as functions of the list and the number. */
+/** Checks that the draw order and the placement are fair for any ticket list and public number. */
 class LotProperties {
 
     private static final int DRAWS = 20_000;
 
-    /** A fair draw exceeds so many standard deviations in one of 500 million comparisons. */
+    /** The tolerance in standard deviations. A fair draw exceeds it in one of 500 million comparisons. */
     private static final double DEVIATIONS_MAX = 6;
 
     @Property(tries = 6)
-    void aTicketComesFirstWithItsShareOfAllWeights(@ForAll long seed) {
+    void chanceOfComingFirstIsProportionalToTicketWeight(@ForAll long seed) {
         var dice = new Random(seed);
         List<Ticket> tickets = tickets(dice, dice.nextInt(2, 7), 1);
         assertThat(deviations(tickets, seed, tickets)).isLessThan(DEVIATIONS_MAX);
     }
 
-    /** The weights 1, 2, 3 and 4 are announced, and one ticket is drawn with one more or one less. */
+    /** The announced weights are 1, 2, 3 and 4, but one ticket enters the draw with a weight that is off by one. */
     @Example
-    void aWrongWeightFailsTheBound() {
+    void fairnessCheckDetectsAWrongWeight() {
         List<Ticket> announced = IntStream.rangeClosed(1, 4)
                 .mapToObj(weight -> new Ticket("T" + weight, weight, List.of(), true))
                 .toList();
@@ -44,7 +44,7 @@ class LotProperties {
         }
     }
 
-    /** Returns by how many standard deviations the worst ticket misses its announced share of first places. */
+    /** Returns the largest difference between a ticket's actual and expected number of wins, in standard deviations. */
     private static double deviations(List<Ticket> announced, long seed, List<Ticket> drawn) {
         var firsts = new TreeMap<String, Integer>();
         for (int draw = 0; draw < DRAWS; draw++) {
@@ -67,7 +67,7 @@ class LotProperties {
     }
 
     @Property(tries = 50)
-    void anOrderThatIsComputedInPartsIsTheSame(@ForAll long seed) {
+    void incrementalDrawGivesTheSameOrderAsASingleDraw(@ForAll long seed) {
         var dice = new Random(seed);
         List<Ticket> tickets = tickets(dice, 50, 1);
         var order = new DrawOrder<>("1", tickets, ticket -> ticket);
@@ -76,7 +76,7 @@ class LotProperties {
     }
 
     @Property(tries = 300)
-    void theFirstTicketThatCanGetABetterPlaceTakesIt(@ForAll long seed) {
+    void placementMatchesTheNaiveAlgorithm(@ForAll long seed) {
         var dice = new Random(seed);
         int count = dice.nextInt(1, 12);
         List<Integer> free = shuffled(dice, count);
@@ -110,9 +110,9 @@ class LotProperties {
         return places;
     }
 
-    /** Tickets that take any other place are left out, because they don't change one such place for another. */
+    /** Excludes tickets that accept any place, because they never move from one fallback place to another. */
     @Property(tries = 300)
-    void aRoundGivesWhatADrawWithoutThoseWhoLeftWouldGive(@ForAll long seed) {
+    void refillingAfterWithdrawalsEqualsADrawAmongTheRemainingTickets(@ForAll long seed) {
         var dice = new Random(seed);
         List<Integer> places = shuffled(dice, dice.nextInt(1, 12));
         List<Ticket> tickets = tickets(dice, dice.nextInt(20), places.size()).stream()

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A pasted number has one spelling, however a page, a phone or a person has written it. */
+/** Checks that a pasted public number is normalized, however it was formatted. */
 class PublicNumberTest {
 
     private static final PublicNumber DRAND = new PublicNumber("drand", "", Instant.EPOCH, 0);
@@ -15,7 +15,7 @@ class PublicNumberTest {
     private static final String DIGITS = "00a1b2c3".repeat(8);
 
     @Test
-    void hexadecimalDigitsKeepTheirZeros() {
+    void hexNumberIsNormalizedAndKeepsLeadingZeros() {
         Stream.of(
                         DIGITS,
                         "\uFEFF0x" + DIGITS.toUpperCase(Locale.ROOT) + "\r\n",
@@ -30,7 +30,7 @@ class PublicNumberTest {
     }
 
     @Test
-    void theNumbersOfALotteryAreSorted() {
+    void lotteryNumbersAreNormalizedAndSorted() {
         Stream.of(
                         "3 17 22 35 41 48",
                         "48, 03, 22,35;41 + 17",

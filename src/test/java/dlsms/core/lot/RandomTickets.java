@@ -3,7 +3,7 @@ package dlsms.core.lot;
 import java.util.List;
 import java.util.Random;
 
-/** Draws tickets for tests. */
+/** Generates random tickets for tests. */
 public final class RandomTickets {
 
     private RandomTickets() {}
@@ -14,7 +14,7 @@ public final class RandomTickets {
         return Ticket.code(bytes);
     }
 
-    /** Returns a ticket with up to four wishes among the places. */
+    /** Returns a random ticket that requests up to four of the given places. */
     public static Ticket of(Random dice, List<Integer> places) {
         List<Integer> wishes = dice.ints(dice.nextInt(1, 5), 0, places.size())
                 .distinct()

@@ -64,7 +64,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void withoutTheSettingNothingEndsAndNoUseIsStored() {
+    void accountsNeverExpireAndUseIsNotRecordedByDefault() {
         long before = library.state.hash();
         reviewAfter(4_000);
         library.does(new AccountCommand.NoteUse(all()));
@@ -72,7 +72,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void oldAccountsCountFromTheSettingAreWarnedAndEndAMonthLater() {
+    void unusedAccountIsWarnedAndThenErasedAMonthLater() {
         library.later(Duration.ofDays(4_000));
         library.does(new AccountCommand.SetUnusedMonths(12));
         reviewAfter(364);
@@ -94,7 +94,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void dailyUseIsStoredOnceAMonth() {
+    void dailyAccountUseIsRecordedOnlyOnceAMonth() {
         library.does(new AccountCommand.SetUnusedMonths(3));
         int events = library.events.size();
         for (int day = 0; day < 300; day++) {
@@ -105,7 +105,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void switchingItOffTakesTheWarningsBack() {
+    void disablingAccountExpiryWithdrawsWarnings() {
         library.does(new AccountCommand.SetUnusedMonths(3));
         reviewAfter(100);
         library.does(new AccountCommand.SetUnusedMonths(0));
@@ -115,7 +115,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void staffDevicesAndPeopleWithReservationsStay() {
+    void staffDevicesAndUsersWithReservationsDoNotExpire() {
         library.does(new SeatCommand.Register("L1", "Lea", "hash", Role.STAFF));
         register("api:gate");
         register("SCREEN-0123456789");
@@ -133,7 +133,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void aPersonWhoIsImportedAgainIsKept() {
+    void reimportingAUserCancelsTheEndOfTheAccount() {
         library.does(new AccountCommand.EndAccounts(all(), 30));
         library.does(new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow("S2", UserChange.NONE, "")), 3));
         reviewAfter(30);
@@ -141,13 +141,13 @@ class AccountEndsTest {
     }
 
     @Test
-    void onlyStaffEndAccounts() {
+    void onlyStaffCanEndAccounts() {
         assertThat(library.does(student(1), new AccountCommand.EndAccounts(List.of(BEN), 1)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
     @Test
-    void aFullClusterWithThirtyPercentEndedAccountsTakesNewStudents() {
+    void endedAccountsFreeCapacityForNewStudents() {
         library = open(Limits.users(100));
         IntStream.rangeClosed(3, 100).forEach(number -> register("S" + number));
         assertThat(register("N0")).isEqualTo(Refusal.limitReached("usersMax", 100));
@@ -162,9 +162,9 @@ class AccountEndsTest {
         assertThat(register("N0")).isEqualTo(Refusal.limitReached("usersMax", 100));
     }
 
-    /** The released versions keep erased accounts, so neither a level nor a restart may remove them. */
+    /** Released versions keep erased accounts, so neither raising the level nor restarting may remove them. */
     @Test
-    void anAccountThatWasErasedAtLevelOneLeavesOnlyThroughAReview() {
+    void accountErasedAtLevelOneIsRemovedOnlyByAReview() {
         library = Library.open(Limits.users(2));
         library.raiseLevel(Level.ONE);
         library.does(new SeatCommand.EraseUser(ANN));
@@ -179,7 +179,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void retiredSeatsCountOnlyBelowLevelTwo() {
+    void retiredSeatsCountTowardsTheLimitOnlyBelowLevelTwo() {
         library = Library.open(Limits.seats(2));
         library.raiseLevel(Level.ONE);
         var add = new SeatCommand.AddSeat("Main", "Silent", false, false, false);
@@ -196,7 +196,7 @@ class AccountEndsTest {
     }
 
     @Test
-    void aClusterSaysThatItWillBeFullBeforeTheNewStudentsCome() {
+    void capacityWarningComesBeforeTheNextStudentIntake() {
         Policy policy = Limits.users(100);
         library = open(policy);
         IntStream.rangeClosed(3, 45).forEach(number -> register("S" + number));

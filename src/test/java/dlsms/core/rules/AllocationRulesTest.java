@@ -41,7 +41,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The rules of allocations, by example. */
+/** Example-based tests of the allocation rules. */
 class AllocationRulesTest {
 
     private static final String NUMBER = "ab".repeat(32);
@@ -53,9 +53,9 @@ class AllocationRulesTest {
         return said(library.does(staff, new EnterNumber(1, number, substitute)));
     }
 
-    /** People have these hashes in their mails, so the text of a list must never change. */
+    /** Applicants receive the hash of the list by email, so the format of the list must never change. */
     @Test
-    void theFrozenListHasTheRulesThePlacesAndTheTicketsByCode() {
+    void frozenListContainsTermsPlacesAndTicketsSortedByCode() {
         term.announce(2, SEAT_PLACE);
         term.apply(2);
         term.apply(1, 2);
@@ -86,7 +86,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void onlyThoseApplyWhomTheTermsAllow() {
+    void onlyEligibleUsersCanApply() {
         var applicants = new AllocationTerms.Applicants(List.of("PhD"), false, new TreeMap<>());
         library.does(new Announce(term.terms(List.of(1), applicants), false));
         assertThat(said(term.apply(1, 1))).isEqualTo("ACCOUNT_NOT_CONFIRMED");
@@ -100,7 +100,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void twoPeopleWhoGetTheSameCodeHaveTwoTickets() {
+    void applicantsWithTheSameCodeGetDistinctTickets() {
         term.announce(1);
         Stream.of(1, 2).forEach(student -> term.by(student, new Apply(1, "SAME", List.of(), true)));
         assertThat(term.book().applications(1).all().map(each -> each.ticket().code()))
@@ -109,7 +109,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void twoPeopleMustEnterTheSameNumberAfterItExists() {
+    void drawRequiresTwoStaffToEnterTheSamePublishedNumber() {
         term.announce(1);
         term.later(DAY);
         assertThat(enters(DANA, NUMBER, false)).isEqualTo("NUMBER_TOO_EARLY");
@@ -133,7 +133,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void fromItsTimeOnOnlyTheSubstituteCounts() {
+    void onlyTheSubstituteNumberIsAcceptedOnceItIsPublished() {
         term.announce(1);
         term.apply(1);
         term.later(DAY.multipliedBy(3));
@@ -165,9 +165,9 @@ class AllocationRulesTest {
         assertThat(freeze.tickets()).isEqualTo(3);
     }
 
-    /** The cluster was down, so people saw the hash only when they could know the number. */
+    /** The cluster was down at the deadline, so the hash of the list appeared only after the number was public. */
     @Test
-    void aNumberThatIsOlderThanTheListDoesNotCount() {
+    void numberPublishedBeforeTheListWasFrozenIsRefused() {
         term.announce(1);
         library.later(DAY.multipliedBy(2));
         library.tick();
@@ -183,7 +183,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void staffCanAcceptForSomebodyButNotKeepThemFromMoving() {
+    void staffCanAcceptAnOfferForAUserButCannotOptThemOutOfBetterPlaces() {
         drawFourForThree();
         assertThat(said(library.does(new Accept(1, new UserId(2), 0, true)))).isEqualTo("NOT_ALLOWED");
         assertThat(said(library.does(new Accept(1, new UserId(2), 0, false)))).isEqualTo("done");
@@ -191,7 +191,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void aBrokenSeatIsClosedUntilItReturns() {
+    void outOfOrderSeatCannotBeReservedUntilItIsRepaired() {
         term.announce(SEAT_PLACE);
         term.apply(1);
         term.draw();
@@ -212,7 +212,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void declinedPlacesWaitForTheLastAnswer() {
+    void declinedPlacesAreReassignedOnlyAfterAllOffersAreAnswered() {
         drawFourForThree();
         term.by(1, new Withdraw(1));
         term.accept(2, true);
@@ -228,7 +228,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void nobodyMovesOnceThePeriodHasBegunAndTheLineMovesUpUntilItsEnd() {
+    void placeReturnedDuringTheLoanPeriodGoesToAWaitingApplicant() {
         drawFourForThree();
         Stream.of(1, 2, 3).forEach(student -> term.accept(student, false));
         term.later(DAY.multipliedBy(60));
@@ -242,7 +242,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void aBrokenPlacePutsItsHolderFirstInLineAndDisplacesNobody() {
+    void holderOfABrokenPlaceBecomesFirstInLineWithoutDisplacingAnyone() {
         drawFourForThree();
         Stream.of(1, 2, 3).forEach(student -> term.accept(student, false));
         assertThat(said(library.does(new SetOutOfOrder(1, true)))).isEqualTo("REASON_NEEDED");
@@ -257,7 +257,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void everyChangeOfStaffNeedsAReasonThatIsKept() {
+    void everyStaffChangeRequiresAndRecordsAReason() {
         drawFourForThree();
         term.accept(2, true);
         List<SeatCommand> changes = List.of(
@@ -273,7 +273,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void staffOfABranchManageOnlyItsAllocations() {
+    void branchStaffManageOnlyAllocationsOfTheirBranch() {
         library.does(new SeatCommand.AddSeat("Annex", "Hall", false, false, false));
         term.announce(1);
         Stream.of("Annex", "Main").forEach(branch -> {
@@ -284,7 +284,7 @@ class AllocationRulesTest {
     }
 
     @Test
-    void namesGoFirstAndTicketsAfter400Days() {
+    void namesAreDeletedFirstAndTicketsAfter400Days() {
         library.does(new NamesCommand.KeepNames(30));
         drawFourForThree();
         term.accept(1, false);

@@ -43,7 +43,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void theNearestRuleCounts() {
+    void ruleOfTheNarrowestScopeApplies() {
         set("", "", Map.of(BookingRule.MINUTES_MAX, 60, BookingRule.MINUTES_MIN, 10));
         set("Main", "", Map.of(BookingRule.MINUTES_MAX, 120));
         set("Main", "Silent", Map.of(BookingRule.MINUTES_MAX, 180));
@@ -62,7 +62,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void theyAreSetAsAWholeAndTakenBack() {
+    void settingRulesReplacesAllRulesOfTheScope() {
         set("Main", "", Map.of(BookingRule.MINUTES_MIN, 30));
         set("main ", "", Map.of(BookingRule.MINUTES_MAX, 60));
         assertThat(library.state.rules().all())
@@ -77,7 +77,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void shortOnesAndThoseBetweenStepsAreRefused() {
+    void tooShortOrMisalignedReservationsAreRefused() {
         set(BookingRule.MINUTES_MIN, 30);
         assertThat(reserve(1, slot(0, 29))).isEqualTo(Refusal.TOO_SHORT.rejected(30));
         set(BookingRule.START_STEP_MINUTES, 15);
@@ -91,7 +91,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void whoAsksTooEarlyIsToldWhenItWorks() {
+    void refusalOfAnEarlyRequestSaysWhenToRetry() {
         set(BookingRule.AHEAD_HOURS_MAX, 24);
         Slot tomorrow = slot(25 * 60, 26 * 60);
         assertThat(reserve(1, tomorrow))
@@ -101,7 +101,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void onePersonHasOneSeatAtATime() {
+    void seatsAtATimeLimitRefusesOverlappingReservations() {
         set(BookingRule.SEATS_AT_A_TIME_MAX, 1);
         reserve(1, slot(0, 60));
         assertThat(reserve(2, slot(30, 90))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(slot(0, 60)));
@@ -109,7 +109,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void onePersonHasSoManyReservations() {
+    void openReservationsPerUserAreLimited() {
         set(BookingRule.OPEN_RESERVATIONS_MAX, 2);
         reserve(1, slot(0, 60));
         reserve(1, slot(120, 180));
@@ -121,7 +121,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void whoReservesInTheMiddleOfAnHourHasTimeToCome() {
+    void checkInDeadlineCountsFromNowIfTheSlotHasStarted() {
         set(BookingRule.CHECK_IN_LATE_MINUTES, 20);
         var reservation = ((Outcome.Reserved) reserve(1, slot(-20, 100))).reservation();
         assertThat(reservation.checkInDeadline()).contains(library.now().plus(Duration.ofMinutes(20)));
@@ -134,7 +134,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void oneCanCheckInALittleEarly() {
+    void earlyCheckInIsAllowedWithinTheConfiguredMinutes() {
         library.raiseLevel();
         set(BookingRule.CHECK_IN_EARLY_MINUTES, 10);
         var reservation = ((Outcome.Reserved) reserve(1, slot(11, 60))).reservation();
@@ -147,7 +147,7 @@ class BookingRulesTest {
     }
 
     @Test
-    void anExtensionIsBoundByTheLongestTimeToo() {
+    void extensionCannotExceedTheMaximumDuration() {
         set(BookingRule.MINUTES_MAX, 60);
         var reservation = ((Outcome.Reserved) reserve(1, slot(0, 50))).reservation();
         var longer = new SeatCommand.ChangeEnd(reservation.id(), slot(0, 61).end());

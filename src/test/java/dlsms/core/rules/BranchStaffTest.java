@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** User 2 works in the branch Main, where seats 1 and 2 are; seat 3 is elsewhere. */
+/** User 2 is staff of the branch Main, which has seats 1 and 2. Seat 3 is in another branch. */
 class BranchStaffTest {
 
     private static final UserId ANN = new UserId(1);
@@ -48,7 +48,7 @@ class BranchStaffTest {
     }
 
     @Test
-    void theyActForOthersInTheirOwnBranchOnly() {
+    void branchStaffActForUsersOnlyInTheirOwnBranch() {
         var made = (Outcome.Reserved) ben(forAnn(1));
         assertThat(ben(forAnn(3))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
 
@@ -60,7 +60,7 @@ class BranchStaffTest {
     }
 
     @Test
-    void theyRunTheirOwnBranchOnly() {
+    void branchStaffConfigureOnlyTheirOwnBranch() {
         var values = new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60));
         assertThat(ben(new SeatCommand.SetBookingRules(new Scope("Main", ""), values)))
                 .isInstanceOf(Outcome.Changed.class);
@@ -74,9 +74,10 @@ class BranchStaffTest {
     }
 
     @Test
-    void aBranchWithoutANameIsNotAllOfThem() {
+    void staffCannotBeAssignedToABlankBranchName() {
         var first = Library.open();
-        first.does(new SeatCommand.AddSeat("", "Silent", true, false, false)); // as the first release let one
+        // the first release allowed an empty branch name
+        first.does(new SeatCommand.AddSeat("", "Silent", true, false, false));
         first.raiseLevel();
         for (String typed : List.of("", " ")) {
             assertThat(first.does(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of(typed))))))
@@ -85,7 +86,7 @@ class BranchStaffTest {
     }
 
     @Test
-    void accountsAndTheClusterAreNotTheirs() {
+    void branchStaffCannotManageAccountsOrTheCluster() {
         assertThat(ben(new SeatCommand.ChangeUser(BEN, UserChange.NONE.at(Optional.of(List.of("Science"))))))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(ben(new SeatCommand.SetPassword(ANN, "hash"))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
@@ -94,7 +95,7 @@ class BranchStaffTest {
     }
 
     @Test
-    void whoWorksThereNoLongerHasNoRights() {
+    void staffRemovedFromABranchLoseTheirRights() {
         assertThat(worksAt(List.of("Nowhere"))).isEqualTo(Refusal.BRANCH_UNKNOWN.rejected());
         worksAt(List.of());
         assertThat(ben(forAnn(1))).isEqualTo(Refusal.NOT_ALLOWED.rejected());

@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Slots, terms and pauses where days and years end, and where clocks change. All times here are those of UTC. */
+/** Tests slots, terms and suspensions across day, year and daylight saving boundaries. All times are in UTC. */
 class CalendarRulesTest {
 
     private final Campus campus = new Campus();
     private final Student ann = campus.ann;
 
-    /** Clocks there are one hour ahead of UTC, and two hours from 29 March until 25 October. */
-    private void liesInBerlin() {
+    /** Sets the time zone to Berlin: UTC+1, and UTC+2 from 29 March until 25 October. */
+    private void useBerlinTime() {
         var berlin = new ZoneOffsets(
                 "Europe/Berlin",
                 "",
@@ -45,26 +45,27 @@ class CalendarRulesTest {
         refused(Refusal.NOT_A_SLOT, ann.reserves(DESK, campus.from("22:00", "00:00")));
         accepted(ann.reserves(DESK, campus.from("22:00", "06:00")));
         accepted(ann.reserves(OTHER_DESK, campus.from("18:00", "12:00")));
-        refused(Refusal.NOT_A_SLOT, ann.reserves(TABLE, campus.from("2026-03-03 06:00", "22:00"))); // it has a gap
+        // the slots have a gap from 12:00 to 18:00
+        refused(Refusal.NOT_A_SLOT, ann.reserves(TABLE, campus.from("2026-03-03 06:00", "22:00")));
         campus.waitsUntil("2026-03-03 02:10");
         accepted(campus.ben.sitsDown(TABLE, campus.at("06:00")));
     }
 
     @Test
-    void slotsFollowTheClockOnTheWallWhenItIsChanged() {
-        liesInBerlin();
+    void slotsFollowLocalTimeAcrossDaylightSavingChanges() {
+        useBerlinTime();
         campus.sets("{slots: '08:00-13:00, 22:00-08:00'}");
         accepted(ann.reserves(DESK, campus.from("2026-03-28 07:00", "12:00")));
-        accepted(ann.reserves(DESK, campus.from("2026-03-28 21:00", "06:00"))); // nine hours
+        accepted(ann.reserves(DESK, campus.from("2026-03-28 21:00", "06:00"))); // lasts nine hours
         accepted(ann.reserves(DESK, campus.from("2026-03-29 06:00", "11:00")));
         refused(Refusal.NOT_A_SLOT, ann.reserves(OTHER_DESK, campus.from("2026-03-29 07:00", "12:00")));
         refused(Refusal.NOT_A_SLOT, ann.reserves(DESK, campus.from("2026-10-24 20:00", "06:00")));
-        accepted(ann.reserves(DESK, campus.from("2026-10-24 20:00", "07:00"))); // eleven hours
+        accepted(ann.reserves(DESK, campus.from("2026-10-24 20:00", "07:00"))); // lasts eleven hours
     }
 
     @Test
-    void aSlotThatClocksSkipLeavesNoGapAndOneThatTheyRepeatLastsTwice() {
-        liesInBerlin();
+    void skippedSlotLeavesNoGapAndRepeatedSlotLastsTwiceAsLong() {
+        useBerlinTime();
         campus.sets("{slots: '01:00-02:00, 02:00-03:00, 03:00-04:00'}");
         accepted(ann.reserves(DESK, campus.from("2026-03-29 00:00", "02:00")));
         refused(Refusal.NOT_A_SLOT, ann.reserves(DESK, campus.from("2026-10-25 00:00", "01:00")));
@@ -73,7 +74,7 @@ class CalendarRulesTest {
 
     @Test
     void stepsOfTwoHoursCountFromLocalMidnight() {
-        liesInBerlin();
+        useBerlinTime();
         campus.sets("{start_step_minutes: 120}");
         accepted(ann.reserves(DESK, campus.from("2026-03-28 07:00", "09:00")));
         assertThat(refused(Refusal.START_BETWEEN_STEPS, ann.reserves(DESK, campus.from("2026-03-29 07:00", "09:00")))
@@ -83,7 +84,7 @@ class CalendarRulesTest {
 
     @Test
     void datesAndMonthsBeginAtLocalMidnight() {
-        liesInBerlin();
+        useBerlinTime();
         campus.sets(
                 "[{month_reservations_max: 1}, {first_day: '2026-04-01', last_day: '2026-04-01', minutes_max: 30}]");
         accepted(ann.reserves(DESK, campus.from("2026-03-31 21:00", "22:00")));
@@ -93,7 +94,7 @@ class CalendarRulesTest {
     }
 
     @Test
-    void aTermGoesOnAcrossTheEndOfTheYear() {
+    void termSpansTheEndOfTheYear() {
         campus.sets("{term_minutes_max: 180, term_starts: '10-01, 04-01'}");
         campus.uses(ann, DESK, campus.from("2026-09-30 09:00", "12:00"));
         campus.uses(ann, DESK, campus.from("2026-12-30 09:00", "11:00"));
@@ -106,7 +107,7 @@ class CalendarRulesTest {
     }
 
     @Test
-    void withoutFirstDaysATermIsACalendarYear() {
+    void termDefaultsToTheCalendarYear() {
         campus.sets("{term_reservations_max: 1}");
         campus.uses(ann, DESK, campus.from("09:00", "10:00"));
         refused(Refusal.TERM_HAS_ENOUGH, ann.reserves(DESK, campus.from("2026-12-31 09:00", "10:00")));
@@ -114,14 +115,14 @@ class CalendarRulesTest {
     }
 
     @Test
-    void useFromBeforeALimitWasSetDoesNotCount() {
+    void usageBeforeALimitWasSetDoesNotCount() {
         campus.uses(ann, DESK, campus.from("09:00", "10:00"));
         campus.sets("{month_reservations_max: 1}");
         accepted(ann.reserves(DESK, campus.from("11:00", "12:00")));
     }
 
     @Test
-    void aPauseMakesTheNextOneLongerForAYearAfterItsEnd() {
+    void repeatSuspensionWithinAYearIsLonger() {
         campus.sets("{no_shows_max: 1, pause_days: 1, further_pause_days: '10'}");
         misses("2026-03-02");
         assertThat(ann.standing().pausedUntil()).contains(campus.at("2026-03-03 09:15"));

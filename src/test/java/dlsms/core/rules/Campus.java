@@ -26,8 +26,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A library at the newest level with the places that the files in docs/using/rules name, and five students. It is Monday, 2
- * March 2026, at 08:00, and clocks show UTC.
+ * A test library at the newest level, with five students and the branches and areas used in docs/using/rules. The clock
+ * starts on Monday, 2 March 2026, at 08:00 UTC.
  */
 final class Campus {
 
@@ -83,7 +83,7 @@ final class Campus {
                 .isInstanceOf(Outcome.Changed.class);
     }
 
-    /** Staff set the rules of a file, see {@link RuleFiles#commands}. */
+    /** Sets booking rules from JSON, as staff. See {@link RuleFiles#commands} for the format. */
     void sets(String json) {
         RuleFiles.commands(json).forEach(set -> assertThat(library.does(set)).isInstanceOf(Outcome.Changed.class));
     }
@@ -92,7 +92,7 @@ final class Campus {
         return library.does(new PartyCommand.DecideApproval(reservation.id(), approves));
     }
 
-    /** Returns a time of today, such as {@code 09:30}, or of another day, such as {@code 2026-03-09 09:30}. */
+    /** Parses a time of today, such as {@code 09:30}, or a date and time, such as {@code 2026-03-09 09:30}. */
     Instant at(String time) {
         String[] parts = time.split(" ");
         LocalDate day =
@@ -100,7 +100,7 @@ final class Campus {
         return day.atTime(LocalTime.parse(parts[parts.length - 1])).toInstant(ZoneOffset.UTC);
     }
 
-    /** Returns the time from {@link #at} a moment until clocks next show {@code until}. */
+    /** Returns the slot from {@code time} (see {@link #at}) to the next occurrence of the time of day {@code until}. */
     Slot from(String time, String until) {
         Instant start = at(time);
         Instant end =
@@ -108,7 +108,7 @@ final class Campus {
         return new Slot(start, end.isAfter(start) ? end : end.plus(Duration.ofDays(1)));
     }
 
-    /** Lets time pass until {@link #at} a moment. Whatever falls due before then happens at that moment. */
+    /** Advances the clock to {@code time} (see {@link #at}), then processes all deadlines that have passed. */
     void waitsUntil(String time) {
         waitsUntil(at(time));
     }
@@ -119,7 +119,7 @@ final class Campus {
         library.tick();
     }
 
-    /** The student reserves a seat, comes in time and stays until the end. */
+    /** Reserves the seat for the student, checks in on time and advances the clock to the end of the slot. */
     void uses(Student student, SeatId seat, Slot slot) {
         Reservation made = accepted(student.reserves(seat, slot));
         waitsUntil(slot.start());

@@ -29,7 +29,7 @@ class CatalogueTest {
     private final Library library = new Library(Policy.DEFAULT);
 
     @Test
-    void theClusterIsFoundedOnce() {
+    void clusterIsInitializedOnlyOnce() {
         var first = new Cluster("one", new byte[] {1});
         var second = new Cluster("two", new byte[] {2});
 
@@ -42,7 +42,7 @@ class CatalogueTest {
     }
 
     @Test
-    void anybodyRegistersAndIsNumberedFromOne() {
+    void anyoneCanRegisterAndUserIdsStartAtOne() {
         Outcome outcome = library.does(STRANGER, new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
 
         var ann = new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, library.now(), AccountStanding.NEW);
@@ -53,7 +53,7 @@ class CatalogueTest {
     }
 
     @Test
-    void aStudentIdIsTakenOnce() {
+    void duplicateStudentIdIsRefused() {
         library.does(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
 
         assertThat(library.does(new SeatCommand.Register("S1", "Ben", "other", Role.STUDENT)))
@@ -62,7 +62,7 @@ class CatalogueTest {
     }
 
     @Test
-    void anIdThatLooksTheSameIsTheSame() {
+    void studentIdsAreComparedAfterNormalization() {
         library.raiseLevel();
         library.does(new SeatCommand.Register("S1a", "Ann", "hash", Role.STUDENT));
 
@@ -72,9 +72,9 @@ class CatalogueTest {
     }
 
     @Test
-    void whereTwoAccountsHaveSuchIdsOnlyTheExactOneCounts() {
+    void ambiguousStudentIdRequiresAnExactMatch() {
         library.does(new SeatCommand.Register("S1a", "Ann", "hash", Role.STUDENT));
-        library.does(new SeatCommand.Register("s1a", "Ben", "hash", Role.STUDENT)); // as in the first release
+        library.does(new SeatCommand.Register("s1a", "Ben", "hash", Role.STUDENT)); // the first release allowed this
         library.raiseLevel();
 
         assertThat(library.state.userByStudentId("S1a").map(User::name)).contains("Ann");
@@ -83,7 +83,7 @@ class CatalogueTest {
     }
 
     @Test
-    void aPlaceHasOneName() {
+    void branchAndAreaNamesReuseTheExistingSpelling() {
         library.raiseLevel();
         library.does(new SeatCommand.AddSeat(" North Wing ", "Silent", true, false, false));
         library.does(new SeatCommand.AddSeat("north  wing", "SILENT", true, false, false));
@@ -94,7 +94,7 @@ class CatalogueTest {
     }
 
     @Test
-    void onlyStaffMakeStaff() {
+    void onlyStaffCanCreateStaffAccounts() {
         var command = new SeatCommand.Register("S1", "Ann", "hash", Role.STAFF);
 
         assertThat(library.does(STRANGER, command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
@@ -103,7 +103,7 @@ class CatalogueTest {
     }
 
     @Test
-    void staffAddSeatsAndTheyAreNumberedFromOne() {
+    void onlyStaffCanAddSeatsAndSeatIdsStartAtOne() {
         var command = new SeatCommand.AddSeat("Main", "Silent", true, false, false);
         var seat = new Seat(new SeatId(1), "Main", "Silent", true, false, false, "", SeatDetails.USUAL);
 
@@ -124,7 +124,7 @@ class CatalogueTest {
     }
 
     @Test
-    void anOperationChangesNothingAndLeavesATrace() {
+    void operationEmitsAnEventWithoutChangingState() {
         long before = library.state.hash();
 
         assertThat(library.does(new SeatCommand.Operation("hello", "desk"))).isEqualTo(new Outcome.Executed("hello"));
@@ -137,9 +137,9 @@ class CatalogueTest {
         assertThat(library.state.hash()).isEqualTo(before);
     }
 
-    /** Only commands of level 1 in a log of level 0 lead there. A restarted node must decide the same. */
+    /** Duplicate IDs arise only from level 1 commands in a level 0 log. A restarted node must pick the same account. */
     @Test
-    void ofTwoAccountsWithTheSameIdTheOlderCounts() {
+    void lookupOfADuplicateStudentIdReturnsTheOlderAccount() {
         Library two = Library.open();
         two.does(new SeatCommand.Register("s1", "Cem", "hash", Role.STUDENT));
         two.does(new SeatCommand.ImportUsers(List.of(new SeatCommand.UserRow("S1 ", UserChange.NONE, "")), 1));

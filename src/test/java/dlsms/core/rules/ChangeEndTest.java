@@ -32,7 +32,7 @@ class ChangeEndTest {
     }
 
     @Test
-    void theSeatIsKeptLongerUnderTheSameNumber() {
+    void extensionKeepsTheReservationId() {
         assertThat(end(student(1), hour(5))).isEqualTo(new Outcome.Changed(made.until(hour(5))));
         assertThat(library.state.overlapping(made.seat(), hours(4, 6))).contains(made.until(hour(5)));
         assertThat(library.state.overlapping(made.seat(), hours(5, 6))).isEmpty();
@@ -40,26 +40,26 @@ class ChangeEndTest {
     }
 
     @Test
-    void onlyAsFarAsNobodyHasItNext() {
+    void extensionCannotOverlapTheNextReservation() {
         Reservation next = library.reserved(2, 1, hours(4, 6));
         assertThat(end(student(1), hour(5))).isEqualTo(Refusal.SEAT_TAKEN.rejected(next.slot()));
         assertThat(end(student(1), hour(4))).isEqualTo(new Outcome.Changed(made.until(hour(4))));
     }
 
     @Test
-    void onlyItsUserAndStaffExtendIt() {
+    void onlyOwnerAndStaffCanExtend() {
         assertThat(end(student(2), hour(4))).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(end(Library.STAFF, hour(4))).isEqualTo(new Outcome.Changed(made.until(hour(4))));
     }
 
     @Test
-    void itLastsNoLongerThanADay() {
+    void extendedReservationCannotExceed24Hours() {
         assertThat(end(student(1), hour(26))).isEqualTo(Refusal.TOO_LONG.rejected(24));
         assertThat(end(student(1), hour(25))).isEqualTo(new Outcome.Changed(made.until(hour(25))));
     }
 
     @Test
-    void itIsReleasedAndCompletedByItsNewEnd() {
+    void extendedReservationCompletesAtItsNewEnd() {
         end(student(1), hour(5));
         library.waitUntil(hour(1));
         library.checkIn(made);
@@ -73,7 +73,7 @@ class ChangeEndTest {
     }
 
     @Test
-    void whatIsNotNeededIsFreeForWhoWaits() {
+    void shorteningOffersTheFreedTimeToTheWaitlist() {
         WaitlistEntry waiter = library.waits(2, 1);
         assertThat(end(student(1), hour(2))).isEqualTo(new Outcome.Changed(made.until(hour(2))));
         assertThat(library.told()).containsExactly(waiter.id());
@@ -81,14 +81,14 @@ class ChangeEndTest {
     }
 
     @Test
-    void theSameEndOnceMoreChangesNothing() {
+    void settingTheSameEndChangesNothing() {
         int before = library.events.size();
         assertThat(end(student(1), hour(3))).isEqualTo(new Outcome.Changed(made));
         assertThat(library.events).hasSize(before);
     }
 
     @Test
-    void itDoesNotEndBeforeItBeginsOrInThePast() {
+    void newEndMustBeAfterTheStartAndInTheFuture() {
         assertThat(end(student(1), hour(1))).isEqualTo(Refusal.END_NOT_AFTER_START.rejected());
         library.waitUntil(hour(1));
         library.checkIn(made);

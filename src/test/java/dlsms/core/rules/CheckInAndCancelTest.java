@@ -28,7 +28,7 @@ class CheckInAndCancelTest {
     private final Library library = Library.open();
 
     @Test
-    void fromTheStartOnTheHolderChecksIn() {
+    void checkInSucceedsAtTheStart() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         library.waitUntil(hour(1));
 
@@ -39,7 +39,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void beforeTheStartItIsTooEarly() {
+    void checkInBeforeTheStartIsRefused() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         library.waitUntil(hour(1).minus(1, ChronoUnit.MICROS));
 
@@ -47,7 +47,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void fromTheEndOnItIsTooLate() {
+    void checkInAtTheEndIsRefused() {
         Reservation reservation = library.reserved(1, 1, minutes(0, 10));
         library.waitUntil(minutes(10, 10).start());
 
@@ -55,7 +55,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void oneChecksInOnce() {
+    void secondCheckInIsRefused() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
 
@@ -63,16 +63,16 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void untilTheGraceIsOverTheHolderChecksIn() {
+    void checkInSucceedsUntilTheGracePeriodEnds() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.waitUntil(minutes(15, 0).start().minus(1, ChronoUnit.MICROS));
 
         assertThat(library.checkIn(reservation)).isInstanceOf(Outcome.CheckedIn.class);
     }
 
-    /** The tick that makes it a no-show may come a moment later, but who is told so finds it so from then on. */
+    /** The tick that marks the no-show may come a moment later, so the refused command records the no-show itself. */
     @Test
-    void afterTheGraceItIsTooLateEvenBeforeTheTick() {
+    void checkInAfterTheGracePeriodIsRefusedEvenBeforeTheTick() {
         Reservation missed = library.reserved(1, 1, hours(0, 3));
         Reservation other = library.reserved(1, 2, hours(0, 3));
         library.waitUntil(minutes(15, 0).start());
@@ -88,7 +88,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void whoIsRefusedForComingLateFreesTheSeatForAWaiter() {
+    void refusedLateCheckInOffersTheSeatToTheWaitlist() {
         Reservation missed = library.reserved(1, 1, hours(0, 3));
         WaitlistEntry waiting = library.waits(2, 1);
         library.waitUntil(minutes(15, 0).start());
@@ -100,7 +100,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void whoMayNotChangesNothingEither() {
+    void unauthorizedCheckInDoesNotTriggerANoShow() {
         Reservation missed = library.reserved(1, 1, hours(0, 3));
         library.waitUntil(minutes(15, 0).start());
 
@@ -110,7 +110,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void aConfirmedReservationIsCancelled() {
+    void confirmedReservationCanBeCancelled() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
 
         assertThat(library.cancel(reservation)).isEqualTo(new Outcome.Cancelled(reservation.with(Status.CANCELLED)));
@@ -120,7 +120,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void aCheckedInOneIsCancelledToo() {
+    void checkedInReservationCanBeCancelled() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
 
@@ -129,7 +129,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void aCancelledOneStays() {
+    void cancelledReservationCannotBeCancelledOrCheckedIn() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         library.cancel(reservation);
 
@@ -138,7 +138,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void fromItsEndOnACheckedInOneIsCompletedEvenBeforeTheTick() {
+    void checkedInReservationCountsAsCompletedAtItsEndEvenBeforeTheTick() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
         library.waitUntil(hour(3));
@@ -148,7 +148,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void whatHasLeftMemoryIsStillKnown() {
+    void reservationEvictedFromMemoryIsFoundInHistory() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
         library.waitUntil(hour(3));
@@ -163,7 +163,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void rulesWithoutAPastKnowOnlyWhatIsLive() {
+    void rulesWithoutHistoryRefuseAnUnknownReservation() {
         var state = new SeatState(Policy.DEFAULT);
         Decision decision = new SeatRules(Policy.DEFAULT)
                 .decide(state, Library.STAFF, hour(0), new SeatCommand.Cancel(new ReservationId(1)));
@@ -172,7 +172,7 @@ class CheckInAndCancelTest {
     }
 
     @Test
-    void onlyTheHolderAndStaffMay() {
+    void onlyOwnerAndStaffCanCheckInOrCancel() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
 
         assertThat(library.does(student(2), new SeatCommand.CheckIn(reservation.id())))
@@ -187,7 +187,7 @@ class CheckInAndCancelTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, Integer.MIN_VALUE, 1, Integer.MAX_VALUE})
-    void anUnknownReservationIsUnknownWhateverItsNumber(int number) {
+    void anyUnknownReservationIdIsRefused(int number) {
         assertThat(library.does(new SeatCommand.CheckIn(new ReservationId(number))))
                 .isEqualTo(Refusal.RESERVATION_UNKNOWN.rejected());
         assertThat(library.does(new SeatCommand.Cancel(new ReservationId(number))))

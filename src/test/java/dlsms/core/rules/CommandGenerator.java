@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** Draws the commands of the property tests for any state, such as that of a simulated cluster. */
+/** Generates random commands for property tests from any state, such as that of a simulated cluster. */
 public interface CommandGenerator {
 
     /**
@@ -20,6 +20,6 @@ public interface CommandGenerator {
     /** Returns the commands that staff must apply to an empty state first, in this order. */
     List<SeatCommand> setup();
 
-    /** Draws the next command. It may be one that the rules refuse. */
+    /** Returns the next random command, which the rules may refuse. */
     Drawn next(SeatState state, Instant now);
 }

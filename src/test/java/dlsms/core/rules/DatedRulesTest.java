@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rules with dates, the time since which a rule has its value, and the level that the newer rules need. */
+/** Tests rules that apply on certain dates, the timestamps of rule changes, and the level that newer rules need. */
 class DatedRulesTest {
 
     private static final Scope SILENT = new Scope("Main", "Silent");
@@ -39,7 +39,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void theyApplyFromTheirFirstDayToTheirLastAndLeaveTheOtherRules() {
+    void datedRulesApplyOnlyOnTheirDaysAndKeepOtherRules() {
         campus.sets("[{minutes_max: 240, minutes_min: 30}, {" + WEEK + ", minutes_max: 60}]");
         accepted(ann.reserves(DESK, campus.from("2026-03-08 09:00", "13:00")));
         refused(Refusal.LONGER_THAN_ALLOWED, ann.reserves(DESK, campus.from("2026-03-09 00:00", "02:00")));
@@ -59,7 +59,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void ofTwoPeriodsTheOneThatBeganLaterCountsAndThenTheShorterOne() {
+    void laterPeriodOverridesEarlierAndShorterPeriodBreaksTies() {
         campus.sets("{first_day: '2026-03-09', last_day: '2026-03-10', minutes_max: 30}");
         campus.sets("{" + WEEK + ", minutes_max: 60}");
         campus.sets("{first_day: '2026-03-01', last_day: '2026-03-31', minutes_max: 120}");
@@ -70,7 +70,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void aNearerPlaceAndAGroupCountBeforeDates() {
+    void areaAndGroupRulesOverrideDatedRules() {
         campus.sets("{branch: 'Main', " + WEEK + ", minutes_max: 60}");
         campus.sets("[{branch: 'Main', area: 'Groups', minutes_max: 120}, {group: 'doctoral', minutes_max: 480}]");
         assertThat(minutesMax(SILENT, "2026-03-09")).isEqualTo(60);
@@ -79,7 +79,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void aPeriodIsReplacedAndRemovedByItself() {
+    void datedRulesAreReplacedAndRemovedIndependentlyOfUndatedRules() {
         campus.sets("[{minutes_max: 240}, {" + WEEK + ", minutes_max: 60}, {" + WEEK + ", minutes_max: 90}]");
         assertThat(campus.library.state.rules().all()).hasSize(2);
         refused(Refusal.LONGER_THAN_ALLOWED, ann.reserves(DESK, campus.from("2026-03-09 09:00", "11:00")));
@@ -89,7 +89,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void aPeriodCanSwitchOffAListAndAFlag() {
+    void datedRulesCanDisableListAndFlagRules() {
         campus.sets("{groups_excluded: 'guest', reservation_needed: true}");
         campus.sets("{" + WEEK + ", groups_excluded: '', reservation_needed: false}");
         ann.joins("guest");
@@ -100,7 +100,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void aRuleKeepsItsTimeUntilItsValueChanges() {
+    void ruleTimestampChangesOnlyWhenItsValueChanges() {
         campus.sets("{minutes_max: 240, minutes_min: 30, slots: '08:00-12:00', mealtimes: '12:00-13:00'}");
         campus.waitsUntil("10:00");
         campus.sets("{minutes_max: 240, minutes_min: 15, slots: '8:00 - 12:00', mealtimes: '12:00-14:00',"
@@ -117,7 +117,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void theTimeOfAValueFromBeforeTheUpgradeIsUnknown() {
+    void ruleSetBeforeTheUpgradeHasNoTimestamp() {
         var old = Library.open();
         old.raiseLevel(Level.ONE);
         old.does(RuleFiles.commands("{minutes_max: 240}").getFirst());
@@ -133,7 +133,7 @@ class DatedRulesTest {
 
     @ParameterizedTest
     @EnumSource(BookingRule.class)
-    void eachRuleThatCameAfterTheHeldSeatsNeedsLevelTwo(BookingRule rule) {
+    void rulesNewerThanHoldMinutesNeedLevelTwo(BookingRule rule) {
         String value = switch (rule.kind()) {
             case NUMBER -> Integer.toString(rule.min());
             case TIME_OF_DAY -> "'08:00'";
@@ -145,7 +145,7 @@ class DatedRulesTest {
     }
 
     @Test
-    void datesAnExplanationAndStepsOfOverAnHourNeedLevelTwo() {
+    void datesExplanationsAndStepsOverAnHourNeedLevelTwo() {
         assertThat(levelOf("{start_step_minutes: 60}")).isEqualTo(Level.ONE);
         assertThat(levelOf("{start_step_minutes: 61}")).isEqualTo(Level.TWO);
         assertThat(levelOf("{minutes_max: 60, " + WEEK + "}")).isEqualTo(Level.TWO);

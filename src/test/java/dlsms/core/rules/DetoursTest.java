@@ -11,14 +11,14 @@ import dlsms.core.seat.Refusal;
 import dlsms.core.seat.Reservation;
 import org.junit.jupiter.api.Test;
 
-/** Changing a reservation gives nobody what the rules would refuse to a new one. */
+/** Checks that changing a reservation cannot bypass the rules for new reservations. */
 class DetoursTest {
 
     private final Campus campus = new Campus();
     private final Student ann = campus.ann;
 
     @Test
-    void anExtensionFollowsTheLimitsOfTheReservationsDay() {
+    void extensionUsesTheLimitsOfTheDayOfTheReservation() {
         campus.sets("{first_day: '2026-03-09', last_day: '2026-03-15', day_minutes_max: 120}");
         Reservation made = accepted(ann.reserves(DESK, campus.from("2026-03-09 09:00", "11:00")));
         refused(Refusal.DAY_TOO_LONG, ann.changesEnd(made, campus.at("2026-03-09 18:00")));
@@ -28,7 +28,7 @@ class DetoursTest {
     }
 
     @Test
-    void somebodyWhoseGroupMayNotReserveKeepsTheSeatButGetsNoMoreTime() {
+    void userOfAnExcludedGroupCanCheckInButNotExtend() {
         Reservation made = accepted(ann.reserves(DESK, campus.from("08:00", "09:00")));
         campus.sets("{groups_only: 'doctoral'}");
         accepted(ann.checksIn(made));
@@ -36,7 +36,7 @@ class DetoursTest {
     }
 
     @Test
-    void aShortReservationDoesNotBringTheExtraTimeEarlier() {
+    void shorteningAReservationDoesNotUnlockExtraTimeEarlier() {
         campus.sets("{minutes_max: 120, extra_minutes: 60, extend_within_minutes: 15}");
         Reservation there = accepted(ann.sitsDown(DESK, campus.at("10:00")));
         accepted(ann.changesEnd(there, campus.at("08:10")));
@@ -49,7 +49,7 @@ class DetoursTest {
     }
 
     @Test
-    void aMoveFromElsewhereDoesNotAvoidTheLastMomentToReserve() {
+    void movingFromAnotherBranchDoesNotBypassTheReservationDeadline() {
         campus.sets("{branch: 'Main', reserve_before_minutes: 60}");
         Reservation made = accepted(ann.reserves(ANNEX_DESK, campus.from("08:10", "12:00")));
         refused(Refusal.TOO_LATE_TO_RESERVE, ann.moves(made, DESK));
@@ -57,6 +57,6 @@ class DetoursTest {
         accepted(ann.checksIn(made));
         campus.sets("{branch: 'Main', area: 'Groups', reserve_before_minutes: 60, reservation_needed: true}");
         refused(Refusal.TOO_LATE_TO_RESERVE, ann.moves(made, TABLE));
-        accepted(ann.moves(made, DESK)); // she could sit down there
+        accepted(ann.moves(made, DESK)); // allowed, because Ann could take this desk without a reservation
     }
 }

@@ -50,7 +50,7 @@ class EraseTest {
     private final Library library = Library.open();
 
     @Test
-    void nobodyCanTellWhoItWasAndTheSeatIsFree() {
+    void erasingAUserRemovesTheirIdentityAndFreesTheirSeats() {
         Reservation made = library.reserved(1, 1, hours(1, 3));
         library.waits(1, 2);
         WaitlistEntry next = library.waits(2, 1);
@@ -66,7 +66,7 @@ class EraseTest {
     }
 
     @Test
-    void nothingThatNewerFeaturesStoreIsLeft() {
+    void erasingAUserRemovesPersonalDataOfAllFeatures() {
         library.raiseLevel();
         var ann = new UserId(1);
         Reservation hosted = room(1, 2, hours(1, 2));
@@ -130,7 +130,7 @@ class EraseTest {
                 id, MessageChannel.MAIL, "", notice, room.slot().end());
     }
 
-    /** Returns all records that can speak of a person. A new kind of record has to be considered here. */
+    /** Returns the text of all records that can hold personal data. Fails if a new record type is not listed here. */
     private String everything() {
         assertThat(StateRecord.class.getPermittedSubclasses())
                 .containsExactly(
@@ -150,7 +150,7 @@ class EraseTest {
     }
 
     @Test
-    void onlyStaffEraseAndNobodyThemselves() {
+    void onlyStaffCanEraseAccountsButNotTheirOwn() {
         assertThat(library.does(student(2), new SeatCommand.EraseUser(new UserId(1))))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         var librarian = new Actor(new UserId(1), Role.STAFF, "Ann");

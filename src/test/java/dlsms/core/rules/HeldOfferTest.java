@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A free seat is held for whoever has waited longest. */
+/** Checks that a freed seat is held for the user who has waited longest. */
 class HeldOfferTest {
 
     private final Library library = Library.open();
@@ -52,7 +52,7 @@ class HeldOfferTest {
     }
 
     @Test
-    void whoWasToldOfASeatThatIsClosedWaitsOnInTheirPlace() {
+    void userKeepsWaitlistPositionWhenTheOfferedSeatCloses() {
         library.waits(2, 1);
         library.waits(3, 1);
         free(hours(1, 3));
@@ -72,7 +72,7 @@ class HeldOfferTest {
     }
 
     @Test
-    void nobodyElseGetsTheSeatMeanwhile() {
+    void heldSeatCannotBeReservedByOthers() {
         library.waits(2, 1);
         free(hours(1, 3));
         assertThat(reserve(3, hours(2, 4)))
@@ -83,7 +83,7 @@ class HeldOfferTest {
     }
 
     @Test
-    void theSeatIsShownAsHeldUntilItIsTakenOrNobodysTurn() {
+    void scheduleShowsTheSeatAsHeldUntilTheOfferExpires() {
         library.waits(2, 1);
         var before = library.state.timetable();
         free(hours(1, 3));
@@ -101,11 +101,11 @@ class HeldOfferTest {
     }
 
     @Test
-    void theNextOneHasTheirTurnThenAndNobodyComesBetween() {
+    void expiredHoldPassesToTheNextUserWithoutAGap() {
         WaitlistEntry first = library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
         free(hours(1, 3));
-        library.later(Duration.ofMinutes(10)); // and no tick yet
+        library.later(Duration.ofMinutes(10)); // the hold has expired, but no tick has run yet
         assertThat(reserve(1, hours(1, 3))).isInstanceOf(Outcome.Rejected.class);
         library.tick();
         assertThat(library.told()).containsExactly(first.id(), second.id());
@@ -115,7 +115,7 @@ class HeldOfferTest {
     }
 
     @Test
-    void whatIsLeftOfItIsForTheNext() {
+    void unusedPartOfAnOfferGoesToTheNextUser() {
         library.waits(2, 1);
         WaitlistEntry next = library.waits(3, 1);
         free(hours(1, 4));
@@ -127,7 +127,7 @@ class HeldOfferTest {
     }
 
     @Test
-    void whoExtendsIntoItHasHadTheirTurn() {
+    void extendingIntoTheOfferedTimeConsumesTheOffer() {
         var before = ((Outcome.Reserved) reserve(2, hours(0, 1))).reservation();
         WaitlistEntry told = library.waits(2, 1);
         free(hours(1, 3));
@@ -137,7 +137,7 @@ class HeldOfferTest {
     }
 
     @Test
-    void whoLeavesGivesTheirTurnAway() {
+    void leavingTheWaitlistPassesTheOfferToTheNextUser() {
         WaitlistEntry first = library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
         free(hours(1, 3));
@@ -147,7 +147,7 @@ class HeldOfferTest {
     }
 
     @Test
-    void whoMayNotReserveIsPassedOver() {
+    void blockedUserIsSkipped() {
         library.does(new SeatCommand.ChangeUser(new UserId(2), UserChange.NONE.blocked(Optional.of(true))));
         library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
@@ -156,14 +156,14 @@ class HeldOfferTest {
     }
 
     @Test
-    void staffReserveForAnybody() {
+    void staffCanReserveAHeldSeatForAnyone() {
         library.waits(2, 1);
         free(hours(1, 3));
         assertThat(library.reserve(3, 1, hours(1, 2))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
-    void aPlaceInTheQueueIsSeen() {
+    void queuePositionIsReported() {
         WaitlistEntry first = library.waits(2, 1);
         WaitlistEntry second = library.waits(3, 1);
         assertThat(library.state.placeInQueue(first, 1_000)).isEqualTo(1);

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** How long what is over is kept. */
+/** Tests the retention of past reservations. */
 class HistoryTest {
 
     private final Library library = Library.open();
@@ -40,7 +40,7 @@ class HistoryTest {
     }
 
     @Test
-    void allIsKeptUntilSomebodySaysOtherwise() {
+    void historyIsKeptForeverByDefault() {
         cancelled(1, 2);
         library.later(Duration.ofDays(3_000));
         assertThat(drop()).isEmpty();
@@ -48,7 +48,7 @@ class HistoryTest {
     }
 
     @Test
-    void whatIsOverForLongEnoughIsDroppedAndKnownNoMore() {
+    void reservationsOlderThanTheRetentionPeriodAreDeleted() {
         Reservation old = cancelled(1, 2);
         cancelled(30, 31);
         assertThat(keep(2)).isEqualTo(new Outcome.RetentionSet(2));
@@ -61,9 +61,9 @@ class HistoryTest {
         assertThat(drop()).isEmpty();
     }
 
-    /** A reservation far ahead holds up those that were made after it: numbers are dropped in their order. */
+    /** Reservations are deleted in ID order, so one far in the future delays the deletion of all newer ones. */
     @Test
-    void whatIsOpenIsNeverDroppedAndHoldsUpWhatFollows() {
+    void openReservationIsNeverDeletedAndDelaysDeletionOfLaterOnes() {
         Reservation open = library.reserved(1, 1, Library.hours(20, 21));
         cancelled(1, 2);
         keep(1);
@@ -76,7 +76,7 @@ class HistoryTest {
     }
 
     @Test
-    void aCompletedOneIsDroppedThoughItIsStillInMemory() {
+    void completedReservationIsDeletedEvenIfStillInMemory() {
         var slow = Library.open(Limits.forgetting(0));
         slow.does(new SeatCommand.SetRetention(1));
         Reservation used = slow.reserved(1, 1, Library.hours(0, 1));
@@ -90,8 +90,8 @@ class HistoryTest {
     }
 
     @Test
-    void oneEntryDropsOnlySoMany() {
-        var small = Library.open(Limits.forgetting(9)); // droppedPerEntryMax is 2 there
+    void deletionsPerLogEntryAreLimited() {
+        var small = Library.open(Limits.forgetting(9)); // this policy has droppedPerEntryMax = 2
         IntStream.range(0, 5).forEach(i -> small.cancel(small.reserved(1, 1, Library.hours(i, i + 1))));
         small.does(new SeatCommand.SetRetention(1));
         small.later(Duration.ofDays(9));
@@ -102,7 +102,7 @@ class HistoryTest {
     }
 
     @Test
-    void onlyStaffSayHowLongAndWithinLimits() {
+    void onlyStaffCanSetRetentionAndOnlyWithinLimits() {
         assertThat(library.does(Library.student(1), new SeatCommand.SetRetention(1)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(library.does(Library.student(1), new SeatCommand.DropHistory()))
@@ -114,7 +114,7 @@ class HistoryTest {
     }
 
     @Test
-    void saidTwiceIsOneEvent() {
+    void settingTheSameRetentionAgainEmitsNoEvent() {
         keep(7);
         int before = library.events.size();
         assertThat(keep(7)).isEqualTo(new Outcome.RetentionSet(7));
@@ -122,7 +122,7 @@ class HistoryTest {
     }
 
     @Test
-    void theStatesHashKnowsIt() {
+    void stateHashIncludesRetention() {
         long before = library.state.hash();
         keep(7);
         long kept = library.state.hash();

@@ -24,7 +24,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-/** Who holds a seat stays the same within the interval that is named, and nowhere beyond it. */
+/** Checks that {@code Holding.unchanged} is exactly the interval in which a seat's holder stays the same. */
 class HoldingProperties {
 
     private static final Instant BASE = Instant.parse("2026-11-22T00:00:00Z");
@@ -32,7 +32,7 @@ class HoldingProperties {
     private static final int SECONDS = 20;
 
     @Property(tries = 100)
-    void theIntervalIsRightAndTheLongest(@ForAll @Size(max = 12) List<@IntRange(max = SECONDS) Integer> bounds) {
+    void unchangedIntervalIsCorrectAndMaximal(@ForAll @Size(max = 12) List<@IntRange(max = SECONDS) Integer> bounds) {
         SeatState state = with(new ArrayList<>(new TreeSet<>(bounds)));
         SeatSchedule schedule = state.schedule(SEAT).orElseThrow();
         for (int second = -1; second <= SECONDS + 1; second++) {
@@ -50,7 +50,7 @@ class HoldingProperties {
         }
     }
 
-    /** Each two neighbours are a reservation, so some of them touch and some don't. */
+    /** Returns a state with reservations between adjacent bounds. Some reservations touch, and others leave a gap. */
     private static SeatState with(List<Integer> bounds) {
         var state = new SeatState(Policy.DEFAULT);
         state.restore(new Seat(SEAT, "Main", "Silent", true, false, false, "", SeatDetails.USUAL));

@@ -27,7 +27,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What people on the waitlist hear when staff close what they wait for; and waiting for an area. */
+/** Tests the notices to waiting users when staff close the seat or day they wait for, and waiting for an area. */
 class HopelessWaitsTest {
 
     private static final SeatId FIRST = new SeatId(1);
@@ -46,7 +46,7 @@ class HopelessWaitsTest {
                 new SeatCommand.JoinWaitlist(new UserId(user), seat, "Main", start, span.map(Slot::end), area));
     }
 
-    /** Whether these events say that nobody can have what somebody waits for; false: they wait no longer. */
+    /** Returns one value per {@code WAIT_HOPELESS} event: true if the entry stays on the waitlist, false if removed. */
     private List<Boolean> keepTheirPlace() {
         return library.events.stream()
                 .flatMap(event -> event.changed().stream())
@@ -66,7 +66,7 @@ class HopelessWaitsTest {
     }
 
     @Test
-    void whoWaitsForADayThatIsClosedIsToldOnceAndKeepsTheirPlace() {
+    void userWaitingForAClosedDayIsNotifiedOnceAndStaysOnTheWaitlist() {
         library.reserved(1, 1, hours(1, 3));
         library.reserved(1, 2, hours(1, 3));
         waits(2, Optional.empty(), Optional.of(hours(2, 4)), "");
@@ -80,9 +80,9 @@ class HopelessWaitsTest {
         assertThat(library.told()).contains(new WaitlistId(1));
     }
 
-    /** It may open again before the day, but for the closing. */
+    /** The maintenance could end before the requested day, so it is the closure that makes waiting pointless. */
     @Test
-    void whoWaitsForASeatInMaintenanceIsToldToo() {
+    void userWaitingForASeatInMaintenanceIsNotifiedOfAClosedDay() {
         library.does(new SeatCommand.AddSeat("Main", "Silent", false, false, true));
         waits(2, Optional.of(new SeatId(3)), Optional.of(hours(2, 4)), "");
         close(true);
@@ -90,7 +90,7 @@ class HopelessWaitsTest {
     }
 
     @Test
-    void whoWaitsForASeatThatIsRetiredWaitsNoLonger() {
+    void retiringASeatRemovesItsWaitlistEntries() {
         library.reserved(1, 1, hours(0, 3));
         waits(2, Optional.of(FIRST), Optional.empty(), "");
         waits(2, Optional.empty(), Optional.empty(), "");
@@ -103,7 +103,7 @@ class HopelessWaitsTest {
     }
 
     @Test
-    void whoWaitsForABranchIsToldOnlyWhenItsLastSeatCloses() {
+    void userWaitingForABranchIsNotifiedOnlyWhenItsLastSeatCloses() {
         library.does(new SeatCommand.AddSeat("Main", "Group", false, false, false));
         for (int seat = 1; seat <= 3; seat++) {
             library.reserved(1, seat, hours(1, 3));
@@ -130,7 +130,7 @@ class HopelessWaitsTest {
     }
 
     @Test
-    void rulesThatForbidTheTimeAreToldToo() {
+    void waitingUserIsNotifiedWhenNewRulesForbidTheRequestedTime() {
         library.reserved(1, 1, hours(1, 3));
         waits(2, Optional.of(FIRST), Optional.of(hours(2, 6)), "");
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 120))));
@@ -138,7 +138,7 @@ class HopelessWaitsTest {
     }
 
     @Test
-    void whoWaitsForAnAreaIsToldOfNoOther() {
+    void userWaitingForAnAreaIsNotOfferedSeatsElsewhere() {
         library.does(new SeatCommand.AddSeat("Main", "Group", false, false, false));
         library.reserved(1, 1, hours(1, 3));
         Reservation second = library.reserved(1, 2, hours(1, 3));

@@ -29,8 +29,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * A node answers nobody while it closes a day, so the work must grow with the sum of seats and waiting people, not with
- * their product. The allocated bytes stand for the work, because they don't depend on the speed of the machine.
+ * A node answers no requests while it closes a day, so the work must grow with the sum of seats and waiting users, not
+ * with their product. The test measures allocated bytes, which don't depend on the speed of the machine.
  */
 class LargeClosingTest {
 
@@ -38,7 +38,7 @@ class LargeClosingTest {
     private static final int AREAS = 20;
 
     @Test
-    void hundredsWhoWaitAddLittleToTheWorkOfClosingADay() {
+    void longWaitlistAddsLittleToTheCostOfClosingADay() {
         long withOne = bytesToClose(libraryWith(1));
         Library library = libraryWith(500);
         long withHundreds = bytesToClose(library);
@@ -54,7 +54,7 @@ class LargeClosingTest {
                 .isPresent();
     }
 
-    /** All its seats are reserved tomorrow. */
+    /** Returns a library in which all seats are reserved tomorrow and the given number of users are waiting. */
     private static Library libraryWith(int waiting) {
         var library = new Library(Policy.DEFAULT);
         library.raiseLevel();
@@ -73,7 +73,7 @@ class LargeClosingTest {
         return library;
     }
 
-    /** Each person waits for another time. */
+    /** Returns a waitlist entry for any seat in the branch Main during the given span. */
     private static WaitlistEntry waiting(int id, Slot span) {
         return new WaitlistEntry(
                 new WaitlistId(id),

@@ -45,10 +45,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Draws commands about the loans and allocations of a {@link Term}. */
+/** Generates random loan and allocation commands for a {@link Term}. */
 public final class LendingGenerator implements CommandGenerator {
 
-    /** A tick takes only two records, so that commands come between the ticks of one step. */
+    /** A policy under which a tick processes only two records, so other commands can run in the middle of a step. */
     public static final Policy POLICY = Limits.duePerTick(2);
 
     private final Random dice;
@@ -89,7 +89,10 @@ public final class LendingGenerator implements CommandGenerator {
         return kind < 92 ? ofLoan(book, now) : reminder(book, now, kind).orElseGet(() -> other(now));
     }
 
-    /** A random loan is seldom overdue, so most reminders that are accepted come from here. */
+    /**
+     * Returns a reminder for an overdue loan. Randomly chosen loans are seldom overdue, so most accepted reminders come
+     * from this method.
+     */
     private static Optional<Drawn> reminder(LoanBook book, Instant now, int kind) {
         return book.loans().stream()
                 .filter(loan -> kind >= 95 && loan.key().isToBring() && loan.isOver(now))
@@ -152,7 +155,9 @@ public final class LendingGenerator implements CommandGenerator {
         };
     }
 
-    /** Half of the loans are short and begin at once, so that they are extended or overdue within a few steps. */
+    /**
+     * Returns a random loan period. Half are short and start now, so they are extended or overdue within a few steps.
+     */
     private RuleTerms.Days days(Instant now) {
         if (dice.nextBoolean()) {
             return Term.days(now, 0, dice.nextInt(3));
@@ -161,7 +166,7 @@ public final class LendingGenerator implements CommandGenerator {
         return Term.days(now, first, first + dice.nextInt(40));
     }
 
-    /** Returns any number, or that of a loan which is running or whose key is overdue. */
+    /** Returns either a random loan number, or the number of a loan that is running or whose key is still out. */
     private int loan(LoanBook book, Instant now) {
         List<Loan> current = book.loans().stream()
                 .filter(loan -> loan.term().slot().contains(now) || loan.key().isOut())

@@ -40,16 +40,19 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Random commands keep loans and allocations sound. {@code DrawProgramTest} compares their places with Python's. */
+/**
+ * Checks the invariants of loans and allocations under random commands. {@code DrawProgramTest} compares the placements
+ * with those of the Python program.
+ */
 class LendingProperties {
 
-    /** {@link SeatProperties} reaches all other causes. */
+    /** The event causes that lending commands must cover. {@link SeatProperties} covers all other causes. */
     static final Set<Cause> CAUSES = EnumSet.range(Cause.LOAN_PLACE_ADDED, Cause.APPLICATION_FORGOTTEN);
 
     private static final int STEPS = 300;
 
     @Property(tries = 100)
-    void noPlaceIsGivenTwiceAndNobodyGetsAWorseWish(@ForAll long seed) {
+    void noPlaceIsLentTwiceAndNobodyIsMovedToAWorsePlace(@ForAll long seed) {
         var walk = new LendingWalk(seed);
         Library library = walk.term.library;
         library.watch(event -> event.changed().ifPresent(changed -> check(changed, library.state.loans())));
@@ -143,7 +146,7 @@ class LendingProperties {
     }
 
     @Property(tries = 20)
-    void neitherARestartNorTheEncodingChangesAnything(@ForAll long seed) {
+    void restartAndEncodingRoundTripDoNotChangeResults(@ForAll long seed) {
         var walk = new LendingWalk(seed);
         Library library = walk.term.library;
         for (int step = 0; step < STEPS; step++) {
@@ -163,9 +166,11 @@ class LendingProperties {
         }
     }
 
-    /** The same people apply in another order and at other times, withdraw, and change their minds on the way. */
+    /**
+     * The same users apply in a different order and at different times, and withdraw or change their wishes in between.
+     */
     @Property(tries = 100)
-    void nobodysPlaceDependsOnTheTimeOfApplying(@ForAll long seed) {
+    void placementDoesNotDependOnWhenUsersApply(@ForAll long seed) {
         var dice = new Random(seed);
         var tickets = new TreeMap<Integer, Ticket>();
         dice.ints(dice.nextInt(1, 20), 1, Term.STUDENTS + 1)
@@ -206,7 +211,7 @@ class LendingProperties {
     }
 
     @Example
-    void theWalksReachEveryCauseAndEachCommandNeedsLevelTwo() {
+    void randomWalksCoverEveryCauseAndEveryCommandNeedsLevelTwo() {
         var causes = EnumSet.noneOf(Cause.class);
         var commands = new HashSet<Class<?>>();
         for (int seed = 0; seed < 60; seed++) {

@@ -32,7 +32,7 @@ class LevelTest {
     }
 
     @Test
-    void aClusterBeginsAtTheFirstReleasesLevelAndIsRaisedOnce() {
+    void clusterStartsAtLevelZeroAndRepeatedRaiseHasNoEffect() {
         assertThat(library.state.level()).isEqualTo(Level.ZERO);
         long before = library.state.hash();
         raise(Actor.SYSTEM, Level.ONE, 0);
@@ -45,9 +45,9 @@ class LevelTest {
         assertThat(library.events).hasSize(events);
     }
 
-    /** A node stops when it meets a command that its release doesn't know, so a new command must wait for a level. */
+    /** A node stops on a command that its release doesn't know, so each new command must require a higher level. */
     @Test
-    void eachCommandNeedsTheLevelOfTheReleaseThatBroughtIt() {
+    void eachCommandNeedsTheLevelOfTheReleaseThatIntroducedIt() {
         // The leader proposes RaiseLevel once all members know the level.
         Set<String> firstRelease = Set.of(
                 "Register",
@@ -80,16 +80,16 @@ class LevelTest {
         });
     }
 
-    /** An older command needs level 2 as soon as it has a proof, a party or a newer rule. */
+    /** An older command needs level 2 if it includes a proof of presence, a party or a newer rule. */
     @Test
-    void presenceRoomsTheirRulesAndImportedReservationsNeedLevelTwo() {
+    void commandsForPresenceRoomsAndReservationImportsNeedLevelTwo() {
         Set<Step.Kind> older = Set.of(Step.Kind.MAKE_ROOM, Step.Kind.RESERVE_HOURS);
         assertThat(commands(kind -> kind.weight == 0 && !older.contains(kind)))
                 .allSatisfy(command -> assertThat(command.since()).isEqualTo(Level.TWO));
     }
 
     @Test
-    void eachRuleNeedsTheLevelOfTheReleaseThatBroughtIt() {
+    void eachRuleNeedsTheLevelOfTheReleaseThatIntroducedIt() {
         for (BookingRule rule : BookingRule.values()) {
             var values = new TreeMap<BookingRule, Integer>();
             var texts = new TreeMap<BookingRule, String>();
@@ -115,13 +115,13 @@ class LevelTest {
     }
 
     @Test
-    void onlyStaffRaisesIt() {
+    void onlyStaffCanRaiseTheLevel() {
         assertThat(raise(Library.student(1), Level.ONE, 0)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(library.state.level()).isEqualTo(Level.ZERO);
     }
 
     @Test
-    void whatAnOperatorSaidAfterTheLeaderLookedStopsIt() {
+    void levelIsNotRaisedIfAnUpgradeHoldIsNewerThanTheLeadersCheck() {
         library.state.restore(new UpgradeHold(8, true));
         raise(Actor.SYSTEM, Level.ONE, 7);
         assertThat(library.state.level()).isEqualTo(Level.ZERO);
@@ -130,7 +130,7 @@ class LevelTest {
     }
 
     @Test
-    void theNewestWordOfAnOperatorCounts() {
+    void latestUpgradeHoldOrReleaseWins() {
         var held = UpgradeHold.of(5, new SeatEvent.OperationExecuted(UpgradeHold.HOLD, "n1"))
                 .orElseThrow();
         var released = UpgradeHold.of(9, new SeatEvent.OperationExecuted(UpgradeHold.RELEASE, "n1"))
@@ -146,7 +146,7 @@ class LevelTest {
     }
 
     @Test
-    void aLaterReleasesLevelIsNotKnown() {
+    void levelOfAFutureReleaseIsUnknown() {
         assertThat(Level.of(Level.NEWEST.number())).contains(Level.NEWEST);
         assertThat(Level.of(Level.NEWEST.number() + 1)).isEqualTo(Optional.empty());
         assertThat(Level.of(-1)).isEqualTo(Optional.empty());

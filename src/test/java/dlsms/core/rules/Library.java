@@ -31,16 +31,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A library in a test: decides a command, applies what happens, and keeps the history that a node keeps on its disk.
+ * An in-memory library for tests. It decides commands, applies their events, and keeps the history that a real node
+ * stores on disk.
  */
 public final class Library {
 
-    /** What {@link SeatRules#decide} does, or a planted defect of it. */
+    /** The signature of {@link SeatRules#decide}, so that tests can substitute deliberately faulty rules. */
     public interface Rules {
         Decision decide(SeatState state, Actor actor, Instant now, SeatCommand command);
     }
 
-    /** A command that the library has decided. */
+    /** A command that the library has processed, with its time and actor. */
     record Asked(Instant time, Actor actor, SeatCommand command) {}
 
     public static final Instant MORNING = Instant.parse("2026-03-02T08:00:00Z");
@@ -65,19 +66,23 @@ public final class Library {
         this(policy, rules -> rules::decide);
     }
 
-    /** @param defect makes wrong rules of the right ones */
+    /**
+     * Creates a library with deliberately faulty rules.
+     *
+     * @param defect wraps the correct rules to inject the fault
+     */
     public Library(Policy policy, Function<SeatRules, Rules> defect) {
         this.state = new SeatState(policy);
         this.rules = defect.apply(new SeatRules(policy, id -> Optional.ofNullable(past.get(id))));
     }
 
-    /** With a state of another policy than its rules have. */
+    /** Creates a library from an existing state, whose policy may differ from the policy of the rules. */
     public Library(SeatState state, Policy policy) {
         this.state = state;
         this.rules = new SeatRules(policy, id -> Optional.ofNullable(past.get(id)))::decide;
     }
 
-    /** A second one with the same records, as after a restart. */
+    /** Returns a new library with the same records, as after a restart. */
     public Library restarted(Policy policy) {
         var restarted = new Library(policy);
         copyRecordsTo(restarted);
@@ -106,7 +111,7 @@ public final class Library {
         state.cluster().ifPresent(other.state::restore);
     }
 
-    /** With one library of two seats, and two students. */
+    /** Returns a library with two seats and two students. */
     public static Library open() {
         return open(Policy.DEFAULT);
     }
@@ -142,17 +147,17 @@ public final class Library {
         }
     }
 
-    /** Nobody can have a seat, or again. */
+    /** Returns a change that puts a seat into maintenance or takes it out. */
     public static SeatChange closed(boolean closed) {
         return SeatChange.builder().maintenance(closed).build();
     }
 
-    /** @param next sees each event before it is applied */
+    /** Sets a listener that receives each event before it is applied. */
     public void watch(Consumer<SeatEvent> next) {
         watcher = next;
     }
 
-    /** The live and the past ones, by id. */
+    /** Returns all live and past reservations, sorted by id. */
     public List<Reservation> reservations() {
         return Stream.concat(live().stream(), past.values().stream())
                 .sorted(Comparator.comparing(Reservation::id))
@@ -167,7 +172,7 @@ public final class Library {
                 .toList();
     }
 
-    /** By id. */
+    /** Returns all waitlist entries, sorted by id. */
     public List<WaitlistEntry> waitlist() {
         return state.users().stream()
                 .flatMap(user -> state.waitlistOf(user.id()).stream())
@@ -198,12 +203,12 @@ public final class Library {
         return does(new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot));
     }
 
-    /** Reserves what must be free. */
+    /** Reserves a seat and returns the reservation. Fails if the request is refused. */
     public Reservation reserved(int user, int seat, Slot slot) {
         return ((Outcome.Reserved) reserve(user, seat, slot)).reservation();
     }
 
-    /** Joins what must be open. */
+    /** Joins the waitlist for a seat and returns the entry. Fails if the request is refused. */
     public WaitlistEntry waits(int user, int seat) {
         return joined(
                 new SeatCommand.JoinWaitlist(new UserId(user), Optional.of(new SeatId(seat)), "", Optional.empty()));
@@ -230,7 +235,7 @@ public final class Library {
         return does(new SeatCommand.Cancel(reservation.id()));
     }
 
-    /** To the newest, as in a cluster whose nodes all have this release. */
+    /** Raises the level to the newest, as in a cluster whose nodes all run this release. */
     public void raiseLevel() {
         raiseLevel(Level.NEWEST);
     }
@@ -249,7 +254,7 @@ public final class Library {
                 .map(Reservation::status);
     }
 
-    /** Who was told that a seat is free, in order. */
+    /** Returns the waitlist entries that were notified of a free seat, in order of notification. */
     public List<WaitlistId> told() {
         return events.stream()
                 .filter(SeatEvent.WaiterNotified.class::isInstance)
@@ -257,7 +262,7 @@ public final class Library {
                 .toList();
     }
 
-    /** Whose the seat is at that moment. */
+    /** Returns the reservation that occupies the seat at the given moment. */
     public static Optional<Reservation> holding(SeatState state, SeatId seat, Instant moment) {
         return state.overlapping(seat, new Slot(moment, moment.plus(1, ChronoUnit.MICROS)));
     }
@@ -266,7 +271,7 @@ public final class Library {
         return new Actor(new UserId(user), Role.STUDENT, "student " + user);
     }
 
-    /** From the morning's full hour on. */
+    /** Returns the slot between two offsets in hours from {@link #MORNING}. */
     public static Slot hours(int from, int to) {
         return new Slot(MORNING.plus(Duration.ofHours(from)), MORNING.plus(Duration.ofHours(to)));
     }

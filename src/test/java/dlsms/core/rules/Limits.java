@@ -3,7 +3,7 @@ package dlsms.core.rules;
 import dlsms.core.seat.Policy;
 import java.time.Duration;
 
-/** Policies whose limits a test can reach: one is small, the others are as they always are. */
+/** Policies with limits that are small enough for a test to reach. */
 public final class Limits {
 
     private static final int MANY = 1_000_000;
@@ -22,7 +22,11 @@ public final class Limits {
         return of(MANY, MANY, max, MANY);
     }
 
-    /** @param max entries of one user; all users together may have twice as many */
+    /**
+     * Returns a policy with a small waitlist.
+     *
+     * @param max the entries per user; the total limit is twice this number
+     */
     static Policy waitlist(int max) {
         return of(MANY, MANY, MANY, max);
     }
@@ -43,18 +47,18 @@ public final class Limits {
                 MANY);
     }
 
-    /** Small where it makes a difference to random commands. */
+    /** Returns a policy with limits that random commands can reach. */
     static Policy forProperties() {
         return new Policy(
                 Duration.ofHours(24), Duration.ofDays(1), Duration.ofMinutes(15), 6, 6, 20, 9, 4, 3, MANY, 2, 9);
     }
 
-    /** No limit is ever reached, and at most {@code max} reservations leave memory with one entry. */
+    /** Returns a policy with high limits that evicts at most {@code max} reservations from memory per log entry. */
     public static Policy forgetting(int max) {
         return forgetting(Duration.ofHours(24), max);
     }
 
-    /** Completed reservations leave memory after {@code kept}. */
+    /** Returns a policy that evicts completed reservations from memory after {@code kept}. */
     static Policy forgettingAfter(Duration kept) {
         return forgetting(kept, MANY);
     }

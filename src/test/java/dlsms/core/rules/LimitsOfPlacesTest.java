@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A limit counts what is in the place for which it is set, in whatever order people reserve. */
+/** Checks that a limit counts only reservations in its own branch or area, regardless of the order of reserving. */
 class LimitsOfPlacesTest {
 
     private static final UserId ANN = new UserId(1);
@@ -46,7 +46,7 @@ class LimitsOfPlacesTest {
         return library.does(student(1), new SeatCommand.Reserve(ANN, new SeatId(seat), slot));
     }
 
-    private void fine(int seat, Slot slot) {
+    private void assertReserves(int seat, Slot slot) {
         assertThat(reserve(seat, slot)).isInstanceOf(Outcome.Reserved.class);
     }
 
@@ -56,7 +56,7 @@ class LimitsOfPlacesTest {
                         Outcome.Rejected.class, no -> assertThat(no.refusal()).isEqualTo(why));
     }
 
-    private void giveAllBack() {
+    private void cancelAll() {
         library.state.reservationsOf(ANN).forEach(library::cancel);
     }
 
@@ -77,23 +77,23 @@ class LimitsOfPlacesTest {
                 "WEEK_RESERVATIONS_MAX",
                 "OPEN_RESERVATIONS_MAX"
             })
-    void aLimitForRoomsCountsRooms(BookingRule limit) {
+    void limitForTheRoomsAreaCountsOnlyRooms(BookingRule limit) {
         library.raiseLevel();
         boolean isNumber = limit.name().contains("RESERVATIONS");
         rule("Main", "Rooms", limit, isNumber ? 1 : 120);
-        fine(DESK, hours(1, 4));
-        fine(ROOM, hours(6, 8));
+        assertReserves(DESK, hours(1, 4));
+        assertReserves(ROOM, hours(6, 8));
         assertThat(reserve(ROOM, hours(9, 10))).isInstanceOf(Outcome.Rejected.class);
-        giveAllBack();
-        fine(ROOM, hours(6, 8));
-        fine(DESK, hours(1, 4));
+        cancelAll();
+        assertReserves(ROOM, hours(6, 8));
+        assertReserves(DESK, hours(1, 4));
     }
 
     @Test
-    void belowLevelTwoItCountedDesksToo() {
+    void roomLimitAlsoCountsDesksBelowLevelTwo() {
         library.raiseLevel(Level.ONE);
         rule("Main", "Rooms", BookingRule.DAY_MINUTES_MAX, 120);
-        fine(DESK, hours(1, 4));
+        assertReserves(DESK, hours(1, 4));
         refused(Refusal.DAY_TOO_LONG, ROOM, hours(6, 8));
     }
 
@@ -101,82 +101,82 @@ class LimitsOfPlacesTest {
     void aLimitForABranchCountsItsAreasAndNoOtherBranch() {
         library.raiseLevel();
         rule("Main", "", BookingRule.DAY_RESERVATIONS_MAX, 2);
-        fine(ELSEWHERE, hours(1, 2));
-        fine(DESK, hours(2, 3));
-        fine(ROOM, hours(3, 4));
+        assertReserves(ELSEWHERE, hours(1, 2));
+        assertReserves(DESK, hours(2, 3));
+        assertReserves(ROOM, hours(3, 4));
         refused(Refusal.DAY_HAS_ENOUGH, DESK, hours(4, 5));
-        fine(ELSEWHERE, hours(5, 6));
+        assertReserves(ELSEWHERE, hours(5, 6));
     }
 
     @Test
-    void aLimitForAllCountsAllButPlacesWithOneOfTheirOwn() {
+    void libraryWideLimitExcludesAreasWithTheirOwnLimit() {
         library.raiseLevel();
         rule("", "", BookingRule.DAY_MINUTES_MAX, 240);
         rule("Main", "Rooms", BookingRule.DAY_MINUTES_MAX, 120);
         for (List<Integer> order : List.of(List.of(DESK, ROOM), List.of(ROOM, DESK))) {
-            order.forEach(seat -> fine(seat, seat == ROOM ? hours(4, 6) : hours(1, 4)));
+            order.forEach(seat -> assertReserves(seat, seat == ROOM ? hours(4, 6) : hours(1, 4)));
             refused(Refusal.DAY_TOO_LONG, ELSEWHERE, hours(6, 8));
             refused(Refusal.DAY_TOO_LONG, ROOM, hours(6, 8));
-            giveAllBack();
+            cancelAll();
         }
     }
 
     @Test
-    void nobodyHasADeskAndARoomAtOnceInEitherOrder() {
+    void seatsAtATimeLimitAppliesRegardlessOfReservationOrder() {
         library.raiseLevel();
         rule("Main", "Rooms", BookingRule.SEATS_AT_A_TIME_MAX, 1);
-        fine(DESK, hours(1, 3));
+        assertReserves(DESK, hours(1, 3));
         assertThat(reserve(ROOM, hours(2, 4))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(hours(1, 3), 1));
-        giveAllBack();
-        fine(ROOM, hours(2, 4));
+        cancelAll();
+        assertReserves(ROOM, hours(2, 4));
         assertThat(reserve(DESK, hours(1, 3))).isEqualTo(Refusal.HAS_SEAT_THEN.rejected(hours(2, 4), 1));
-        fine(DESK, hours(4, 5));
+        assertReserves(DESK, hours(4, 5));
     }
 
     @Test
-    void seatsOneAfterTheOtherAreNotAtOnce() {
+    void consecutiveReservationsDoNotCountAsSimultaneous() {
         library.raiseLevel();
         rule("", "", BookingRule.SEATS_AT_A_TIME_MAX, 2);
-        fine(1, hours(1, 2));
-        fine(2, hours(2, 3));
-        fine(ROOM, hours(1, 3));
+        assertReserves(1, hours(1, 2));
+        assertReserves(2, hours(2, 3));
+        assertReserves(ROOM, hours(1, 3));
         refused(Refusal.HAS_SEAT_THEN, ELSEWHERE, hours(1, 3));
     }
 
     @Test
-    void whatWasUsedInTheWeekCountsWhereItWas() {
+    void weeklyUsageCountsInTheAreaWhereItOccurred() {
         library.raiseLevel();
         rule("Main", "", BookingRule.WEEK_RESERVATIONS_MAX, 2);
         rule("Main", "Rooms", BookingRule.WEEK_RESERVATIONS_MAX, 1);
         use(DESK, hours(0, 1));
         use(ROOM, hours(24, 25));
-        library.waitUntil(hours(72, 73).start()); // by now the state has forgotten both
+        library.waitUntil(hours(72, 73).start()); // both reservations have left memory by now
         library.tick();
         refused(Refusal.WEEK_HAS_ENOUGH, ROOM, hours(73, 74));
-        fine(DESK, hours(73, 74));
+        assertReserves(DESK, hours(73, 74));
         refused(Refusal.WEEK_HAS_ENOUGH, DESK, hours(75, 76));
     }
 
-    /** Nobody knows any more where it was, so it counts as it did, until the week is over. */
+    /** Usage from below level 2 has no recorded area, so it counts towards every limit until the week is over. */
     @Test
-    void whatWasUsedBelowLevelTwoStillCounts() {
+    void usageRecordedBelowLevelTwoStillCounts() {
         library.raiseLevel(Level.ONE);
         rule("Main", "Rooms", BookingRule.WEEK_MINUTES_MAX, 180);
         use(ROOM, hours(0, 2));
-        fine(ROOM, hours(100, 101));
-        giveAllBack();
-        fine(DESK, hours(48, 50));
+        assertReserves(ROOM, hours(100, 101));
+        cancelAll();
+        assertReserves(DESK, hours(48, 50));
         library.raiseLevel();
         refused(Refusal.WEEK_TOO_LONG, ROOM, hours(72, 74));
-        fine(ROOM, hours(72, 73));
+        assertReserves(ROOM, hours(72, 73));
         refused(Refusal.WEEK_TOO_LONG, ROOM, hours(73, 74));
     }
 
     @Test
-    void whoLeavesARoomForADeskHasHadARoom() {
+    void roomStillCountsTowardsTheLimitAfterMovingToADesk() {
         library.raiseLevel();
         rule("Main", "Rooms", BookingRule.DAY_RESERVATIONS_MAX, 1);
-        fine(ROOM, hours(0, 3));
+        assertReserves(ROOM, hours(0, 3));
         Reservation room = library.state.reservationsOf(ANN).getFirst();
         library.checkIn(room);
         library.waitUntil(hours(1, 2).start());

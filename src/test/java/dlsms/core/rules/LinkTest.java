@@ -45,7 +45,7 @@ class LinkTest {
     }
 
     @Test
-    void thePersonKeepsTheAccountAndItsIdFollows() {
+    void linkedUserKeepsTheAccountWhenTheStudentIdChanges() {
         User account = imported("s1");
         assertThat(linked(ANN, "S1").id()).isEqualTo(account.id());
         int events = library.events.size();
@@ -60,7 +60,7 @@ class LinkTest {
     }
 
     @Test
-    void anIdThatAnotherAccountHasStaysWithIt() {
+    void linkingDoesNotTakeAnotherAccountsStudentId() {
         User account = linked(ANN, "s1");
         User other = imported("s2");
         assertThat(linked(ANN, "s2")).isEqualTo(account);
@@ -78,9 +78,9 @@ class LinkTest {
         assertThat(linked(ANN, "s1").id()).isNotEqualTo(account.id());
     }
 
-    /** Who has registered with somebody else's ID would go on knowing the password. */
+    /** Otherwise, an impostor who registered with the student's ID could still sign in with the password. */
     @Test
-    void aCodeFromStaffReplacesThePassword() {
+    void linkingWithAOneTimeCodeRemovesThePassword() {
         library.does(new SeatCommand.Register("s1", "Thief", "hash", Role.STUDENT));
         var id = new UserId(1);
         library.does(new SeatCommand.SetCode(id, "code", 3));
@@ -93,7 +93,7 @@ class LinkTest {
     }
 
     @Test
-    void thePasswordLinksTheAccountAndStays() {
+    void linkingWithThePasswordKeepsThePassword() {
         library.does(new SeatCommand.Register("s1", "Ann", "hash", Role.STAFF));
         assertThat(comes(ANN, "s1", Optional.empty(), "other")).isEqualTo(Refusal.LINK_NEEDS_PASSWORD.rejected());
         comes(ANN, "s1", Optional.of(Role.STUDENT), "hash");
@@ -101,9 +101,9 @@ class LinkTest {
                 .matches(user -> user.passwordHash().equals("hash") && user.role() == Role.STAFF);
     }
 
-    /** A university that changes its service need not link everybody again. */
+    /** A university that changes its sign-in service does not have to link all accounts again. */
     @Test
-    void theSamePersonMayComeFromSeveralServices() {
+    void accountCanBeLinkedToSeveralSignInServices() {
         User account = linked(ANN, "s1");
         for (int number = 1; number <= 5; number++) {
             assertThat(linked(new ExternalIdentity("service " + number, "ann"), "s1")

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The rules of long loans and their keys, by example. */
+/** Example-based tests of the rules for loans and their keys. */
 class LoanRulesTest {
 
     private final Term term = new Term();
@@ -97,7 +97,7 @@ class LoanRulesTest {
     }
 
     @Test
-    void anOverdueKeyBringsThreeRemindersAndKeepsTheNextHolderWaiting() {
+    void overdueKeyCausesThreeRemindersAndBlocksTheNextHandover() {
         lend(1, 1, 0, 9);
         lend(1, 2, 10, 90);
         library.does(new HandOver(1, "K1", false));
@@ -117,7 +117,7 @@ class LoanRulesTest {
     }
 
     @Test
-    void aCodeIsChangedByStaffAndItsHolderIsNotReminded() {
+    void holderOfACodeLockGetsNoKeyReminders() {
         lend(1, 1, 0, 90);
         library.does(new HandOver(1, "", true));
         assertThat(said(library.does(new EndLoan(1, true)))).isEqualTo("done");

@@ -27,14 +27,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Steps and days are those of the clock on the library's wall. */
+/** Checks that start steps and days follow the library's local time. */
 class LocalTimesTest {
 
     private static final UserId ANN = new UserId(1);
 
     private final Library library = Library.open();
 
-    /** All offsets of a year, as a node would work them out. */
+    /** Returns the UTC offsets of a time zone from 2026 on, computed as a node would compute them. */
     private static ZoneOffsets zone(String id) {
         var rules = ZoneId.of(id).getRules();
         var first = Instant.parse("2026-01-01T00:00:00Z");
@@ -54,7 +54,7 @@ class LocalTimesTest {
                 Instant.MAX);
     }
 
-    private void lies(String zone, OpenSpan... open) {
+    private void setZone(String zone, OpenSpan... open) {
         var week = new TreeMap<DayOfWeek, List<OpenSpan>>();
         if (open.length > 0) {
             Arrays.stream(DayOfWeek.values()).forEach(day -> week.put(day, List.of(open)));
@@ -84,9 +84,9 @@ class LocalTimesTest {
     }
 
     @Test
-    void fullHoursAreThoseOfIndia() {
+    void startStepsFollowLocalTimeInAHalfHourTimeZone() {
         library.raiseLevel();
-        lies("Asia/Kolkata");
+        setZone("Asia/Kolkata");
         rule(BookingRule.START_STEP_MINUTES, 60);
         Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
         assertThat(begins(ten.plusSeconds(1_800)))
@@ -95,20 +95,20 @@ class LocalTimesTest {
     }
 
     @Test
-    void belowLevelTwoTheyWereThoseOfUtc() {
+    void startStepsFollowUtcBelowLevelTwo() {
         library.raiseLevel(Level.ONE);
-        lies("Asia/Kolkata");
+        setZone("Asia/Kolkata");
         rule(BookingRule.START_STEP_MINUTES, 60);
         Instant ten = at("Asia/Kolkata", "2026-03-04T10:00:00");
         assertThat(begins(ten))
                 .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(60).from(ten.plusSeconds(1_800)));
     }
 
-    /** Fifty minutes don't fill a day: each midnight they begin anew. */
+    /** A day is not a multiple of 50 minutes, so the steps must restart at midnight. */
     @Test
-    void stepsBeginAtMidnightOnEachDay() {
+    void startStepsRestartAtMidnight() {
         library.raiseLevel();
-        lies("Europe/Berlin");
+        setZone("Europe/Berlin");
         for (int step : new int[] {40, 45, 50}) {
             rule(BookingRule.START_STEP_MINUTES, step);
             Instant tenth = at("Europe/Berlin", "2026-03-05T00:00:00").plusSeconds(600L * step);
@@ -120,24 +120,24 @@ class LocalTimesTest {
     }
 
     @Test
-    void stepsAreTheUsualOnesWhereAClockIsChanged() {
+    void startStepsAreUnchangedOnDaylightSavingDays() {
         library.raiseLevel();
-        lies("Europe/Berlin");
+        setZone("Europe/Berlin");
         rule(BookingRule.START_STEP_MINUTES, 40);
         for (String day : List.of("2026-03-29", "2026-10-25")) {
             assertThat(begins(at("Europe/Berlin", day + "T10:00:00")))
                     .as("as on other days: %s", day)
                     .isInstanceOf(Outcome.Reserved.class);
         }
-        // From 02:00 to 03:00 there is nothing: the next one that clocks show is 03:20.
+        // Clocks skip 02:00 to 03:00 on this day, so the next valid start is 03:20.
         assertThat(begins(at("Europe/Berlin", "2026-03-29T01:30:00")))
                 .isEqualTo(Refusal.START_BETWEEN_STEPS.rejected(40).from(at("Europe/Berlin", "2026-03-29T03:20:00")));
     }
 
     @Test
-    void nobodyHasTomorrowByBeginningToday() {
+    void reservationCannotReachIntoADayThatIsNotYetReservable() {
         library.raiseLevel();
-        lies("UTC");
+        setZone("UTC");
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
         Instant midnight = at("UTC", "2026-03-03T00:00:00");
         Outcome notYet = Refusal.DAY_NOT_OPEN_YET.rejected(0).from(midnight);
@@ -151,7 +151,7 @@ class LocalTimesTest {
     }
 
     @Test
-    void belowLevelTwoTheyHadIt() {
+    void advanceLimitChecksOnlyTheStartDayBelowLevelTwo() {
         library.raiseLevel(Level.ONE);
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
         Instant midnight = at("UTC", "2026-03-03T00:00:00");
@@ -160,9 +160,9 @@ class LocalTimesTest {
     }
 
     @Test
-    void aNightBelongsToTheDayOnWhichItOpened() {
+    void overnightHoursBelongToTheDayOnWhichTheyBegan() {
         library.raiseLevel();
-        lies("Europe/Berlin", OpenSpan.of(480, 120));
+        setZone("Europe/Berlin", OpenSpan.of(480, 120));
         rule(BookingRule.AHEAD_DAYS_MAX, 0);
         Instant midnight = at("Europe/Berlin", "2026-03-03T00:00:00");
         assertThat(reserve(midnight.minusSeconds(3_600), midnight.plusSeconds(7_200)))
@@ -178,7 +178,7 @@ class LocalTimesTest {
     }
 
     @Test
-    void hoursAheadCountToTheStart() {
+    void advanceHoursLimitAppliesToTheStartTime() {
         library.raiseLevel();
         rule(BookingRule.AHEAD_HOURS_MAX, 2);
         Instant start = library.now().plusSeconds(7_200);

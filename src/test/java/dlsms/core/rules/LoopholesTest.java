@@ -26,7 +26,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the rules for booking forbid can't be had in two steps either, and nobody pays twice for one thing. */
+/** Checks that booking rules cannot be bypassed in two steps, and that nothing counts twice against a user. */
 class LoopholesTest {
 
     private final Library library = Library.open();
@@ -53,7 +53,7 @@ class LoopholesTest {
     }
 
     @Test
-    void nobodyHasTwoSeatsByExtendingOne() {
+    void extensionCannotBypassTheSeatsAtATimeLimit() {
         rules(Map.of(BookingRule.SEATS_AT_A_TIME_MAX, 1));
         Reservation first = reserved(1, hours(1, 2));
         reserved(2, hours(2, 4));
@@ -61,7 +61,7 @@ class LoopholesTest {
     }
 
     @Test
-    void whoIsBlockedDoesNotStayLonger() {
+    void blockedUserCannotExtend() {
         Reservation reservation = reserved(1, hours(1, 2));
         var blocked = UserChange.NONE.blocked(Optional.of(true));
         library.does(new SeatCommand.ChangeUser(new UserId(1), blocked));
@@ -69,7 +69,7 @@ class LoopholesTest {
     }
 
     @Test
-    void aLateScanGivesNoSeatBackToSomebodyWhoIsBlocked() {
+    void lateScanDoesNotRestoreTheSeatOfABlockedUser() {
         Reservation missed = reserved(1, hours(1, 2));
         library.waitUntil(missed.slot().start().plus(Duration.ofMinutes(16)));
         library.tick();
@@ -82,7 +82,7 @@ class LoopholesTest {
     }
 
     @Test
-    void aReservationIsNotMadeShorterThanOneMayReserve() {
+    void reservationCannotBeShortenedBelowTheMinimum() {
         rules(Map.of(BookingRule.MINUTES_MIN, 15));
         Reservation reservation = reserved(1, hours(0, 1));
         Instant soon = reservation.slot().start().plusSeconds(1);
@@ -92,7 +92,7 @@ class LoopholesTest {
     }
 
     @Test
-    void noCancellingGivesBackTheTimeThatWasUsed() {
+    void cancellingDoesNotRefundUsedTime() {
         rules(Map.of(BookingRule.DAY_MINUTES_MAX, 120));
         Reservation there = reserved(1, hours(0, 2));
         library.checkIn(there);
@@ -103,7 +103,7 @@ class LoopholesTest {
     }
 
     @Test
-    void whereNothingIsCountedWhoCancelsHasCancelled() {
+    void cancellingAfterCheckInGivesStatusCancelledIfNoLimitApplies() {
         Reservation there = reserved(1, hours(0, 2));
         library.checkIn(there);
         library.later(Duration.ofMinutes(90));
@@ -112,7 +112,7 @@ class LoopholesTest {
     }
 
     @Test
-    void whoMovesHasOneReservation() {
+    void movedReservationCountsOnceTowardsLimits() {
         rules(Map.of(BookingRule.DAY_RESERVATIONS_MAX, 1, BookingRule.WEEK_RESERVATIONS_MAX, 1));
         Reservation there = reserved(1, hours(0, 2));
         library.checkIn(there);
@@ -127,7 +127,7 @@ class LoopholesTest {
     }
 
     @Test
-    void severalSeatsThatWereMissedTogetherAreOneAbsence() {
+    void seatsMissedAtTheSameTimeCountAsOneNoShow() {
         rules(Map.of(BookingRule.NO_SHOWS_MAX, 2));
         reserved(1, hours(0, 1));
         reserved(2, hours(0, 1));
@@ -140,7 +140,7 @@ class LoopholesTest {
     }
 
     @Test
-    void nobodyIsToldOfASeatThatTheyMayNotReserveYet() {
+    void seatIsNotOfferedBeforeTheUserMayReserveIt() {
         rules(Map.of(BookingRule.AHEAD_HOURS_MAX, 24));
         Slot later = hours(30, 31);
         Reservation reservation = library.reserved(2, 1, later);
@@ -150,7 +150,7 @@ class LoopholesTest {
     }
 
     @Test
-    void nothingIsSetForAnAreaThatIsNotThere() {
+    void rulesForAnUnknownAreaAreRefused() {
         var rules = new TreeMap<>(Map.of(BookingRule.MINUTES_MAX, 60));
         assertThat(library.does(new SeatCommand.SetBookingRules(new Scope("Main", "Silnt"), rules)))
                 .isEqualTo(Refusal.AREA_UNKNOWN.rejected());

@@ -44,7 +44,7 @@ class MessageRulesTest {
     }
 
     @Test
-    void noticesBecomeMessagesOnce() {
+    void eachNoticeIsQueuedAsAMessageOnlyOnce() {
         queue(0);
         assertThat(waiting()).containsExactly("0-1-mail");
         queue(1);
@@ -55,7 +55,7 @@ class MessageRulesTest {
     }
 
     @Test
-    void aSentMessageIsGoneAndAFailedOneComesAgain() {
+    void sentMessageIsRemovedAndFailedMessageIsRetried() {
         queue(0);
         queue(1);
         long before = library.state.hash();
@@ -73,7 +73,7 @@ class MessageRulesTest {
     }
 
     @Test
-    void nobodyWritesToAnErasedPerson() {
+    void erasingAUserRemovesTheirQueuedMessages() {
         library.does(Library.STAFF, new SeatCommand.Register("S1", "Ann", "", Role.STUDENT));
         queue(0);
         library.does(Library.STAFF, new SeatCommand.EraseUser(new UserId(1)));
@@ -81,15 +81,15 @@ class MessageRulesTest {
     }
 
     @Test
-    void studentsCantQueueMessages() {
+    void studentsCannotQueueMessages() {
         assertThat(library.does(Library.student(1), MessageSteps.queue(Library.MORNING, 0, 1)))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(waiting()).isEmpty();
     }
 
-    /** Each change would be one more event that is read for messages. */
+    /** Otherwise, each change to the message queue would be another event to scan for new messages. */
     @Test
-    void consumersOfEventsHearNothingOfMessages() {
+    void messageEventsAreNotWrittenToTheOutbox() {
         queue(0);
         assertThat(library.events)
                 .filteredOn(SeatEvent.MessagesChanged.class::isInstance)
@@ -98,7 +98,7 @@ class MessageRulesTest {
     }
 
     @Test
-    void aBounceStaysUntilTheAddressIsChangedOrConfirmed() {
+    void bounceFlagStaysUntilTheAddressIsChangedOrConfirmed() {
         library.does(Library.STAFF, new SeatCommand.Register("S1", "Ann", "", Role.STUDENT));
         var ann = new UserId(1);
         var address = UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
@@ -131,7 +131,7 @@ class MessageRulesTest {
     }
 
     @Test
-    void changesInARowAreOneStepAndSingleOnesDisplaceNothing() {
+    void consecutiveChangesAreMergedAndSingleChangesDoNotEvictThem() {
         List<Announcement.Part> parts = new ArrayList<>();
         for (int i = 1; i < 100; i++) {
             Instant time = Library.MORNING.plusSeconds(i <= 3 ? i : 60L * i);

@@ -20,14 +20,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Commands about messages, with few ids, so that they meet one another. */
+/** Builds messaging commands from a small set of ids, so that random commands often affect the same message. */
 final class MessageSteps {
 
     private static final String EMAIL = "ann@uni.example";
 
     private MessageSteps() {}
 
-    /** @param number of few, so that the commands meet one another */
+    /**
+     * Returns a command of the given kind.
+     *
+     * @param number selects one of a few ids, so that commands often affect the same message
+     */
     static SeatCommand of(Step.Kind kind, Instant now, int number, int user) {
         int one = Math.floorMod(number, 4);
         return switch (kind) {
@@ -77,7 +81,11 @@ final class MessageSteps {
         return new QueuedMessage(number + "-1-mail", MessageChannel.MAIL, "", notice, now.plus(Duration.ofHours(1)));
     }
 
-    /** @param before the position of the last such command, or another one */
+    /**
+     * Returns a command that queues one message.
+     *
+     * @param before the expected position of the previous such command, which may be wrong
+     */
     static SeatCommand queue(Instant now, int before, int user) {
         return new MessagingCommand.QueueMessages(
                 before == 0 ? Optional.empty() : Optional.of(new NoticeId(before, 0)),

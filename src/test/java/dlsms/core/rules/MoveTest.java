@@ -40,7 +40,7 @@ class MoveTest {
     }
 
     @Test
-    void theOldSeatIsFreeAndTheNewOneIsTaken() {
+    void moveFreesTheOldSeatAndTakesTheNewOne() {
         Reservation made = library.reserved(1, 1, hours(1, 3));
         WaitlistEntry waiter = library.waits(2, 1);
         Reservation next = moved(made, 2);
@@ -52,7 +52,7 @@ class MoveTest {
     }
 
     @Test
-    void whoIsThereIsThereAtTheNewSeatForTheRestOfTheTime() {
+    void checkedInUserStaysCheckedInAfterAMove() {
         Reservation made = library.reserved(1, 1, hours(0, 3));
         library.checkIn(made);
         library.waitUntil(hour(1));
@@ -69,7 +69,7 @@ class MoveTest {
     }
 
     @Test
-    void anotherTimeMayOverlapTheOldOneButNoOther() {
+    void newTimeMayOverlapTheOldTimeButNotOtherReservations() {
         library.raiseLevel();
         Reservation made = library.reserved(1, 1, hours(1, 3));
         library.reserved(2, 1, hours(4, 5));
@@ -85,7 +85,7 @@ class MoveTest {
     }
 
     @Test
-    void nobodyEscapesANoShowByMovingToALaterTime() {
+    void startedReservationCannotBeMovedToALaterTime() {
         library.raiseLevel();
         Reservation made = library.reserved(1, 1, hours(1, 3));
         library.waitUntil(hour(1));
@@ -93,7 +93,7 @@ class MoveTest {
     }
 
     @Test
-    void aSeatThatIsTakenChangesNothing() {
+    void moveToATakenSeatIsRefused() {
         Reservation made = library.reserved(1, 1, hours(1, 3));
         library.reserved(2, 2, hours(2, 4));
         assertThat(move(made, 2)).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(2, 4)));
@@ -103,7 +103,7 @@ class MoveTest {
     }
 
     @Test
-    void whoMayHaveOneSeatAtATimeMovesAllTheSame() {
+    void moveIsAllowedDespiteALimitOfOneSeatAtATime() {
         library.does(new SeatCommand.SetBookingRules(
                 Scope.ALL,
                 new TreeMap<>(Map.of(BookingRule.SEATS_AT_A_TIME_MAX, 1, BookingRule.OPEN_RESERVATIONS_MAX, 1))));
@@ -112,7 +112,7 @@ class MoveTest {
     }
 
     @Test
-    void nobodyGetsMoreTimeToComeByMoving() {
+    void moveDoesNotExtendTheCheckInDeadline() {
         Reservation made = library.reserved(1, 1, hours(0, 3));
         library.waitUntil(Library.minutes(10, 0).start());
         Reservation next = moved(made, 2);
@@ -122,7 +122,7 @@ class MoveTest {
     }
 
     @Test
-    void whatIsOverIsNotMoved() {
+    void cancelledReservationCannotBeMoved() {
         Reservation made = library.reserved(1, 1, hours(1, 3));
         library.cancel(made);
         assertThat(move(made, 2)).isEqualTo(Refusal.CANNOT_MOVE.rejected(Status.CANCELLED));

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The end of the accounts of a {@link NaiveLibrary}, at one moment. */
+/** Account expiry in the {@link NaiveLibrary} model, evaluated at a fixed time. */
 final class NaiveAccountEnds {
 
     private final NaiveLibrary library;

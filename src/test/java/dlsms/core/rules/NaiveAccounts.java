@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** New accounts of a {@link NaiveLibrary}, and whose they are. */
+/** Registration, identity linking and message settings in the {@link NaiveLibrary} model. */
 final class NaiveAccounts {
 
     private static final List<String> TOPICS = List.of("offers", "reminders", "changes", "reservations", "account");

@@ -24,12 +24,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The screens and gates of a {@link NaiveLibrary}. */
+/** Check-ins at screens and gates in the {@link NaiveLibrary} model. */
 final class NaiveArrivals {
 
     private final NaiveLibrary library;
 
-    /** @param known the user's reservations at the place, as they were before the command */
+    /**
+     * A scan or gate passage.
+     *
+     * @param known the user's reservations in that branch or area, before the command
+     */
     private record Arrival(Proof proof, Instant time, Instant now, List<Reservation> known) {}
 
     NaiveArrivals(NaiveLibrary library) {
@@ -98,7 +102,9 @@ final class NaiveArrivals {
         return one.isBefore(other) ? one : other;
     }
 
-    /** A reservation that was released or cancelled is known only if the command names it. */
+    /**
+     * Returns the user's reservations in a branch or area. No-shows and cancellations count only if in {@code recent}.
+     */
     private List<Reservation> known(UserId user, Scope place, List<ReservationId> recent) {
         return library.kept().stream()
                 .filter(each -> each.user().equals(user) && NaivePlaces.isIn(library.areaOf(each.seat()), place))
@@ -106,7 +112,7 @@ final class NaiveArrivals {
                 .toList();
     }
 
-    /** Returns the reservations that have changed, and then the new ones. */
+    /** Applies an arrival, and returns the changed reservations followed by the newly created ones. */
     private List<Reservation> arrived(Arrival arrival) {
         var changed = new ArrayList<Reservation>();
         Instant time = arrival.time();
@@ -144,7 +150,7 @@ final class NaiveArrivals {
                 && arrival.now().isBefore(away.slot().end());
     }
 
-    /** Whether the user was there before they lost the seat. An entry through a gate counts for twelve hours. */
+    /** Returns whether the user arrived before losing the seat. Entering through a gate counts for twelve hours. */
     private boolean wasThere(Arrival arrival, Reservation over) {
         Instant time = arrival.time();
         if (over.status() == Status.COMPLETED) {
@@ -190,7 +196,9 @@ final class NaiveArrivals {
         return Optional.of(library.add(made.checkedInAt(now).with(details)));
     }
 
-    /** A break that a late passage begins lasts at least five more minutes. */
+    /**
+     * Starts a break when the user leaves through a gate. If reported late, at least five minutes of the break remain.
+     */
     private List<Reservation> left(Arrival passage) {
         var changed = new ArrayList<Reservation>();
         Instant time = passage.time();

@@ -15,7 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Holds people to the rules for booking of a {@link NaiveLibrary}. */
+/** Enforces the booking rules in the {@link NaiveLibrary} model. */
 final class NaiveBookingRules {
 
     private final NaiveLibrary library;
@@ -109,7 +109,7 @@ final class NaiveBookingRules {
         return rules.value(BookingRule.SEATS_AT_A_TIME_MAX).orElse(1_000);
     }
 
-    /** At each moment, the strictest limit of the seats that would be theirs then counts. */
+    /** Refuses a slot if, at any moment, the user would exceed the strictest limit among the seats they then hold. */
     private Optional<Outcome> hasTooManyAtATime(Slot slot, int max, List<Reservation> own) {
         for (Instant piece : NaiveOpeningHours.pieces(slot).toList()) {
             List<Reservation> then = own.stream()

@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Where somebody has the rights of staff, of a {@link NaiveLibrary}. */
+/** The rights of branch staff in the {@link NaiveLibrary} model. */
 final class NaiveBranchStaff {
 
     private final NaiveLibrary library;

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Several reservations at once, and changes of those that are made: of a {@link NaiveLibrary}. */
+/** Reserving several seats at once, and changing reservations, in the {@link NaiveLibrary} model. */
 final class NaiveChanges {
 
     private final NaiveLibrary library;
@@ -31,7 +31,7 @@ final class NaiveChanges {
         this.library = library;
     }
 
-    /** One after the other; where one is refused, those before it are taken back. */
+    /** Reserves the seats one by one. If one is refused, the earlier reservations are rolled back. */
     Outcome reserveSeveral(Actor actor, Instant now, SeatCommand.ReserveSeveral command) {
         if (command.wanted().size() > 100) {
             return Refusal.limitReached("reservationsAtOnceMax", 100);
@@ -117,7 +117,10 @@ final class NaiveChanges {
                 });
     }
 
-    /** Extra time is asked for near the end of the longest usual stay. */
+    /**
+     * Returns the time near which an extension may be requested. For extra time, this is the end of the longest regular
+     * stay.
+     */
     private static Instant extendedFrom(NaiveRules rules, Reservation old, Instant end) {
         Instant usual = old.slot().start().plusSeconds(60L * rules.number(BookingRule.MINUTES_MAX));
         return rules.isOn(BookingRule.EXTRA_MINUTES) && usual.isAfter(old.slot().end()) && usual.isBefore(end)
@@ -254,7 +257,7 @@ final class NaiveChanges {
                         : otherwise.rejected(reservation.status()));
     }
 
-    /** Returns the rest of a reservation at another seat. Nobody gets more time to come by moving. */
+    /** Returns the remainder of a reservation, moved to another seat. Moving does not extend the check-in deadline. */
     static Reservation continued(NaiveLibrary library, Reservation old, SeatId seat, Instant now) {
         return continued(library, old, seat, NaiveClosing.rest(old, now), now);
     }
@@ -275,7 +278,7 @@ final class NaiveChanges {
                 : made.with(details).withCheckInDeadline(Optional.of(NaiveLibrary.releasedAt(old)));
     }
 
-    /** Returns the first of the reservations that this one continues, or itself. */
+    /** Returns the original reservation of a chain of moves, or this reservation if it was never moved. */
     static ReservationDetails.Origin origin(Reservation reservation) {
         return reservation
                 .details()

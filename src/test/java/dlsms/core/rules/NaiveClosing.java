@@ -19,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Closing seats of a {@link NaiveLibrary}: each reservation is given to the nearest seat that is free. */
+/** Seat closures in the {@link NaiveLibrary} model. Affected reservations can move to the nearest free seat. */
 final class NaiveClosing {
 
     private final NaiveLibrary library;
@@ -75,7 +75,7 @@ final class NaiveClosing {
                 .toList();
     }
 
-    /** Everything is given back, one thing after the other. */
+    /** Erases a user after removing their waitlist entries, reservations and invitations one by one. */
     Outcome erase(Actor actor, Instant now, UserId id) {
         if (!actor.staff()) {
             return Refusal.NOT_ALLOWED.rejected();

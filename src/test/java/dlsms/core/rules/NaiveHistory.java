@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What a {@link NaiveLibrary} remembers, and for how long. */
+/** The reservation history and its retention in the {@link NaiveLibrary} model. */
 final class NaiveHistory {
 
-    /** Reservations are dropped in the order of their numbers, which are their places in the list. */
+    /** The number of deleted reservations. They are deleted in ID order, which is also their order in the list. */
     int dropped;
 
     private final NaiveLibrary library;

@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Lists of users and seats for a {@link NaiveLibrary}: row after row, and all taken back where one is refused. */
+/** User and seat imports in the {@link NaiveLibrary} model. If one row is refused, all rows are rolled back. */
 final class NaiveImports {
 
     private final NaiveLibrary library;
@@ -139,7 +139,7 @@ final class NaiveImports {
         return Refusal.limitReached("seatsMax", library.policy.seatsMax()).ofItem(row);
     }
 
-    /** Whether a retired seat comes back to a library that is full. */
+    /** Returns whether the change would reactivate a retired seat although the seat limit is reached. */
     static boolean isOneTooMany(NaiveLibrary library, Seat before, Seat after) {
         return !library.isBelowLevelTwo()
                 && before.details().retired()
@@ -158,7 +158,7 @@ final class NaiveImports {
                 .or(() -> NaiveLibrary.first(alike, each -> row.retired().equals(Optional.of(true))));
     }
 
-    /** As it is spelt already, whatever the level: there are no lists at the first one. */
+    /** Returns the existing spelling of a name. The level is not checked, because level 0 has no imports. */
     private static String spelled(String typed, Stream<String> names) {
         List<String> inUse = names.toList();
         return inUse.contains(typed)

@@ -39,8 +39,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The rules told a second time, as slowly and plainly as can be: lists that hold everything for ever and are searched
- * from end to end. What it answers is what the quick one must answer.
+ * A reference model of the rules, written for simplicity: it keeps everything in lists and searches them linearly. The
+ * real implementation must give the same answers.
  */
 final class NaiveLibrary {
 
@@ -180,7 +180,7 @@ final class NaiveLibrary {
         return new UserId(users.size() + removedUsers + 1);
     }
 
-    /** Whether it decides as the first two releases did. */
+    /** Returns whether the rules of the first two releases apply. */
     boolean isBelowLevelTwo() {
         return level.compareTo(Level.TWO) < 0;
     }
@@ -212,7 +212,7 @@ final class NaiveLibrary {
         return named(typed, seats.stream().map(Seat::area));
     }
 
-    /** The spelling that is in use, else the given one. */
+    /** Returns the existing spelling of a name, or the typed spelling if the name is new. */
     private String named(String typed, Stream<String> names) {
         List<String> inUse = names.toList();
         return inUse.contains(typed)
@@ -220,7 +220,7 @@ final class NaiveLibrary {
                 : first(inUse, name -> areSame(name, typed)).orElse(level == Level.ZERO ? typed : typed.strip());
     }
 
-    /** Returns the reservation as it is made when nothing is in the way. */
+    /** Builds the reservation for a request that has passed all checks. */
     Reservation made(SeatCommand.Reserve command, Instant now) {
         return new Reservation(
                 new ReservationId(reservations.size() + 1),
@@ -250,7 +250,9 @@ final class NaiveLibrary {
                 : Optional.empty();
     }
 
-    /** What somebody does with a reservation that they may change, as it stands now. */
+    /**
+     * Applies {@code change} to a reservation, after checking the actor's permission and processing any due deadline.
+     */
     Outcome own(Actor actor, Instant now, ReservationId id, Function<Reservation, Outcome> change) {
         Optional<Reservation> found = first(kept(), each -> each.id().equals(id));
         if (found.isEmpty()) {
@@ -319,7 +321,7 @@ final class NaiveLibrary {
         return new Outcome.Done();
     }
 
-    /** Without those that were dropped. */
+    /** Returns all reservations that retention has not deleted. */
     List<Reservation> kept() {
         return reservations.stream().skip(history.dropped).filter(names::isKept).toList();
     }
@@ -341,7 +343,10 @@ final class NaiveLibrary {
         return first(users, user -> user.id().equals(id));
     }
 
-    /** The account with exactly this ID, else the only one whose ID is the same to people. */
+    /**
+     * Returns the account with exactly this ID, or else the only account that matches when case and padding are
+     * ignored.
+     */
     Optional<User> byStudentId(String typed) {
         List<User> alike = users.stream()
                 .filter(each -> each.studentId().strip().equalsIgnoreCase(typed.strip()))

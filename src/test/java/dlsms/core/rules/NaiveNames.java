@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** What a {@link NaiveLibrary} forgets after {@code keep_names_days}. */
+/** The deletion of personal data after {@code keep_names_days} in the {@link NaiveLibrary} model. */
 final class NaiveNames {
 
     private final NaiveLibrary library;
@@ -37,7 +37,7 @@ final class NaiveNames {
         this.library = library;
     }
 
-    /** Names some records, whether or not they are old, and one of them twice. */
+    /** Returns a {@code DropNames} command for arbitrary records, which may be too recent or listed twice. */
     static SeatCommand command(Step step, Instant now, ReservationId newest) {
         int number = 1 + Math.floorMod(step.length(), Math.max(1, newest.value()));
         return new NamesCommand.DropNames(

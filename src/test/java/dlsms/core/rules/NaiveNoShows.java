@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The no-shows and pauses of a {@link NaiveLibrary}. */
+/** No-shows and suspensions in the {@link NaiveLibrary} model. */
 final class NaiveNoShows {
 
     private final NaiveLibrary library;
@@ -22,7 +22,7 @@ final class NaiveNoShows {
         this.library = library;
     }
 
-    /** Counts that the user didn't come, or didn't come back. */
+    /** Records a no-show for a user who did not check in or did not return from a break. */
     void missed(Reservation reservation, Instant now) {
         NaiveRules rules = library.book.of(reservation);
         if (!rules.isOn(BookingRule.NO_SHOWS_MAX) || library.proofs.wereScreensOff(reservation, now)) {
@@ -34,7 +34,7 @@ final class NaiveNoShows {
                 || before.pausedUntil().equals(Optional.of(now.plus(pause(rules, 0))))
                 || before.history().pauses().stream()
                         .anyMatch(each -> each.start().equals(now))) {
-            return; // It was missed together with another one.
+            return; // Reservations missed at the same time count as one no-show.
         }
         int days = rules.value(BookingRule.NO_SHOW_DAYS).orElse(30);
         List<Instant> missed = new ArrayList<>(before.noShows());
@@ -62,7 +62,7 @@ final class NaiveNoShows {
         return Duration.ofDays(earlier < days.size() ? days.get(earlier) : days.getLast());
     }
 
-    /** Takes back the no-show and the pause that it has caused. */
+    /** Removes the no-show of a reservation, and any suspension that it caused. */
     void forgive(Reservation reservation) {
         Instant start = reservation.slot().start();
         User user = library.user(reservation.user()).orElseThrow();

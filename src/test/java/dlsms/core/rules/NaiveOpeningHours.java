@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The opening hours of a {@link NaiveLibrary}: time is looked at in pieces of five minutes, one after the other. */
+/** Opening hours in the {@link NaiveLibrary} model, which checks time in five-minute steps. */
 final class NaiveOpeningHours {
 
     private static final Duration PIECE = Duration.ofMinutes(5);
@@ -187,7 +187,7 @@ final class NaiveOpeningHours {
                 .orElse(List.of(new OpenSpan(0, 1_440)));
     }
 
-    /** The nearest that says something. */
+    /** Returns the most specific opening hours of the branch that match the predicate. */
     private Optional<OpeningHours> first(String branch, Predicate<OpeningHours> says) {
         return all.stream()
                 .filter(each ->
@@ -247,7 +247,10 @@ final class NaiveOpeningHours {
         return moment(seat, day.atStartOfDay());
     }
 
-    /** Returns when the clocks first show that time. The zones of steps are up to three hours ahead and skip none. */
+    /**
+     * Returns the first instant with the given local time. The generated time zones are up to three hours ahead of UTC
+     * and never skip a time.
+     */
     Instant moment(SeatId seat, LocalDateTime shown) {
         return Stream.of(3, 2, 1, 0)
                 .map(hours -> shown.toInstant(ZoneOffset.ofHours(hours)))

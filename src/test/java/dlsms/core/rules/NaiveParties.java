@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The guests and approvals of a {@link NaiveLibrary}. */
+/** Guests and approvals in the {@link NaiveLibrary} model. */
 final class NaiveParties {
 
     private final NaiveLibrary library;
@@ -39,7 +39,7 @@ final class NaiveParties {
                 && !deadlines(reservation.party()).isEmpty();
     }
 
-    /** Returns why the user can't check in yet. */
+    /** Returns the refusal of a check-in while guest confirmations or an approval are outstanding. */
     static Optional<Outcome> pending(Actor actor, Reservation reservation) {
         if (actor.staff() || !isPending(reservation)) {
             return Optional.empty();
@@ -85,7 +85,11 @@ final class NaiveParties {
                 .count();
     }
 
-    /** Returns the party of a new reservation. @param confirmBy the deadline that it had at another seat */
+    /**
+     * Returns the party of a new reservation.
+     *
+     * @param confirmBy the previous confirmation deadline, if the reservation was moved
+     */
     Party party(Actor actor, Instant now, SeatCommand.Reserve command, Optional<Instant> confirmBy) {
         NaiveRules rules = library.book.of(command).binding(actor);
         PartyWish wish = command.party();
@@ -184,7 +188,7 @@ final class NaiveParties {
                         && elsewhere(each.user(), room).isPresent());
     }
 
-    /** Finds another host's room for that time which the guest has confirmed, or else a room of their own. */
+    /** Finds a conflicting room reservation: first one that the guest has accepted, then one that the guest hosts. */
     private Optional<Reservation> elsewhere(UserId guest, Reservation wanted) {
         List<Reservation> rooms = library.reservations.stream()
                 .filter(each -> each.status().isOpen() && !each.party().guests().isEmpty())

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What people have had in a week, a month and a term of a {@link NaiveLibrary}. */
+/** Each user's usage per week, month and term in the {@link NaiveLibrary} model. */
 final class NaivePeriods {
 
     private static final List<Limit> LIMITS = List.of(
@@ -33,7 +33,11 @@ final class NaivePeriods {
 
     private final NaiveLibrary library;
 
-    /** @param remembered the number of such periods that an account remembers */
+    /**
+     * The usage limits of one kind of period.
+     *
+     * @param remembered the number of such periods that an account stores
+     */
     private record Limit(LimitPeriod period, Refusal tooLong, Refusal hasEnough, int remembered) {
 
         BookingRule minutes() {
@@ -48,7 +52,7 @@ final class NaivePeriods {
             return rules.isOn(minutes()) || rules.isOn(number());
         }
 
-        /** Goes from day to day, forwards or backwards, until a period begins. */
+        /** Returns the nearest first day of a period, searching forwards or backwards from the given day. */
         LocalDate boundary(LocalDate from, int direction, NaiveRules rules) {
             List<String> set = rules.list(BookingRule.TERM_STARTS);
             List<MonthDay> terms = (set.isEmpty() ? List.of("01-01") : set)
@@ -68,7 +72,7 @@ final class NaivePeriods {
         this.library = library;
     }
 
-    /** Returns the first day after the period of that use. */
+    /** Returns the first day after the period that {@code use} covers. */
     LocalDate nextBegins(PeriodUse use, NaiveRules rules) {
         return NaiveLibrary.first(LIMITS, limit -> limit.period() == use.period())
                 .orElseThrow()
@@ -79,7 +83,11 @@ final class NaivePeriods {
         return library.hours.local(seat, slot.start()).toLocalDate();
     }
 
-    /** @param others of all people */
+    /**
+     * Returns a refusal if the reservation exceeds a weekly, monthly or term limit.
+     *
+     * @param others the other reservations of all users
+     */
     Optional<Outcome> refused(SeatCommand.Reserve command, List<Reservation> others) {
         NaiveRules rules = library.book.of(command);
         LocalDate day = day(command.seat(), command.slot());
@@ -130,7 +138,7 @@ final class NaivePeriods {
         return new PeriodUse.Amount(one.minutes() + other.minutes(), one.reservations() + other.reservations());
     }
 
-    /** The user goes to another seat, where the reservation is over later. */
+    /** Stores the part of a reservation before a move. Its time counts now, and the rest counts at the next seat. */
     void moveOn(Reservation left, SeatId next) {
         library.reservations.set(left.id().value() - 1, left);
         if (left.status() == Status.COMPLETED) {
@@ -138,7 +146,10 @@ final class NaivePeriods {
         }
     }
 
-    /** Whether the user left it for a seat with the same limit. What the current command has made doesn't count. */
+    /**
+     * Returns whether the user moved from {@code left} to a seat under the same limit. Ignores reservations created by
+     * the current command.
+     */
     boolean hasMovedOn(Reservation left, BookingRule limit, SeatCommand.Reserve wanted) {
         var there = new SeatCommand.Reserve(left.user(), left.seat(), wanted.slot());
         return left.status() == Status.COMPLETED
@@ -157,7 +168,11 @@ final class NaivePeriods {
                 || LIMITS.stream().anyMatch(limit -> limit.isSet(rules));
     }
 
-    /** Counts a reservation that was used and is over. @param next the seat to which its user has moved */
+    /**
+     * Adds a completed reservation to the user's usage.
+     *
+     * @param next the seat to which the user has moved, if any
+     */
     void over(Reservation used, Optional<SeatId> next) {
         NaiveRules rules = library.book.of(used);
         for (Limit limit : LIMITS) {

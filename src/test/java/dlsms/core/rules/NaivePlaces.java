@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Keeps the details of the branches and areas of a {@link NaiveLibrary}. */
+/** The details of branches and areas in the {@link NaiveLibrary} model. */
 final class NaivePlaces {
 
     private final NaiveLibrary library;

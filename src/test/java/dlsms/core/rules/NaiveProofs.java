@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The proofs of presence that a {@link NaiveLibrary} asks for, and reports of empty seats. */
+/** Proofs of presence and reports of empty seats in the {@link NaiveLibrary} model. */
 final class NaiveProofs {
 
     private static final Map<String, List<Proof>> ACCEPTED = Map.of(
@@ -48,7 +48,9 @@ final class NaiveProofs {
         return library.places.of(library.areaOf(at.seat())).flatMap(PlaceDetails::screensOff);
     }
 
-    /** Whether a code was needed and the screens were off at some time since the start. */
+    /**
+     * Returns whether check-in required a code while the screens were off at some time since the reservation's start.
+     */
     boolean wereScreensOff(Reservation missed, Instant now) {
         return set(missed).equals("code")
                 && screensOff(missed)
@@ -69,7 +71,7 @@ final class NaiveProofs {
                 : Optional.of(REFUSALS.get(needed(at)).rejected());
     }
 
-    /** Returns the proof that a check-in records. Where no rule asks for one, nobody looks for a better one. */
+    /** Returns the proof that a check-in records. If no rule requires a proof, the one that was shown is used as is. */
     Optional<Proof> proof(Actor actor, Instant now, Reservation own, Optional<Proof> shown) {
         return set(own).equals("none") ? shown : best(actor, now, own.user(), own, shown);
     }
@@ -139,7 +141,7 @@ final class NaiveProofs {
         return refused(taken, proof).orElseGet(() -> new Outcome.Changed(library.replace(asked)));
     }
 
-    /** Whether the user has checked in and is not on a break, and the time is not over. */
+    /** Returns whether the user is checked in and not on a break, and the reservation has not ended. */
     static boolean isThere(Reservation reservation, Instant now) {
         return reservation.status() == Status.CHECKED_IN
                 && reservation.checkInDeadline().isEmpty()

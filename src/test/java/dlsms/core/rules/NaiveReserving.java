@@ -35,7 +35,7 @@ final class NaiveReserving {
         return outcome;
     }
 
-    /** Those who wait are looked at later. */
+    /** Makes one reservation. The caller must update the waitlist afterwards. */
     Outcome reserveOne(Actor actor, Instant now, SeatCommand.Reserve asked) {
         Slot slot = library.stays.sinceFree(now, asked);
         var command = new SeatCommand.Reserve(asked.user(), asked.seat(), slot, asked.late(), asked.party());

@@ -24,7 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The rules that staff have set in a {@link NaiveLibrary}. They are one list, which is searched from end to end. */
+/** The booking rules set by staff in the {@link NaiveLibrary} model, kept in one list and searched linearly. */
 final class NaiveRuleBook {
 
     private final NaiveLibrary library;
@@ -67,7 +67,7 @@ final class NaiveRuleBook {
         return new Outcome.Changed(set);
     }
 
-    /** A rule keeps its time for as long as it keeps its value. */
+    /** Returns when each rule was last changed. A rule whose value stays the same keeps its timestamp. */
     private static SortedMap<BookingRule, Instant> since(
             Optional<BookingRules> before, SeatCommand.SetBookingRules command, Instant now) {
         var old = new TreeMap<BookingRule, Object>();
@@ -86,7 +86,7 @@ final class NaiveRuleBook {
         return since;
     }
 
-    /** Empty: there is no such branch. */
+    /** Returns the stored name of a branch, or empty if the branch does not exist. */
     Optional<String> branch(String typed) {
         List<String> branches = library.seats.stream().map(Seat::branch).toList();
         return typed.isEmpty() || branches.contains(typed)
@@ -94,7 +94,7 @@ final class NaiveRuleBook {
                 : NaiveLibrary.first(branches, name -> name.strip().equalsIgnoreCase(typed.strip()));
     }
 
-    /** The rules that the current command has set, also to what they were before. */
+    /** Returns and clears the rules that the current command has set, even if their values did not change. */
     Optional<PlaceRecord> takeJustSet() {
         Optional<PlaceRecord> taken = justSet;
         justSet = Optional.empty();
@@ -117,7 +117,7 @@ final class NaiveRuleBook {
         return of(library.branchOf(seat), user, start);
     }
 
-    /** No step sets rules for an area, so the branch decides. */
+    /** Returns the rules for a user in a branch. Areas are ignored, because the generated steps set no area rules. */
     NaiveRules of(String branch, UserId user, Instant start) {
         String group = library.user(user).map(each -> each.standing().group()).orElse("");
         var found = new ArrayList<BookingRules>();
@@ -133,7 +133,9 @@ final class NaiveRuleBook {
         return new NaiveRules(found);
     }
 
-    /** The period that began last comes first, and of two that began together the shorter one. */
+    /**
+     * Returns the dated rules that apply on the day of {@code start}, sorted by latest first day, then shortest period.
+     */
     private List<BookingRules> ofDay(List<BookingRules> here, String branch, Instant start) {
         Function<BookingRules, RuleTerms.Days> days =
                 each -> each.terms().days().orElseThrow();
@@ -149,7 +151,7 @@ final class NaiveRuleBook {
                 .toList();
     }
 
-    /** Returns those of the user's reservations that count towards a limit for the wanted one. */
+    /** Returns the user's reservations that count towards the limit that applies to {@code wanted}. */
     List<Reservation> counted(BookingRule limit, SeatCommand.Reserve wanted, List<Reservation> reservations) {
         boolean isEverywhere = all.stream()
                 .noneMatch(each ->
@@ -160,7 +162,7 @@ final class NaiveRuleBook {
                 .toList();
     }
 
-    /** Whether the limit for the wanted reservation is also the one of that branch. */
+    /** Returns whether {@code wanted} and the given branch share the same setting of the limit. */
     boolean isSameLimit(BookingRule limit, SeatCommand.Reserve wanted, String branch) {
         return library.isBelowLevelTwo()
                 || of(wanted)

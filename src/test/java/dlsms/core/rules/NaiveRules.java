@@ -7,12 +7,12 @@ import dlsms.core.seat.Scope;
 import java.util.List;
 import java.util.Optional;
 
-/** The rules that apply to one reservation of a {@link NaiveLibrary}. The first record that names a rule decides. */
+/** The booking rules for one reservation in the {@link NaiveLibrary} model. The first record that sets a rule wins. */
 record NaiveRules(List<BookingRules> nearestFirst) {
 
     static final NaiveRules NONE = new NaiveRules(List.of());
 
-    /** Staff are not bound by any rule. */
+    /** Returns the rules that apply to the actor. Staff are exempt from all rules. */
     NaiveRules binding(Actor actor) {
         return actor.staff() ? NONE : this;
     }
@@ -21,7 +21,7 @@ record NaiveRules(List<BookingRules> nearestFirst) {
         return source(rule).map(each -> each.values().get(rule));
     }
 
-    /** Returns 0 for a rule that is not set. */
+    /** Returns the value of a numeric rule, or 0 if the rule is not set. */
     int number(BookingRule rule) {
         return value(rule).orElse(0);
     }
@@ -30,7 +30,7 @@ record NaiveRules(List<BookingRules> nearestFirst) {
         return number(rule) != 0;
     }
 
-    /** Returns an empty text for a rule that is not set. */
+    /** Returns the value of a text rule, or an empty string if the rule is not set. */
     String text(BookingRule rule) {
         return source(rule).map(each -> each.terms().texts().get(rule)).orElse("");
     }

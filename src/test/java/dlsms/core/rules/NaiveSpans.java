@@ -25,7 +25,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Those of a {@link NaiveLibrary} who wait for a span of time: after each command all is compared with before. */
+/**
+ * Waitlist entries for a time span in the {@link NaiveLibrary} model. It finds freed seats by comparing the whole state
+ * before and after each command.
+ */
 final class NaiveSpans {
 
     private final NaiveLibrary library;
@@ -63,7 +66,7 @@ final class NaiveSpans {
         return outcome;
     }
 
-    /** Those whose last seat is gone for good wait no longer. */
+    /** Removes the waitlist entries whose last matching seat has been retired. */
     private void endWaits(Known before) {
         library.waitlist.entries.removeIf(entry ->
                 entry.notified().isEmpty() && isThere(entry, before.seats()) && !isThere(entry, library.seats));
@@ -100,7 +103,7 @@ final class NaiveSpans {
                 .forEach(seat -> add(freed, seat.id(), when, now));
     }
 
-    /** Who had a seat until now, or their turn, comes last. */
+    /** The users who just gave up each seat or its offer. They are the last to be offered that seat. */
     private final Map<SeatId, Set<UserId>> leaving = new TreeMap<>();
 
     private TreeMap<SeatId, Slot> freed(Known before, Known after, Instant now) {
@@ -168,7 +171,7 @@ final class NaiveSpans {
                 && user.standing().pausedUntil().filter(now::isBefore).isEmpty();
     }
 
-    /** Whether the seat is somebody's for a while now; there may be more to offer. */
+    /** Offers the seat to the longest-waiting user. Returns true if a timed offer was made, so that more may follow. */
     private boolean offersToOldest(Seat seat, Slot when, Instant now) {
         Predicate<WaitlistEntry> fits =
                 each -> isFor(each, seat, now) && each.span().orElseThrow().overlaps(when);
@@ -192,7 +195,10 @@ final class NaiveSpans {
                 .or(() -> NaiveLibrary.first(entries, each -> NaiveWaitlist.isForPlace(each, seat) && fits.test(each)));
     }
 
-    /** The same, of a seat that is free for who begins to wait; an older one may have it. */
+    /**
+     * Offers a free seat that matches a new waitlist entry; an older entry may get it. Returns true if a timed offer
+     * was made.
+     */
     private boolean offersTo(WaitlistEntry entry, Instant now) {
         return library.waitlist.entries.contains(entry)
                 && NaiveLibrary.first(seats(entry, library.seats), seat -> isFor(entry, seat, now))
@@ -214,7 +220,7 @@ final class NaiveSpans {
         return rest.start().isBefore(rest.end())
                 && !NaiveClosing.isClosed(seat, rest)
                 && library.isFree(seat.id(), rest)
-                && library.hours.closes(seat.id(), rest).isEmpty() // for staff, too
+                && library.hours.closes(seat.id(), rest).isEmpty() // opening hours also apply to staff
                 && library.waitlist.entries.stream()
                         .flatMap(each -> each.offer().stream())
                         .noneMatch(offer ->
@@ -234,7 +240,7 @@ final class NaiveSpans {
         return span.start().isBefore(now) ? new Slot(now, span.end()) : span;
     }
 
-    /** Why nobody waits for that: this user could never have a seat then. */
+    /** Refuses to join the waitlist if the user could never reserve any matching seat for the requested span. */
     Optional<Outcome> refused(SeatCommand.JoinWaitlist command, WaitlistEntry entry, Instant now) {
         if (command.desired().isEmpty() || command.end().isEmpty()) {
             return Optional.empty();

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Who is there, and what staff do to seats: of a {@link NaiveLibrary}. */
+/** Walk-ins, breaks, check-outs and account changes in the {@link NaiveLibrary} model. */
 final class NaiveStays {
 
     private final NaiveLibrary library;
@@ -29,7 +29,7 @@ final class NaiveStays {
         this.library = library;
     }
 
-    /** From the last moment on at which others gave the seat back. */
+    /** Returns the requested slot, with its start moved past any overlapping reservations that have already ended. */
     Slot sinceFree(Instant now, SeatCommand.Reserve asked) {
         Slot slot = asked.slot();
         Instant start = library.reservations.stream()
@@ -94,12 +94,12 @@ final class NaiveStays {
                         : otherwise.rejected(reservation.status()));
     }
 
-    /** What remains where the seat is taken from somebody. */
+    /** Returns the reservation as it is after the seat has been taken away from its user. */
     static Reservation left(Reservation open, Instant now) {
         return open.status() == Status.CHECKED_IN ? cut(open, now) : open.with(Status.CANCELLED);
     }
 
-    /** Up to {@code moment}, it was used. */
+    /** Ends a checked-in reservation at {@code moment}, or cancels it if it has not started. */
     static Reservation cut(Reservation there, Instant moment) {
         if (!there.slot().start().isBefore(moment)) {
             return there.with(Status.CANCELLED);

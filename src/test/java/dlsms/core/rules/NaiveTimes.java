@@ -19,7 +19,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The slots, steps and deadlines of a {@link NaiveLibrary}. */
+/** Slots, start steps and deadlines in the {@link NaiveLibrary} model. */
 final class NaiveTimes {
 
     private final NaiveLibrary library;
@@ -57,7 +57,7 @@ final class NaiveTimes {
                         && slots.stream().anyMatch(next -> next.start().equals(from) && follow(slots, next.end(), to));
     }
 
-    /** Returns periods such as 08:00-13:00 for the day of a moment, the day before it and the day after it. */
+    /** Expands periods such as 08:00-13:00 into slots on the day of {@code moment} and on the days before and after. */
     private List<Slot> periods(SeatId seat, List<String> texts, Instant moment) {
         var periods = new ArrayList<Slot>();
         for (String text : texts) {
@@ -142,7 +142,7 @@ final class NaiveTimes {
                 : Optional.empty();
     }
 
-    /** Returns for how long the user may leave at that moment. It is empty if they may not. */
+    /** Returns the maximum length of a break that starts at {@code moment}, or empty if no break is allowed. */
     Optional<Duration> awayTime(Reservation reservation, Instant moment) {
         NaiveRules rules = library.book.of(reservation);
         return rules.value(BookingRule.MEAL_AWAY_MINUTES)
@@ -151,7 +151,7 @@ final class NaiveTimes {
                 .map(Duration::ofMinutes);
     }
 
-    /** Returns the start of the next meal, if that is by midnight and allows a break. */
+    /** Returns the start of the next mealtime, if it begins by midnight and meal breaks are allowed. */
     Optional<Instant> nextMeal(Reservation reservation, Instant now) {
         SeatId seat = reservation.seat();
         Instant midnight = library.hours.begins(

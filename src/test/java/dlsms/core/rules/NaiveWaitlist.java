@@ -27,12 +27,12 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-/** The waitlist of a {@link NaiveLibrary}: one list, searched from end to end. */
+/** The waitlist in the {@link NaiveLibrary} model, kept in one list and searched linearly. */
 final class NaiveWaitlist {
 
     final List<WaitlistEntry> entries = new ArrayList<>();
 
-    /** Seats of which somebody was told, and nothing says for how long that counts. */
+    /** The seats for which the current command has notified a user without making a timed offer. */
     final Set<SeatId> toldOnce = new HashSet<>();
 
     private final Policy policy;
@@ -82,7 +82,7 @@ final class NaiveWaitlist {
                 .orElseGet(() -> join(entry));
     }
 
-    /** Where no seat is named. */
+    /** Returns whether the entry asks for any seat in this seat's branch or area. */
     static boolean isForPlace(WaitlistEntry entry, Seat seat) {
         return entry.seat().isEmpty()
                 && entry.branch().equals(seat.branch())
@@ -175,7 +175,7 @@ final class NaiveWaitlist {
         }
     }
 
-    /** Until somebody has it, or it is closed, or for the longest time. */
+    /** Offers a reopened seat until its next reservation or closure, up to the maximum reservation length. */
     void opened(Seat seat, Instant now) {
         Instant end = now.plus(policy.reservationMax());
         for (Reservation each : library.kept()) {
@@ -193,7 +193,7 @@ final class NaiveWaitlist {
         }
     }
 
-    /** Who was told of a seat that is closed now still waits. */
+    /** Puts users back on the waitlist if the seat that they were offered has been closed. */
     void waitOn(Seat closed, Instant now) {
         waitOn(
                 now,
@@ -244,7 +244,7 @@ final class NaiveWaitlist {
         return slot.start().isBefore(now) ? new Slot(now, slot.end()) : slot;
     }
 
-    /** Who is blocked has no turn. */
+    /** Withdraws the offers of a blocked user and passes them to the next waiting users. */
     void blocked(UserId user, Instant now) {
         for (WaitlistEntry each : List.copyOf(entries)) {
             if (each.user().equals(user) && each.offer().isPresent()) {
@@ -254,7 +254,11 @@ final class NaiveWaitlist {
         }
     }
 
-    /** Those whose turn is over make way for the next. @return how many */
+    /**
+     * Passes expired offers to the next waiting users.
+     *
+     * @return the number of expired offers
+     */
     int offersOver(Instant now, int max) {
         List<WaitlistEntry> over = entries.stream()
                 .filter(each -> each.offer()
@@ -272,7 +276,7 @@ final class NaiveWaitlist {
         return over.size();
     }
 
-    /** Nobody is told of a seat that is closed, or held for somebody else. */
+    /** Returns whether the seat can be offered, that is, whether it is neither closed nor held. */
     private boolean isToBeHad(SeatId seat, Slot slot) {
         return !NaiveClosing.isClosed(library.seat(seat).orElseThrow(), slot) && !isHeld(seat, slot);
     }
@@ -298,7 +302,10 @@ final class NaiveWaitlist {
                 .map(offer -> Refusal.OFFERED.rejected(offer.slot()).from(offer.until()));
     }
 
-    /** These were made for one user. */
+    /**
+     * Ends the offers that the new reservations use, and offers the remaining time to others. All reservations in
+     * {@code made} belong to one user.
+     */
     void taken(List<Reservation> made, Instant now) {
         UserId user = made.getFirst().user();
         for (SeatId seat : made.stream().map(Reservation::seat).distinct().toList()) {
@@ -317,7 +324,7 @@ final class NaiveWaitlist {
         }
     }
 
-    /** In pieces of five minutes, put together again. */
+    /** Returns the parts of an offer that the new reservations leave free, checked in five-minute steps. */
     private static List<Offer> left(Offer offer, List<Reservation> made) {
         List<Offer> left = new ArrayList<>();
         Instant begin = offer.slot().start();

@@ -3,13 +3,13 @@ package dlsms.core.rules;
 import dlsms.core.seat.BookingRule;
 import dlsms.core.seat.Reservation;
 
-/** The way in which somebody asks a {@link NaiveLibrary} for a seat. */
+/** The kinds of request for a seat in the {@link NaiveLibrary} model. */
 enum NaiveWay {
     RESERVES,
     SITS_DOWN,
     /** The user moves or extends a reservation. */
     CHANGES,
-    /** The user moves or extends a reservation that the limits leave out. */
+    /** The user moves or extends a reservation that does not count towards usage limits. */
     CHANGES_UNCOUNTED;
 
     static NaiveWay changing(Reservation old) {

@@ -27,14 +27,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Makes the commands of level 2 from the numbers of a {@link Step}. */
+/** Builds level 2 commands from the numbers of a {@link Step}. */
 final class NewerCommands {
 
     private static final int RECENT = 4;
 
     private NewerCommands() {}
 
-    /** @param newest the reservation that the step is about */
+    /**
+     * Returns the command for a step.
+     *
+     * @param newest the reservation that the step refers to
+     */
     static SeatCommand of(Step step, Instant now, ReservationId newest) {
         var user = new UserId(step.user());
         var seat = new SeatId(step.seat());
@@ -77,7 +81,7 @@ final class NewerCommands {
         return step.length() % 2 == 0 ? step.slot(now) : hours(step, now);
     }
 
-    /** Most are over, some for more than a day. They end at full hours, so that the same one comes again. */
+    /** Returns an import row, usually in the past. End times are rounded to full hours so that duplicates occur. */
     private static ImportReservations.Row past(Step step, Instant now, int number) {
         int hoursAgo = step.from() + number * Math.floorMod(step.length(), 3) + (step.length() % 5 == 0 ? 30 : 0);
         Instant end = now.truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(hoursAgo));
@@ -92,7 +96,7 @@ final class NewerCommands {
                 new UserId(step.user()), new SeatId(step.seat()), slot, status, slot.start(), Optional.empty());
     }
 
-    /** Opens a seat for two or three people. */
+    /** Returns a change that opens a seat and gives it a capacity of two or three people. */
     private static SeatChange room(Step step) {
         return new SeatChange(
                 Optional.empty(),
@@ -108,14 +112,14 @@ final class NewerCommands {
                 new TreeMap<>());
     }
 
-    /** Returns a time that ends at a full hour, and begins now or at a full hour. */
+    /** Returns a slot that starts now or on the hour, and ends on the hour. */
     private static Slot hours(Step step, Instant now) {
         Instant hour = now.truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(Math.floorMod(step.from(), 4)));
         Instant end = hour.plus(Duration.ofHours(1 + Math.floorMod(step.length(), 2)));
         return new Slot(hour.isBefore(now) ? now : hour, end);
     }
 
-    /** The guests are mostly one or both of the other first three users. */
+    /** Returns a random party. Its guests are usually one or two of users 1 to 3, other than the host. */
     private static PartyWish party(Step step) {
         int next = step.user() % 3 + 1;
         List<Integer> guests = switch (Math.floorMod(step.length() + step.from(), 24)) {
@@ -149,7 +153,9 @@ final class NewerCommands {
         return new Passage(branch(step), time(step, now), step.length(), step.length() % 3 != 0);
     }
 
-    /** Half of the scans and passages are reported late, and a few by a clock that is ahead. */
+    /**
+     * Returns the time of a scan or gate passage. Half are reported late, and a few come from a clock that is ahead.
+     */
     private static Instant time(Step step, Instant now) {
         int late = step.from() > 0 ? Math.floorMod(step.length(), 7) - 1 : Math.min(-step.from(), 90);
         return now.minus(Step.minutes(late));

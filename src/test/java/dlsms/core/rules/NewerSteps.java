@@ -12,16 +12,16 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
 /**
- * Draws lists of steps for a library at the newest level. Independent steps seldom meet under rules this strict, so the
- * lists mix them with episodes: staff set rules of one topic, a student reserves, and more steps are about that
+ * Generates step lists for a library at the newest level. Under its strict rules, independent steps seldom interact, so
+ * the lists also contain episodes: staff set the rules of one topic, a student reserves, and further steps act on that
  * reservation.
  */
 final class NewerSteps {
 
-    /** The last morning of the month is this many units of five minutes after the test's first morning. */
+    /** The time from the test's first morning to a morning at the end of the month, in units of five minutes. */
     private static final int TO_END_OF_MONTH = 29 * 288;
 
-    /** Rules don't bind staff, so these come mostly from the student whom they concern. */
+    /** The kinds of step that the affected student usually performs, because staff are exempt from the rules. */
     private static final Set<Kind> OF_STUDENTS = EnumSet.of(
             Kind.RESERVE,
             Kind.RESERVE_SEVERAL,
@@ -42,11 +42,11 @@ final class NewerSteps {
             Kind.CHANGE_PARTY,
             Kind.ANSWER_INVITATION);
 
-    /** In an episode these are steps of somebody else than the user who has reserved. */
+    /** The kinds of step that, within an episode, are performed by a user other than the one who reserved. */
     private static final Set<Kind> OF_OTHERS =
             EnumSet.of(Kind.ANSWER_INVITATION, Kind.REPORT_EMPTY, Kind.JOIN, Kind.RESERVE_ROOM);
 
-    /** These are about the seat of the episode. All others are about its reservation or any seat. */
+    /** The kinds of step that target the episode's seat. Other kinds target its reservation or a random seat. */
     private static final Set<Kind> AT_THE_SEAT = EnumSet.of(
             Kind.ARRIVE,
             Kind.PASS_GATE,
@@ -58,7 +58,7 @@ final class NewerSteps {
 
     private NewerSteps() {}
 
-    /** Each list begins by raising the level, opening three rooms and making the third user a doctoral student. */
+    /** Returns step lists that first raise the level, open three rooms and make user 3 a doctoral student. */
     static Arbitrary<List<Step>> lists(int max) {
         List<Tuple.Tuple2<Integer, Kind>> weighted = Stream.of(Kind.values())
                 .map(kind -> Tuple.of(kind.weight == 0 ? 3 : kind.weight, kind))
@@ -82,7 +82,7 @@ final class NewerSteps {
                 });
     }
 
-    /** Lets some months pass at the end of a list, so that accounts end. */
+    /** Returns steps for the end of a list that advance time by several months, so that accounts expire. */
     private static Arbitrary<List<Step>> lastMonths(Arbitrary<List<Step>> single) {
         return single.list().ofMaxSize(12).map(between -> {
             var all = new ArrayList<>(List.of(new Step(Kind.SET_UNUSED_MONTHS, 0, 0, 1, 1, 0, 1)));
@@ -111,7 +111,10 @@ final class NewerSteps {
         });
     }
 
-    /** Some topics need the start to be near, or the seat to be released. */
+    /**
+     * Returns the delay after an episode's first step. Some topics need the start to be near or the seat to be
+     * released.
+     */
     private static int pauseAfter(RuleSteps.Topic topic, Step first) {
         return switch (topic) {
             case DEADLINES -> 1;
@@ -175,7 +178,9 @@ final class NewerSteps {
         return Arbitraries.frequencyOf(Tuple.of(1, Arbitraries.just(usual)), Tuple.of(2, Arbitraries.of(others)));
     }
 
-    /** An even length makes a step about the newest reservation. */
+    /**
+     * Adapts a step to follow the episode's first step. Doubling the length makes it refer to the newest reservation.
+     */
     private static Step after(Step first, Step step) {
         Kind kind = step.kind();
         int other = (first.user() + step.user() / 3) % 3 + 1;
@@ -207,7 +212,7 @@ final class NewerSteps {
                 .as(Step::new);
     }
 
-    /** Turns the drawn number into the user, staff or, once in twenty times, another student. */
+    /** Maps the random actor number to the step's user, to staff or, one time in twenty, to another student. */
     private static Step withActor(Step drawn) {
         int usual = OF_STUDENTS.contains(drawn.kind()) && drawn.actor() > 4 ? drawn.user() : 0;
         int actor = drawn.actor() == 18 ? drawn.user() % 3 + 1 : usual;

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who doesn't come, and what staff change of an account. */
+/** Tests no-shows, suspensions, and changes that staff make to accounts. */
 class NoShowTest {
 
     private static final UserId ANN = new UserId(1);
@@ -32,7 +32,7 @@ class NoShowTest {
     private final Library library = Library.open();
 
     @BeforeEach
-    void threeAreTooMany() {
+    void suspendAfterThreeNoShows() {
         rules("", Map.of(BookingRule.NO_SHOWS_MAX, 3, BookingRule.NO_SHOW_DAYS, 10, BookingRule.PAUSE_DAYS, 2));
     }
 
@@ -68,7 +68,7 @@ class NoShowTest {
     }
 
     @Test
-    void whoDoesNotComeTooOftenPauses() {
+    void tooManyNoShowsSuspendTheUser() {
         misses(2);
         assertThat(reserve(soon())).isInstanceOf(Outcome.Reserved.class);
         library.later(Duration.ofHours(1));
@@ -84,7 +84,7 @@ class NoShowTest {
     }
 
     @Test
-    void twoThatAreMissedInOneTickAreTwo() {
+    void twoNoShowsInOneTickBothCount() {
         library.reserved(1, 1, hours(0, 1));
         library.reserved(1, 1, hours(1, 2));
         library.later(Duration.ofHours(2));
@@ -93,7 +93,7 @@ class NoShowTest {
     }
 
     @Test
-    void theyAreForgottenInTimeOrForgiven() {
+    void noShowsExpireOrCanBeForgivenByStaff() {
         misses(2);
         library.later(Duration.ofDays(10));
         misses(1);
@@ -116,7 +116,7 @@ class NoShowTest {
     }
 
     @Test
-    void aGroupHasItsOwnRules() {
+    void groupRulesOverrideGeneralRules() {
         rules("", Map.of(BookingRule.MINUTES_MAX, 60, BookingRule.MINUTES_MIN, 30));
         rules("Doctoral ", Map.of(BookingRule.MINUTES_MAX, 240));
         assertThat(reserve(hours(1, 4))).isEqualTo(Refusal.LONGER_THAN_ALLOWED.rejected(60));
@@ -126,7 +126,7 @@ class NoShowTest {
     }
 
     @Test
-    void staffBlockAndDemoteOthersButNotThemselves() {
+    void staffCanBlockAndDemoteOthersButNotThemselves() {
         change(Library.STAFF, Optional.empty(), Optional.empty(), Optional.of(true));
         assertThat(reserve(soon())).isEqualTo(Refusal.BLOCKED.rejected());
         assertThat(change(student(1), Optional.of(Role.STAFF), Optional.empty(), Optional.empty()))

@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** The library of these tests opens on Monday, 2 March 2026, at 8 o'clock UTC. */
+/** Tests opening hours. The clock starts on Monday, 2 March 2026, at 08:00 UTC. */
 class OpeningHoursTest {
 
     private static final LocalDate TODAY = LocalDate.parse("2026-03-02");
@@ -69,7 +69,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void nobodyButStaffReservesWhileItIsClosed() {
+    void onlyStaffCanReserveOutsideOpeningHours() {
         open("Main", new OpenSpan(8 * 60, 18 * 60));
         assertThat(reserve(hours(9, 11))).isEqualTo(Refusal.CLOSED.rejected(new Slot(hour(10), hour(24))));
         assertThat(reserve(hours(9, 10))).isInstanceOf(Outcome.Reserved.class);
@@ -87,7 +87,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void aDayIsClosedOnlyWhenItIsSaidWhatBecomesOfItsReservations() {
+    void closingADayWithReservationsRequiresConsentToCancelThem() {
         var hit = library.reserved(1, 1, hours(1, 2));
         var other = library.reserved(2, 1, hours(25, 26));
         assertThat(special(TODAY, false)).isEqualTo(Refusal.CLOSING_HITS_RESERVATIONS.rejected(1));
@@ -99,7 +99,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void whatIsSetIsTakenBack() {
+    void openingHoursCanBeRemoved() {
         open("main ", new OpenSpan(8 * 60, 18 * 60));
         special(TODAY, false, new OpenSpan(8 * 60, 9 * 60));
         assertThat(library.state.calendars().all())
@@ -113,7 +113,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void aWholeDayMayHave25Hours() {
+    void reservationMayLast25HoursWhenClocksGoBack() {
         var evening = new ZoneOffsets.Change(hour(20), 0);
         var zone = new ZoneOffsets(
                 "Here", "a", List.of(new ZoneOffsets.Change(Instant.EPOCH, 3_600), evening), Instant.MAX);
@@ -125,7 +125,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void daysOpenAtTheTimeThatStaffHaveSet() {
+    void newDayBecomesReservableAtTheConfiguredTime() {
         var rules = new TreeMap<>(Map.of(BookingRule.AHEAD_DAYS_MAX, 3, BookingRule.AHEAD_FROM, 9 * 60));
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, rules));
         Slot thursday = hours(72, 74);
@@ -138,7 +138,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void onePersonHasSoMuchOfADay() {
+    void dailyMinutesAndReservationsPerUserAreLimited() {
         rule(BookingRule.DAY_MINUTES_MAX, 240);
         reserve(hours(1, 3));
         Outcome tooLong = Refusal.DAY_TOO_LONG.rejected(240).from(hour(16));
@@ -154,7 +154,7 @@ class OpeningHoursTest {
     }
 
     @Test
-    void whoLeavesForAMealMayStayAwayLonger() {
+    void breakAtMealtimeMayLastLonger() {
         library.does(new SeatCommand.SetBookingRules(
                 Scope.ALL,
                 new TreeMap<>(Map.of(

@@ -18,7 +18,9 @@ import dlsms.core.seat.value.Slot;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Walks a student through the files in docs/using/rules that say who may have a seat, and tries the ways round them. */
+/**
+ * Scenarios for the rule sets in docs/using/rules that restrict who may have a seat, including attempts to bypass them.
+ */
 final class PeopleWalks {
 
     static final Map<String, Consumer<Campus>> ALL = Map.of(
@@ -75,7 +77,7 @@ final class PeopleWalks {
         assertThat(refused(Refusal.ONLY_FOR_GROUPS, cem.reserves(DESK, firstDay))
                         .setting())
                 .contains(new Refusal.Setting("groups_only", "student, doctoral"));
-        refused(Refusal.ONLY_FOR_GROUPS, ben.reserves(DESK, firstDay)); // he is in no group
+        refused(Refusal.ONLY_FOR_GROUPS, ben.reserves(DESK, firstDay)); // Ben is in no group
         refused(Refusal.ONLY_FOR_GROUPS, cem.reservesSeveral(DESK, campus.from("13:00", "14:00"), firstDay));
         refused(Refusal.ONLY_FOR_GROUPS, cem.moves(accepted(cem.reserves(ANNEX_DESK, firstDay)), DESK));
         accepted(ann.reserves(DESK, firstDay));
@@ -114,7 +116,7 @@ final class PeopleWalks {
         refused(Refusal.TOO_FEW_GUESTS, ann.comesWith(anns, 3, ben));
         accepted(ann.checksIn(anns));
 
-        // The same three friends don't get a second room for that time.
+        // The same three users cannot get a second room at the same time.
         Reservation bens = accepted(ben.reserves(OTHER_ROOM, campus.from("10:00", "12:00"), ann, cem));
         refused(Refusal.GUEST_BUSY, ann.confirms(bens));
         refused(Refusal.GUEST_BUSY, cem.confirms(bens));
@@ -134,7 +136,7 @@ final class PeopleWalks {
         refused(Refusal.RESERVATION_NEEDED, ann.sitsDown(ROOM, campus.at("09:00")));
         refused(Refusal.RESERVATION_NEEDED, ann.moves(there, ROOM));
         Reservation asked = accepted(ann.reserves(ROOM, morning));
-        accepted(ann.changesEnd(asked, campus.at("12:00"))); // staff have yet to decide
+        accepted(ann.changesEnd(asked, campus.at("12:00"))); // allowed while the approval is pending
         refused(Refusal.NOT_ALLOWED, ann.does(new PartyCommand.DecideApproval(asked.id(), true)));
         Reservation moved = accepted(cem.moves(accepted(cem.reserves(OTHER_DESK, morning)), OTHER_ROOM));
         campus.waitsUntil("09:00");

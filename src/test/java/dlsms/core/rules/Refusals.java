@@ -9,12 +9,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An example of each {@link Refusal}, with what it names in the product. */
+/** An example of each {@link Refusal}, with the arguments that it has in production. */
 public final class Refusals {
 
     private static final Slot SLOT = new Slot(Instant.EPOCH, Instant.EPOCH.plusSeconds(3_600));
 
-    /** In the order of the constants. */
+    /** One example per refusal, in the order of the enum constants. */
     public static final List<Outcome.Rejected> ALL =
             Stream.of(Refusal.values()).map(Refusals::example).toList();
 
@@ -71,7 +71,7 @@ public final class Refusals {
             case EXTENSION_TOO_LONG -> refusal.rejected(30);
             case ALLOCATION_FOR_GROUPS -> refusal.rejected("groups", "doctoral");
             case NUMBER_MALFORMED -> refusal.rejected("form", "6 whole numbers");
-            // The others name a status, or nothing.
+            // All other refusals take a reservation status or no argument.
             default ->
                 refusal.text().contains("%s") ? refusal.rejected(Reservation.Status.CANCELLED) : refusal.rejected();
         };

@@ -30,8 +30,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /**
- * A released version's rules decide the same commands as today's do at its level. Otherwise nodes of the two would
- * disagree during an upgrade. A difference here means that a changed rule lacks its {@link Level}.
+ * Checks that each released version and the current code make the same decisions at that release's level. Otherwise
+ * their nodes would disagree during an upgrade. A failure means that a rule was changed without a new {@link Level}.
  */
 @Tier.All
 class ReleasedRulesIT {
@@ -50,22 +50,22 @@ class ReleasedRulesIT {
     }
 
     @Property(tries = 200)
-    void theFirstReleaseDecidesTheSame(@ForAll("steps") List<Step> steps) {
+    void firstReleaseMakesTheSameDecisions(@ForAll("steps") List<Step> steps) {
         decideTheSame(ReleasedVersion.FIRST, steps, rules -> rules::decide);
     }
 
     @Property(tries = 200)
-    void theSecondReleaseDecidesTheSame(@ForAll("steps") List<Step> steps) {
+    void secondReleaseMakesTheSameDecisions(@ForAll("steps") List<Step> steps) {
         decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide);
     }
 
     @Property(tries = 200)
-    void theThirdReleaseDecidesTheSame(@ForAll("newerSteps") List<Step> steps) {
+    void thirdReleaseMakesTheSameDecisions(@ForAll("newerSteps") List<Step> steps) {
         decideTheSame(ReleasedVersion.THIRD, steps, rules -> rules::decide);
     }
 
     @Property(tries = 60)
-    void theThirdReleaseLendsTheSame(@ForAll long seed) {
+    void thirdReleaseMakesTheSameLoanDecisions(@ForAll long seed) {
         Optional<ClassLoader> released = RELEASED.computeIfAbsent(ReleasedVersion.THIRD, ReleasedRulesIT::load);
         Assume.that(released.isPresent());
         var walk = new LendingWalk(seed);
@@ -85,9 +85,9 @@ class ReleasedRulesIT {
         assertThat(today.encodedEvents()).containsExactlyElementsOf(then.encodedEvents());
     }
 
-    /** Only from level 2 on do erased accounts make room. */
+    /** Erased accounts stop counting towards the user limit only from level 2. */
     @Example
-    void erasedAccountsStayAndCountAsInTheSecondRelease() {
+    void erasedAccountsCountTowardsTheUserLimitAsInTheSecondRelease() {
         var steps = new ArrayList<>(List.of(new Step(Step.Kind.ERASE_USER, 0, 0, 1, 1, 0, 1)));
         for (int user = 4; user <= 8; user++) {
             steps.add(new Step(Step.Kind.REGISTER, 300, 0, user, 1, 0, 1));
@@ -98,9 +98,9 @@ class ReleasedRulesIT {
                 .ifPresent(any -> decideTheSame(ReleasedVersion.SECOND, steps, rules -> rules::decide));
     }
 
-    /** Nobody who waits is told. */
+    /** Injected fault: waiting users are never notified. */
     @Example
-    void aRuleWithoutItsLevelIsFound() {
+    void comparisonDetectsARuleChangeWithoutANewLevel() {
         assertThat(ReleasedVersion.values())
                 .allSatisfy(version -> assertThat(steps().sampleStream()
                                 .limit(200)
@@ -147,7 +147,7 @@ class ReleasedRulesIT {
         }
     }
 
-    /** Returns the command if a cluster that stays at this level can have it in its log. */
+    /** Returns the command if it can appear in the log of a cluster at the given level. */
     private static Optional<SeatCommand> knownAt(Level level, SeatCommand command) {
         if (command instanceof SeatCommand.RaiseLevel) {
             return level == Level.ZERO ? Optional.empty() : Optional.of(new SeatCommand.RaiseLevel(level, 0));

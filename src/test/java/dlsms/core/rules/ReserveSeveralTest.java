@@ -31,14 +31,14 @@ class ReserveSeveralTest {
     }
 
     @Test
-    void seatsSideBySideAndTimesOneAfterTheOther() {
+    void severalSeatsAndTimesCanBeReservedAtOnce() {
         var made = (Outcome.ReservedSeveral) reserve(at(1, hours(1, 2)), at(2, hours(1, 2)), at(1, hours(25, 26)));
         assertThat(made.reservations()).extracting(each -> each.id().value()).containsExactly(1, 2, 3);
         assertThat(library.state.reservationsOf(new UserId(1))).isEqualTo(made.reservations());
     }
 
     @Test
-    void whereOneIsTakenNoneIsReserved() {
+    void nothingIsReservedIfOneSeatIsTaken() {
         library.reserved(2, 2, hours(1, 2));
         assertThat(reserve(at(1, hours(1, 2)), at(2, hours(1, 2))))
                 .isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(1, 2)).ofItem(2));
@@ -46,13 +46,13 @@ class ReserveSeveralTest {
     }
 
     @Test
-    void theSameSeatTwiceAtOneTimeIsRefused() {
+    void overlappingRequestsForOneSeatAreRefused() {
         assertThat(reserve(at(1, hours(1, 3)), at(1, hours(2, 4))))
                 .isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(1, 3)).ofItem(2));
     }
 
     @Test
-    void theRulesCountAllOfThem() {
+    void limitsCountAllReservationsInTheRequest() {
         library.does(new SeatCommand.SetBookingRules(
                 Scope.ALL, new TreeMap<>(Map.of(BookingRule.OPEN_RESERVATIONS_MAX, 2))));
         assertThat(reserve(at(1, hours(1, 2)), at(1, hours(2, 3)), at(1, hours(3, 4))))
@@ -61,7 +61,7 @@ class ReserveSeveralTest {
     }
 
     @Test
-    void aHundredAtOnceAreEnough() {
+    void moreThan100ReservationsAtOnceAreRefused() {
         var tooMany = Collections.nCopies(101, at(1, hours(1, 2)));
         assertThat(library.does(new SeatCommand.ReserveSeveral(new UserId(1), tooMany)))
                 .isEqualTo(Refusal.limitReached("reservationsAtOnceMax", 100));

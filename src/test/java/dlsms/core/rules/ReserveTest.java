@@ -31,7 +31,7 @@ class ReserveTest {
     private final Library library = Library.open();
 
     @Test
-    void aFreeSeatIsConfirmed() {
+    void reservingAFreeSeatCreatesAConfirmedReservation() {
         library.later(Duration.ofMinutes(3));
 
         Outcome outcome = library.reserve(1, 2, hours(1, 3));
@@ -51,7 +51,7 @@ class ReserveTest {
     }
 
     @Test
-    void numbersFollowOneAnotherAndNoneIsGivenTwice() {
+    void reservationIdsAreSequentialAndNeverReused() {
         Reservation first = library.reserved(1, 1, hours(1, 2));
         library.cancel(first);
 
@@ -60,7 +60,7 @@ class ReserveTest {
 
     @ParameterizedTest
     @CsvSource({"2,4", "1,3", "3,5", "1,5", "2,3", "3,4"})
-    void anOverlapIsRefusedWithTheSlotThatIsInTheWay(int from, int to) {
+    void overlapIsRefusedWithTheConflictingSlot(int from, int to) {
         library.reserved(1, 1, hours(2, 4));
 
         assertThat(library.reserve(2, 1, hours(from, to))).isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(2, 4)));
@@ -69,14 +69,14 @@ class ReserveTest {
 
     @ParameterizedTest
     @CsvSource({"1,2", "4,5"})
-    void theIntervalIsHalfOpenSoNeighboursTouch(int from, int to) {
+    void adjacentReservationsDoNotConflict(int from, int to) {
         library.reserved(1, 1, hours(2, 4));
 
         assertThat(library.reserve(2, 1, hours(from, to))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
-    void aMicrosecondOfOverlapIsOne() {
+    void overlapOfOneMicrosecondIsRefused() {
         library.reserved(1, 1, hours(2, 4));
         var slot = new Slot(hour(1), hour(2).plus(1, ChronoUnit.MICROS));
 
@@ -84,7 +84,7 @@ class ReserveTest {
     }
 
     @Test
-    void theEarliestOfSeveralInTheWayIsNamed() {
+    void refusalNamesTheEarliestConflict() {
         library.reserved(1, 1, hours(6, 7));
         library.reserved(1, 1, hours(2, 3));
         library.reserved(1, 1, hours(4, 5));
@@ -100,7 +100,7 @@ class ReserveTest {
     }
 
     @Test
-    void cancelledAndMissedReservationsBlockNoLonger() {
+    void cancelledAndMissedReservationsFreeTheSeat() {
         library.cancel(library.reserved(1, 1, hours(1, 3)));
         library.reserved(1, 2, hours(1, 3));
         library.waitUntil(minutes(75, 0).start());
@@ -111,7 +111,7 @@ class ReserveTest {
     }
 
     @Test
-    void aCheckedInAndACompletedReservationBlock() {
+    void checkedInAndCompletedReservationsBlockTheSeat() {
         Reservation first = library.reserved(1, 1, hours(1, 3));
         library.waitUntil(hour(1));
         library.checkIn(first);
@@ -125,19 +125,19 @@ class ReserveTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, -1, Integer.MIN_VALUE, 3, Integer.MAX_VALUE})
-    void anUnknownUserOrSeatIsRefusedWhateverItsNumber(int unknown) {
+    void unknownUserOrSeatIsRefused(int unknown) {
         assertThat(library.reserve(unknown, 1, hours(1, 2))).isEqualTo(Refusal.USER_UNKNOWN.rejected());
         assertThat(library.reserve(1, unknown, hours(1, 2))).isEqualTo(Refusal.SEAT_UNKNOWN.rejected());
     }
 
     @Test
-    void theEndMustLieAfterTheStart() {
+    void endMustBeAfterTheStart() {
         assertThat(library.reserve(1, 1, hours(2, 2))).isEqualTo(Refusal.END_NOT_AFTER_START.rejected());
         assertThat(library.reserve(1, 1, hours(2, 1))).isEqualTo(Refusal.END_NOT_AFTER_START.rejected());
     }
 
     @Test
-    void aDayIsTheLongest() {
+    void reservationLastsAtMost24Hours() {
         var longer = new Slot(hour(1), hour(25).plus(1, ChronoUnit.MICROS));
 
         assertThat(library.reserve(1, 1, longer)).isEqualTo(Refusal.TOO_LONG.rejected(24));
@@ -145,7 +145,7 @@ class ReserveTest {
     }
 
     @Test
-    void whatIsOverCanNotBeReservedButWhatHasBegunCan() {
+    void pastSlotIsRefusedButAStartedSlotIsAccepted() {
         library.waitUntil(hour(2));
 
         assertThat(library.reserve(1, 1, hours(1, 2))).isEqualTo(Refusal.ALREADY_OVER.rejected());
@@ -153,7 +153,7 @@ class ReserveTest {
     }
 
     @Test
-    void aYearAndADayAheadIsTheFarthestStart() {
+    void reservationStartsAtMost366DaysAhead() {
         var farthest = MORNING.plus(Duration.ofDays(366));
         var next = farthest.plus(1, ChronoUnit.MICROS);
 
@@ -171,16 +171,16 @@ class ReserveTest {
     }
 
     @Test
-    void aStudentReservesForNobodyElse() {
+    void studentCannotReserveForAnotherUser() {
         var command = new SeatCommand.Reserve(new UserId(1), new SeatId(1), hours(1, 2));
 
         assertThat(library.does(student(2), command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(library.does(student(1), command)).isInstanceOf(Outcome.Reserved.class);
     }
 
-    /** The order of the checks is part of the contract: a caller with two mistakes hears of the first. */
+    /** The order of the checks is part of the API contract: a request with two errors is refused for the first. */
     @Test
-    void theChecksHaveAnOrder() {
+    void checksRunInAFixedOrder() {
         library.does(new SeatCommand.AddSeat("Main", "Silent", true, true, true));
         library.later(Duration.ofDays(2));
 
@@ -194,7 +194,7 @@ class ReserveTest {
     }
 
     @Test
-    void theLiveReservationsAreLimited() {
+    void numberOfLiveReservationsIsLimited() {
         var small = Library.open(Limits.liveReservations(2));
         small.reserved(1, 1, hours(1, 2));
         Reservation second = small.reserved(1, 1, hours(2, 3));
@@ -205,7 +205,7 @@ class ReserveTest {
     }
 
     @Test
-    void whenTheNumbersRunOutNoneIsGivenTwice() {
+    void reservingIsRefusedWhenIdsAreExhausted() {
         library.state.restore(new LastIds(2, 2, Integer.MAX_VALUE, 0));
 
         assertThat(library.reserve(1, 1, hours(1, 2)))

@@ -16,7 +16,7 @@ import dlsms.core.seat.command.SeatCommand;
 import dlsms.core.seat.value.Slot;
 import org.junit.jupiter.api.Test;
 
-/** Guests who confirm and staff who approve: their deadlines, and what a move makes of them. */
+/** Tests guest confirmations and staff approvals: their deadlines, and how moving a reservation affects them. */
 class RoomRulesTest {
 
     private static final String CONFIRMING = "confirmations_min: 2, confirm_minutes: 60";
@@ -28,7 +28,7 @@ class RoomRulesTest {
     private final Student cem = campus.cem;
     private final Slot afternoon = campus.from("14:00", "16:00");
 
-    /** Sets the rules of both rooms of the main library. One no-show there would be a pause. */
+    /** Sets the rules of both rooms in the branch Main. A single no-show there causes a suspension. */
     private void roomsHave(String rules) {
         campus.sets("{branch: 'Main', area: 'Rooms', no_shows_max: 1, " + rules + "}");
     }
@@ -39,7 +39,9 @@ class RoomRulesTest {
         return accepted(cem.confirms(made));
     }
 
-    /** The reservation stands until the deadline. Then it is cancelled without blame, and the next person is told. */
+    /**
+     * Checks that the reservation is cancelled at the deadline, without a no-show, and that the waitlist is notified.
+     */
     private void assertLapses(Reservation reservation, String deadline, Cause cause) {
         WaitlistEntry waiter = campus.eli.waitsFor(reservation.seat());
         campus.waitsUntil(campus.at(deadline).minusSeconds(1));
@@ -55,7 +57,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void aRoomThatTooFewConfirmInTimeIsCancelled() {
+    void roomIsCancelledIfTooFewGuestsConfirmInTime() {
         roomsHave(CONFIRMING);
         Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
         accepted(ben.confirms(made));
@@ -63,7 +65,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void withoutATimeGuestsHaveUntilTheStartAndAtLeastAQuarterOfAnHour() {
+    void confirmationDeadlineDefaultsToTheStartButAllowsAtLeast15Minutes() {
         roomsHave("confirmations_min: 1");
         Reservation soon = accepted(ann.reserves(OTHER_ROOM, campus.from("08:05", "09:00"), ben));
         assertThat(soon.party().confirmBy()).contains(campus.at("08:15"));
@@ -90,7 +92,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void theHostCanInviteSomebodyElseAndTheOthersKeepTheirAnswers() {
+    void replacingAGuestKeepsTheOtherGuestsAnswers() {
         roomsHave(CONFIRMING);
         Reservation made = confirmed();
         accepted(cem.declines(made));
@@ -106,7 +108,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void aGuestWhoDeclinesChangesNothingIfEnoughRemainOrTheHostIsThere() {
+    void decliningHasNoEffectIfEnoughGuestsRemainOrTheHostHasCheckedIn() {
         roomsHave("confirmations_min: 1, confirm_minutes: 10");
         Reservation made = confirmed();
         assertThat(accepted(cem.declines(made)).isPending()).isFalse();
@@ -118,7 +120,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void aConfirmedRoomToWhichNobodyComesIsANoShowOfTheHostAlone() {
+    void unusedRoomCountsAsANoShowOnlyForTheHost() {
         roomsHave(CONFIRMING);
         Reservation made = confirmed();
         campus.waitsUntil("14:15");
@@ -128,7 +130,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void aRoomThatStaffDoNotApproveInTimeIsCancelled() {
+    void roomIsCancelledIfStaffDoNotApproveInTime() {
         roomsHave(CONFIRMING + ", approval_hours: 2");
         Reservation made = confirmed();
         assertLapses(made, "10:00", Cause.NOT_APPROVED);
@@ -136,13 +138,13 @@ class RoomRulesTest {
     }
 
     @Test
-    void theTimeToApproveEndsWithTheTimeToCheckIn() {
+    void approvalDeadlineIsCappedAtTheCheckInDeadline() {
         roomsHave("approval_hours: 48");
         assertLapses(accepted(ann.reserves(ROOM, afternoon)), "14:15", Cause.NOT_APPROVED);
     }
 
     @Test
-    void anApprovalDoesNotReplaceTheGuests() {
+    void approvedRoomStillNeedsGuestConfirmations() {
         roomsHave(CONFIRMING + ", approval_hours: 2");
         Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
         accepted(campus.decides(made, true));
@@ -150,7 +152,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void whenStaffRefuseTheNextPersonIsTold() {
+    void refusedApprovalOffersTheRoomToTheWaitlist() {
         roomsHave("approval_hours: 2");
         Reservation made = accepted(ann.reserves(ROOM, afternoon));
         WaitlistEntry waiter = ben.waitsFor(ROOM);
@@ -160,7 +162,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void aRoomThatStillWaitsCanBeCancelledAfterTheLastMoment() {
+    void pendingRoomCanBeCancelledAfterTheCancellationDeadline() {
         roomsHave("approval_hours: 48, cancel_before_minutes: 60");
         Reservation made = accepted(ann.reserves(ROOM, afternoon));
         campus.waitsUntil("13:30");
@@ -174,7 +176,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void guestsMoveWithTheirAnswersAndTheirDeadline() {
+    void moveKeepsTheGuestsTheirAnswersAndTheDeadline() {
         roomsHave(CONFIRMING);
         Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
         accepted(ben.confirms(made));
@@ -186,7 +188,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void theNewSeatMustHoldThePeopleAndItsRulesDecide() {
+    void moveChecksTheCapacityAndRulesOfTheNewSeat() {
         roomsHave(CONFIRMING + ", approval_hours: 2");
         Reservation made = accepted(ann.reserves(ROOM, afternoon, ben, cem));
         refused(Refusal.TOO_MANY_PEOPLE, ann.moves(made, DESK));
@@ -197,7 +199,7 @@ class RoomRulesTest {
     }
 
     @Test
-    void anApprovalIsForOneRoomUnlessStaffMoveIt() {
+    void moveNeedsANewApprovalUnlessDoneByStaff() {
         roomsHave("approval_hours: 2");
         Reservation made = accepted(ann.reserves(ROOM, afternoon));
         accepted(campus.decides(made, true));

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each file in docs/using/rules does what docs/using/rule-sets.md says of it. It is eight o'clock in the morning. */
+/**
+ * Checks that each file in docs/using/rules behaves as docs/using/rule-sets.md describes. The clock starts at 08:00.
+ */
 class RuleSetsTest {
 
     private static final int LINES_MAX = 20;
@@ -46,7 +48,7 @@ class RuleSetsTest {
     private final Campus campus = new Campus();
     private final Library library = campus.library;
 
-    /** By file name, without its ending. */
+    /** Returns the contents of the rule files, keyed by file name without the extension. */
     private static Map<String, String> sets() throws IOException {
         var sets = new TreeMap<String, String>();
         try (Stream<Path> files = Files.list(Path.of("docs/using/rules"))) {
@@ -62,7 +64,7 @@ class RuleSetsTest {
     }
 
     @Test
-    void eachHasItsWalkAndFitsOnAScreen() throws IOException {
+    void eachRuleSetIsTestedDocumentedAndShort() throws IOException {
         assertThat(Stream.of(WALKS, TimeWalks.ALL, PeopleWalks.ALL).flatMap(walks -> walks.keySet().stream()))
                 .containsExactlyInAnyOrderElementsOf(names());
         String manual = Files.readString(Path.of("docs/using/rule-sets.md"));
@@ -72,7 +74,7 @@ class RuleSetsTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    void aStudentFindsWhatTheWordsSay(String name) throws IOException {
+    void ruleSetBehavesAsDocumented(String name) throws IOException {
         campus.sets(sets().get(name));
         if (WALKS.containsKey(name)) {
             WALKS.get(name).accept(this);
@@ -85,7 +87,7 @@ class RuleSetsTest {
         return library.does(student(user), new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot));
     }
 
-    private void fine(int seat, Slot slot) {
+    private void assertReserves(int seat, Slot slot) {
         assertThat(reserve(1, seat, slot)).isInstanceOf(Outcome.Reserved.class);
     }
 
@@ -99,43 +101,43 @@ class RuleSetsTest {
         return hours(DAY * day + from, DAY * day + to);
     }
 
-    /** Time passes, and what falls due happens. */
+    /** Advances the clock and processes the deadlines that have passed. */
     private void later(int minutes) {
         library.later(Duration.ofMinutes(minutes));
         library.tick();
     }
 
-    private Reservation isThere(int seat, Slot slot) {
+    private Reservation reserveAndCheckIn(int seat, Slot slot) {
         var made = ((Outcome.Reserved) reserve(1, seat, slot)).reservation();
         assertThat(library.does(student(1), new SeatCommand.CheckIn(made.id()))).isInstanceOf(Outcome.CheckedIn.class);
         return made;
     }
 
     private void missed(int seat, Slot slot, int minutes) {
-        fine(seat, slot);
+        assertReserves(seat, slot);
         later(minutes);
     }
 
     private void twoHoursAtATime() {
         refused(Refusal.LONGER_THAN_ALLOWED, 1, hours(1, 4));
-        fine(1, hours(1, 3));
-        fine(2, hours(3, 5));
+        assertReserves(1, hours(1, 3));
+        assertReserves(2, hours(3, 5));
         refused(Refusal.DAY_TOO_LONG, 1, hours(5, 6));
-        fine(1, onDay(3, 1, 3));
+        assertReserves(1, onDay(3, 1, 3));
         refused(Refusal.DAY_NOT_OPEN_YET, 1, onDay(4, 1, 3));
         campus.ben.joins("doctoral");
         assertThat(reserve(2, 1, onDay(14, 1, 3))).isInstanceOf(Outcome.Reserved.class);
         library.waitUntil(onDay(3, 1, 3).start());
-        later(20); // all three were missed by now
+        later(20); // all three reservations are no-shows by now
         refused(Refusal.PAUSED, 2, onDay(4, 1, 2));
         library.later(Duration.ofDays(7));
-        fine(2, onDay(11, 1, 2));
+        assertReserves(2, onDay(11, 1, 2));
     }
 
     private void todayAndTomorrow() {
-        fine(1, onDay(1, 0, 4));
+        assertReserves(1, onDay(1, 0, 4));
         refused(Refusal.DAY_TOO_LONG, 2, onDay(1, 4, 7));
-        fine(2, onDay(1, 4, 5));
+        assertReserves(2, onDay(1, 4, 5));
         refused(Refusal.DAY_HAS_ENOUGH, 1, onDay(1, 6, 7));
         refused(Refusal.DAY_NOT_OPEN_YET, 1, onDay(2, 0, 1));
     }
@@ -143,7 +145,7 @@ class RuleSetsTest {
     private void onlyForNow() {
         refused(Refusal.NOT_OPEN_YET, 1, hours(2, 3));
         refused(Refusal.LONGER_THAN_ALLOWED, 1, hours(0, 4));
-        Reservation there = isThere(1, hours(0, 3));
+        Reservation there = reserveAndCheckIn(1, hours(0, 3));
         refused(Refusal.TOO_MANY_OPEN, 2, hours(0, 1));
         library.does(student(1), new SeatCommand.StepAway(there.id()));
         later(15);
@@ -154,20 +156,20 @@ class RuleSetsTest {
         refused(Refusal.START_BETWEEN_STEPS, 1, Library.minutes(90, 180));
         refused(Refusal.TOO_SHORT, 1, Library.minutes(60, 90));
         refused(Refusal.LONGER_THAN_ALLOWED, 1, hours(1, 10));
-        fine(1, onDay(7, 1, 9));
+        assertReserves(1, onDay(7, 1, 9));
         refused(Refusal.HAS_SEAT_THEN, 2, onDay(7, 2, 3));
     }
 
     private void groupTables() {
-        fine(3, onDay(14, 1, 3));
-        fine(4, onDay(14, 1, 3));
+        assertReserves(3, onDay(14, 1, 3));
+        assertReserves(4, onDay(14, 1, 3));
         refused(Refusal.HAS_SEAT_THEN, 1, onDay(14, 1, 3));
         refused(Refusal.LONGER_THAN_ALLOWED, 3, onDay(14, 3, 6));
     }
 
     private void beforeTheExams() {
         refused(Refusal.LONGER_THAN_ALLOWED, 1, hours(1, 7));
-        fine(1, hours(1, 6));
+        assertReserves(1, hours(1, 6));
         refused(Refusal.DAY_HAS_ENOUGH, 2, hours(7, 8));
         WaitlistEntry waiter = library.waits(2, 1);
         library.waitUntil(Library.hour(1));
@@ -179,7 +181,7 @@ class RuleSetsTest {
     }
 
     private void beOnTime() {
-        fine(1, hours(1, 3));
+        assertReserves(1, hours(1, 3));
         var made = library.state.reservationsOf(new UserId(1)).getFirst();
         WaitlistEntry first = library.waits(2, 1);
         later(49);
@@ -193,25 +195,25 @@ class RuleSetsTest {
     }
 
     private void guests() {
-        fine(1, onDay(7, 1, 9));
+        assertReserves(1, onDay(7, 1, 9));
         campus.ann.joins("guest");
         refused(Refusal.DAY_NOT_OPEN_YET, 1, onDay(1, 1, 2));
-        fine(1, hours(1, 3));
+        assertReserves(1, hours(1, 3));
         refused(Refusal.DAY_TOO_LONG, 1, hours(4, 5));
     }
 
     private void aNewDayOpensAtSeven() {
-        fine(1, onDay(2, 1, 2));
+        assertReserves(1, onDay(2, 1, 2));
         refused(Refusal.DAY_NOT_OPEN_YET, 1, onDay(3, 1, 2));
         refused(Refusal.TOO_SHORT, 1, Library.minutes(60, 80));
-        library.waitUntil(onDay(1, -1, 0).start()); // seven o'clock
-        fine(1, onDay(3, 1, 2));
+        library.waitUntil(onDay(1, -1, 0).start()); // 07:00 on the next day
+        assertReserves(1, onDay(3, 1, 2));
     }
 
     private void theWholeDayAtOneDesk() {
-        fine(1, onDay(30, 0, 12));
+        assertReserves(1, onDay(30, 0, 12));
         refused(Refusal.LONGER_THAN_ALLOWED, 1, onDay(29, 0, 13));
-        Reservation there = isThere(1, hours(0, 12));
+        Reservation there = reserveAndCheckIn(1, hours(0, 12));
         refused(Refusal.HAS_SEAT_THEN, 2, hours(3, 4));
         library.does(student(1), new SeatCommand.StepAway(there.id()));
         later(59);

@@ -17,16 +17,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Draws random rules for booking. */
+/** Generates random booking rules. */
 final class RuleSteps {
 
-    /** The hours of a day, with a gap in each six. */
+    /** One-hour slots for a whole day, with every sixth hour left out. */
     private static final String HOURS = IntStream.range(0, 24)
             .filter(hour -> hour % 6 != 5)
             .mapToObj(hour -> LocalTime.of(hour, 0) + "-" + LocalTime.of(hour + 1, 0))
             .collect(Collectors.joining(", "));
 
-    /** The rules of level 2 that belong together. The number {@code from} of a step chooses one topic. */
+    /** Groups of related level 2 rules. A step's {@code from} value selects one. */
     enum Topic {
         TIMES,
         DEADLINES,
@@ -40,7 +40,7 @@ final class RuleSteps {
 
     private RuleSteps() {}
 
-    /** Returns one or two rules of level 1 that belong together, or none. */
+    /** Returns a few related level 1 rules, or none. */
     static SortedMap<BookingRule, Integer> of(int which, int length) {
         var rules = new TreeMap<BookingRule, Integer>();
         int value = Math.floorMod(length, 24) + 1;
@@ -73,12 +73,12 @@ final class RuleSteps {
                 rules.put(BookingRule.PAUSE_DAYS, 1);
             }
             case 17, 18 -> rules.put(BookingRule.HOLD_MINUTES, 5 * (value - 1));
-            default -> {} // taken back
+            default -> {} // no rules, which removes the existing ones
         }
         return rules;
     }
 
-    /** Returns several rules of level 2 together with older ones, and sometimes only for some days. */
+    /** Returns a command that sets a mix of level 2 and older rules, sometimes only for certain dates. */
     static SeatCommand.SetBookingRules newer(Step step, Instant now) {
         var random = new SplittableRandom(List.of(step.pause(), step.user(), step.seat(), step.from(), step.length())
                 .hashCode());
@@ -101,7 +101,7 @@ final class RuleSteps {
                 scope, drawn.values, new RuleTerms(drawn.texts, days, drawn.oneOf("", "Exams")));
     }
 
-    /** The rules that were drawn so far. All times are multiples of five minutes, as the naive library needs. */
+    /** The random rules chosen so far. All times are multiples of five minutes, as {@link NaiveLibrary} requires. */
     private record Drawn(
             SplittableRandom random,
             LocalDate today,

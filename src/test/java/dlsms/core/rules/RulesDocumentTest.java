@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The manual, and the API's own description, name the limits and rules that the code has. */
+/** Checks that the manual and the API description match the limits and rules in the code. */
 class RulesDocumentTest {
 
-    /** Rows whose first cell is a name in code. */
+    /** Returns the rows of a page's tables whose first cell is in backticks, keyed by that cell. */
     private static TreeMap<String, List<String>> rows(String page) throws IOException {
         var rows = new TreeMap<String, List<String>>();
         for (String line : Files.readAllLines(Path.of(page))) {
@@ -34,7 +34,7 @@ class RulesDocumentTest {
     }
 
     @Test
-    void everyNumberOfThePolicyStandsThere() throws IOException, ReflectiveOperationException {
+    void everyPolicyLimitIsDocumented() throws IOException, ReflectiveOperationException {
         var rows = rows("docs/running/reference.md");
         for (RecordComponent number : Policy.class.getRecordComponents()) {
             Object value = number.getAccessor().invoke(Policy.DEFAULT);
@@ -44,7 +44,7 @@ class RulesDocumentTest {
     }
 
     @Test
-    void everyLimitOfATextStandsThere() throws IOException {
+    void everyTextLengthLimitIsDocumented() throws IOException {
         String text = Files.readString(Path.of("docs/api/api.md")).replaceAll("\\s+", " ");
         for (TextRule rule : TextRule.values()) {
             String max = inWords(rule.max());
@@ -53,7 +53,7 @@ class RulesDocumentTest {
     }
 
     @Test
-    void theApiSaysWhichValuesEachRuleForBookingTakes() throws IOException {
+    void apiDocumentsTheValidValuesOfEachBookingRule() throws IOException {
         String api = Files.readString(Path.of("proto/dlsms/v1/booking_rules.proto"));
         for (BookingRule rule : BookingRule.values()) {
             var field = Pattern.compile("((?: *//.*\n)+) *optional \\w+ " + rule.field() + " =")

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /**
- * A {@link Library} of today's or of a released version. Both take commands as they stand in the log, so their classes
- * may differ.
+ * Wraps a {@link Library} of the current or a released version. Commands are passed in their log encoding, so the
+ * classes of the two versions may differ.
  */
 final class RulesOfRelease {
 
@@ -36,10 +36,19 @@ final class RulesOfRelease {
     private final Method parse;
     private final Method read;
 
-    /** @param outcome as nodes remember it @param state the hash of the state that it leaves */
+    /**
+     * The result of a command.
+     *
+     * @param outcome the encoded outcome, as nodes store it
+     * @param state the state hash after the command
+     */
     record Answer(byte[] outcome, long state) {}
 
-    /** @param library an instance of the version's class {@code Library} */
+    /**
+     * Wraps a version's library.
+     *
+     * @param library an instance of that version's class {@code Library}
+     */
     RulesOfRelease(Object library) {
         this.library = library;
         try {
@@ -64,7 +73,7 @@ final class RulesOfRelease {
         }
     }
 
-    /** Finds a version's counterpart of a class, under its current name or one that it had in a release. */
+    /** Loads a version's counterpart of a class, under its current name or a name that it had in a release. */
     private static Class<?> type(ClassLoader loader, Class<?> current, String... formerNames)
             throws ClassNotFoundException {
         for (String name : formerNames) {
@@ -75,12 +84,16 @@ final class RulesOfRelease {
         return loader.loadClass(current.getName());
     }
 
-    /** Loads a released version's rules. @param home of its checkout, which has been built */
+    /**
+     * Returns a class loader for a released version's rules.
+     *
+     * @param home the version's checkout, which must already be built
+     */
     static ClassLoader load(Path home) {
         try (Stream<Path> libraries = Files.list(home.resolve("target/lib"))) {
             var entries = new ArrayList<>(List.of(home.resolve("target/classes")));
             libraries.forEach(entries::add);
-            // Its Library is a class of its tests, which a build leaves out.
+            // The version's Library is a test class, which its build does not compile.
             Path compiled = Files.createDirectories(home.resolve("target/library"));
             Path rules = home.resolve("src/test/java/dlsms/rules");
             Path tests = Files.exists(rules.resolve("Library.java")) ? rules : rules.resolveSibling("seat");
@@ -111,12 +124,12 @@ final class RulesOfRelease {
         }
     }
 
-    /** An empty library with the limits of the random tests. */
+    /** Returns an empty library of the given version, with the limits of the property tests. */
     static RulesOfRelease in(ClassLoader version) {
         return in(version, "forProperties", new Class<?>[0]);
     }
 
-    /** An empty library with the limits of {@link LendingWalk}. */
+    /** Returns an empty library of the given version, with the limits of {@link LendingWalk}. */
     static RulesOfRelease forLendingIn(ClassLoader version) {
         return in(version, "duePerTick", new Class<?>[] {int.class}, LendingWalk.POLICY.duePerTickMax());
     }
@@ -150,7 +163,9 @@ final class RulesOfRelease {
         }
     }
 
-    /** Returns each event so far as it enters the hash that nodes compare. Needs a version of level 2 or later. */
+    /**
+     * Returns all events so far, encoded as for the hash that nodes compare. Requires a version of level 2 or later.
+     */
     List<String> encodedEvents() {
         try {
             ClassLoader loader = library.getClass().getClassLoader();
@@ -180,7 +195,7 @@ final class RulesOfRelease {
         }
     }
 
-    /** What this version understands of an outcome that another one has encoded. */
+    /** Decodes an outcome with this version's codec and returns it as text. Another version may have encoded it. */
     String read(byte[] outcome) {
         try {
             return read.invoke(null, parse.invoke(null, outcome)).toString();

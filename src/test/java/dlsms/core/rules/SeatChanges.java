@@ -4,12 +4,12 @@ import dlsms.core.seat.SeatDetails;
 import dlsms.core.seat.command.SeatChange;
 import dlsms.core.seat.value.Slot;
 
-/** Changes of seats, as tests of other packages ask for them. */
+/** Builds seat changes for tests in other packages. */
 public final class SeatChanges {
 
     private SeatChanges() {}
 
-    /** For that time. Of no length: open again. */
+    /** Returns a change that closes a seat during {@code slot}. An empty slot reopens the seat. */
     public static SeatChange closed(Slot slot, String reason) {
         return SeatChange.builder()
                 .closing(new SeatDetails.Closing(slot, reason))

@@ -34,13 +34,13 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The properties of the rules as checks: {@link SeatProperties} runs them on the right rules and on wrong ones. */
+/** The invariants of the rules. {@link SeatProperties} checks them against correct and deliberately faulty rules. */
 final class SeatChecks {
 
     private SeatChecks() {}
 
-    /** Answers, reservations, waitlist and accounts are those of the library that searches plain lists. */
-    static void answersAreThoseOfTheNaiveLibrary(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+    /** Checks that answers, reservations, waitlist and accounts match those of {@link NaiveLibrary}. */
+    static void answersMatchTheNaiveModel(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         var library = opened(Limits.forProperties(), defect);
         var naive = new NaiveLibrary(Limits.forProperties());
         open(command -> naive.does(Library.STAFF, library.now(), command));
@@ -56,7 +56,7 @@ final class SeatChecks {
         assertThat(List.copyOf(library.state.users())).isEqualTo(naive.users);
     }
 
-    /** As the events tell it: at no time is a seat given to two. */
+    /** Checks, from the events, that two reservations never hold the same seat at the same time. */
     static void noSeatIsHeldTwice(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         var library = opened(Limits.forProperties(), defect);
         var holders = new TreeMap<ReservationId, Reservation>();
@@ -80,8 +80,8 @@ final class SeatChecks {
         steps.forEach(step -> run(library, step));
     }
 
-    /** Two nodes that apply the same commands say the same, record the same and are the same. */
-    static void theSameCommandsMakeTheSameState(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+    /** Checks that two nodes that apply the same commands have the same answers, events and state. */
+    static void sameCommandsProduceTheSameState(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         var one = opened(Limits.forProperties(), defect);
         var other = opened(Limits.forProperties(), defect);
         for (Step step : steps) {
@@ -91,7 +91,7 @@ final class SeatChecks {
         assertThat(one.events).isEqualTo(other.events);
     }
 
-    /** A node that is started again in the middle goes on as if it had not been. */
+    /** Checks that a node restarted halfway behaves like one that kept running. */
     static void aRestartChangesNothing(List<Step> steps, UnaryOperator<Library> restart) {
         var running = opened(Limits.forProperties(), rules -> rules::decide);
         int middle = steps.size() / 2;
@@ -105,8 +105,8 @@ final class SeatChecks {
         }
     }
 
-    /** What has left memory is not missed: a library that forgets answers as one that keeps everything. */
-    static void forgettingChangesNoAnswer(List<Step> steps, SeatState forgetful) {
+    /** Checks that a library that evicts old reservations from memory answers like one that keeps them all. */
+    static void evictionFromMemoryChangesNoAnswer(List<Step> steps, SeatState forgetful) {
         var forgets = new Library(forgetful, Limits.forgetting(0));
         var remembers = opened(Limits.forgetting(0), rules -> rules::decide);
         open(forgets::does);
@@ -114,17 +114,17 @@ final class SeatChecks {
         assertThat(forgets.reservations()).isEqualTo(remembers.reservations());
     }
 
-    /** Commands, outcomes and changed records are the same after they were encoded and decoded. */
-    static void commandsAndTheirResultsSurviveTheirEncoding(List<Step> steps) {
+    /** Checks that commands, outcomes and changed records are unchanged by encoding and decoding. */
+    static void commandsAndResultsSurviveAnEncodingRoundTrip(List<Step> steps) {
         Library library = library();
         for (Step step : steps) {
             library.later(step.pauses());
             var request = new Request("", step.asks(), step.command(library.now(), library.state.lastIds()));
-            if (step.seat() != 0) { // In the log, seat 0 stands for an absent seat.
+            if (step.seat() != 0) { // The log encodes an absent seat as seat 0.
                 assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
             }
             Outcome outcome = library.does(request.actor(), request.command());
-            if (!(outcome instanceof Outcome.Registered)) { // Its password hash is never encoded.
+            if (!(outcome instanceof Outcome.Registered)) { // The password hash of a new user is never encoded.
                 assertThat(OutcomeCodec.decode(OutcomeCodec.encode(outcome).build()))
                         .isEqualTo(outcome);
             }
@@ -136,7 +136,9 @@ final class SeatChecks {
         assertThat(records(EventCodec.decode(encoded).events())).isEqualTo(records(changes));
     }
 
-    /** The outbox holds no secrets of users, so only the causes of their changes are compared. */
+    /**
+     * Returns the causes and records of the events. User records are omitted, because the outbox strips their secrets.
+     */
     private static List<Object> records(List<SeatEvent> events) {
         return events.stream()
                 .flatMap(event -> event.changed().stream())
@@ -145,8 +147,8 @@ final class SeatChecks {
                 .toList();
     }
 
-    /** A tick does all that is due or as much as it may, so whoever ticks while something is due comes to an end. */
-    static void ticksComeToAnEnd(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+    /** Checks that each tick processes all due work or reaches its limit, so repeated ticks always finish. */
+    static void tickProcessesDueWorkUpToItsLimit(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         int max = Limits.forProperties().duePerTickMax();
         var library = opened(Limits.forProperties(), defect);
         for (Step step : steps) {
@@ -166,19 +168,19 @@ final class SeatChecks {
         }
     }
 
-    /** Where a seat falls free, whoever has waited for it is told, unless it is held for somebody already. */
-    static void nobodyWaitsBesideASeatThatFellFree(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
+    /** Checks that a freed seat is offered to a waiting user, unless it is already held for someone. */
+    static void freedSeatIsOfferedToAWaitingUser(List<Step> steps, Function<SeatRules, Library.Rules> defect) {
         var library = opened(Limits.forProperties(), defect);
         for (Step step : steps) {
             int before = library.events.size();
             run(library, step);
             List<SeatEvent> events = library.events.subList(before, library.events.size()).stream()
                     .toList();
-            // A closed place offers nothing.
+            // Closing a seat or a day makes no offers.
             if (step.kind() != Step.Kind.SET_OPENING_HOURS && step.kind() != Step.Kind.CHANGE_SEAT) {
                 events.forEach(event -> event.changed()
                         .flatMap(changed -> given(changed, library))
-                        .filter(given -> isToBeHad(library, given) && !isTold(events, given.seat()))
+                        .filter(given -> isAvailable(library, given) && !wasOffered(events, given.seat()))
                         .ifPresent(given -> assertThat(library.waitlist())
                                 .as("%s fell free at %s", given, library.now())
                                 .noneMatch(entry -> waitsFor(library, entry, given))));
@@ -186,7 +188,7 @@ final class SeatChecks {
         }
     }
 
-    /** What is left of a reservation that is over before its time. */
+    /** Returns the remaining time of a reservation that the event has ended early. */
     private static Optional<Reservation> given(SeatEvent.Changed changed, Library library) {
         boolean frees = Set.of(
                         Cause.CANCELLED,
@@ -208,14 +210,14 @@ final class SeatChecks {
                 .filter(given -> given.slot().start().isBefore(given.slot().end()));
     }
 
-    private static boolean isToBeHad(Library library, Reservation given) {
+    private static boolean isAvailable(Library library, Reservation given) {
         return library.state
                 .schedule(given.seat())
                 .filter(seat -> !seat.isTaken(given.slot()) && !seat.seat().isClosed(given.slot()))
                 .isPresent();
     }
 
-    private static boolean isTold(List<SeatEvent> events, SeatId seat) {
+    private static boolean wasOffered(List<SeatEvent> events, SeatId seat) {
         return events.stream()
                 .anyMatch(event -> event instanceof SeatEvent.WaiterNotified told
                         && told.seat().equals(seat));
@@ -236,7 +238,7 @@ final class SeatChecks {
                         entry.desired().orElse(given.slot().start()));
     }
 
-    /** With the right rules, and open. */
+    /** Returns a library with the correct rules, after the {@link #setup} commands. */
     static Library library() {
         return opened(Limits.forProperties(), rules -> rules::decide);
     }
@@ -256,7 +258,7 @@ final class SeatChecks {
         setup().forEach(does::apply);
     }
 
-    /** Returns commands that add some users and seats, so that few steps are refused for the lack of them. */
+    /** Returns commands that add users and seats, so that few random steps are refused as unknown user or seat. */
     static List<SeatCommand> setup() {
         var commands = new ArrayList<SeatCommand>();
         for (int user = 1; user <= 3; user++) {

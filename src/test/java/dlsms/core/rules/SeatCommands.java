@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Commands for tests of other packages. */
+/** Example commands for tests in other packages. */
 public final class SeatCommands {
 
     private static final LastIds LAST = new LastIds(5, 5, 5, 5);
 
     private SeatCommands() {}
 
-    /** One of each kind that callers, operators and the cluster itself give once it is there. */
+    /** Returns one command of each kind that users, operators or the cluster issue after initialization. */
     public static List<SeatCommand> ofEachKind(Instant now) {
         return Stream.of(Step.Kind.values()).map(kind -> of(kind, now)).toList();
     }

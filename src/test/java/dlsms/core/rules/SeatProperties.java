@@ -28,7 +28,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** What holds after any commands; and for each property a planted defect that it must find. */
+/** Checks the invariants of the rules under random commands, and that the checks detect injected faults. */
 class SeatProperties {
 
     private static final int STEPS_MAX = 300;
@@ -41,7 +41,7 @@ class SeatProperties {
     }
 
     @Property(tries = 300)
-    void theAnswersAreThoseOfTheNaiveLibrary(@ForAll("steps") List<Step> steps) {
+    void answersMatchTheNaiveModel(@ForAll("steps") List<Step> steps) {
         SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> rules::decide);
     }
 
@@ -51,8 +51,8 @@ class SeatProperties {
     }
 
     @Property(tries = 100)
-    void theSameCommandsMakeTheSameState(@ForAll("steps") List<Step> steps) {
-        SeatChecks.theSameCommandsMakeTheSameState(steps, rules -> rules::decide);
+    void sameCommandsProduceTheSameState(@ForAll("steps") List<Step> steps) {
+        SeatChecks.sameCommandsProduceTheSameState(steps, rules -> rules::decide);
     }
 
     @Property(tries = 100)
@@ -61,31 +61,31 @@ class SeatProperties {
     }
 
     @Property(tries = 100)
-    void forgettingChangesNoAnswer(@ForAll("steps") List<Step> steps) {
-        SeatChecks.forgettingChangesNoAnswer(steps, new SeatState(Limits.forgetting(1)));
+    void evictionFromMemoryChangesNoAnswer(@ForAll("steps") List<Step> steps) {
+        SeatChecks.evictionFromMemoryChangesNoAnswer(steps, new SeatState(Limits.forgetting(1)));
     }
 
     @Property(tries = 100)
-    void commandsAndTheirResultsSurviveTheirEncoding(@ForAll("steps") List<Step> steps) {
-        SeatChecks.commandsAndTheirResultsSurviveTheirEncoding(steps);
+    void commandsAndResultsSurviveAnEncodingRoundTrip(@ForAll("steps") List<Step> steps) {
+        SeatChecks.commandsAndResultsSurviveAnEncodingRoundTrip(steps);
     }
 
     @Property(tries = 100)
-    void ticksComeToAnEnd(@ForAll("steps") List<Step> steps) {
-        SeatChecks.ticksComeToAnEnd(steps, rules -> rules::decide);
+    void tickProcessesDueWorkUpToItsLimit(@ForAll("steps") List<Step> steps) {
+        SeatChecks.tickProcessesDueWorkUpToItsLimit(steps, rules -> rules::decide);
     }
 
     @Property(tries = 100)
-    void nobodyWaitsBesideASeatThatFellFree(@ForAll("steps") List<Step> steps) {
-        SeatChecks.nobodyWaitsBesideASeatThatFellFree(steps, rules -> rules::decide);
+    void freedSeatIsOfferedToAWaitingUser(@ForAll("steps") List<Step> steps) {
+        SeatChecks.freedSeatIsOfferedToAWaitingUser(steps, rules -> rules::decide);
     }
 
-    /** A seat for later than the waiter may reserve by now: they would be told in vain. */
+    /** The freed slot is further ahead than the waiting user may reserve, so a notice would be useless. */
     @Example
-    void nobodyIsToldOfASeatThatTheyCannotReserveYet() {
+    void seatIsNotOfferedBeforeTheUserMayReserveIt() {
         var steps = List.of(
                 new Step(Step.Kind.JOIN, 0, 0, 1, 1, 0, 6),
-                new Step(Step.Kind.SET_BOOKING_RULES, 0, 0, 3, 1, 0, 1), // two hours ahead at most
+                new Step(Step.Kind.SET_BOOKING_RULES, 0, 0, 3, 1, 0, 1), // allows reserving at most two hours ahead
                 new Step(Step.Kind.RESERVE, 0, 0, 2, 1, 36, 2),
                 new Step(Step.Kind.CANCEL, 0, 0, 2, 1, 0, 0));
         Library library = SeatChecks.library();
@@ -95,14 +95,14 @@ class SeatProperties {
         assertThat(library.events)
                 .last()
                 .matches(event -> event.changed().orElseThrow().cause() == Cause.CANCELLED);
-        SeatChecks.nobodyWaitsBesideASeatThatFellFree(steps, rules -> rules::decide);
+        SeatChecks.freedSeatIsOfferedToAWaitingUser(steps, rules -> rules::decide);
     }
 
-    /** Who waits is forgotten where somebody doesn't come. */
+    /** Injected fault: a no-show does not notify the waitlist. */
     @Example
-    void aWaiterWhoIsNotToldIsFound() {
+    void propertyDetectsAMissingWaitlistNotice() {
         assertFound(steps ->
-                SeatChecks.nobodyWaitsBesideASeatThatFellFree(steps, rules -> (state, actor, now, command) -> {
+                SeatChecks.freedSeatIsOfferedToAWaitingUser(steps, rules -> (state, actor, now, command) -> {
                     Decision right = rules.decide(state, actor, now, command);
                     boolean missed = right.events().stream()
                             .anyMatch(event -> event.changed()
@@ -118,9 +118,9 @@ class SeatProperties {
                 }));
     }
 
-    /** Once in some 100,000 samples the model was wrong about these. */
+    /** Regression cases in which the model was wrong. Each occurred about once in 100,000 random samples. */
     @Example
-    void rareSequencesAreRight() {
+    void rareSequencesThatOnceFailedNowPass() {
         var setAgain = List.of(
                 new Step(Step.Kind.RESERVE, 0, 0, 1, 1, 0, 1),
                 new Step(Step.Kind.SET_BOOKING_RULES, 0, 0, 1, 1, 0, 1),
@@ -133,18 +133,18 @@ class SeatProperties {
                 new Step(Step.Kind.SIT_DOWN, 0, 0, 1, 2, 1, 11),
                 new Step(Step.Kind.MOVE, 1, 0, 1, 1, 0, 22),
                 new Step(Step.Kind.CANCEL, 3, 0, 3, 2, -1, 272));
-        SeatChecks.nobodyWaitsBesideASeatThatFellFree(otherArea, rules -> rules::decide);
+        SeatChecks.freedSeatIsOfferedToAWaitingUser(otherArea, rules -> rules::decide);
     }
 
-    /** Random commands that are nearly always refused for the same reason would show nothing. */
+    /** The properties would prove nothing if nearly all random commands were refused for the same reason. */
     @Example
-    void theCommandsReachEveryOutcomeAndEveryEvent() {
+    void randomCommandsCoverEveryOutcomeAndEvent() {
         List<String> wanted = Stream.of(Outcome.class, SeatEvent.class)
                 .flatMap(SeatProperties::permitted)
                 .toList();
-        var seen = new TreeSet<>(List.of("ClusterInitialized")); // No command of this test founds a cluster.
+        var seen = new TreeSet<>(List.of("ClusterInitialized")); // No command in this test initializes a cluster.
         var causes = EnumSet.copyOf(LendingProperties.CAUSES);
-        // Some are rare, so a fixed number of samples would miss one of them in some runs.
+        // Sample until all are seen: some are so rare that a fixed number of samples would sometimes miss one.
         steps().sampleStream()
                 .limit(RARE_SAMPLES_MAX)
                 .takeWhile(next -> !seen.containsAll(wanted) || causes.size() < Cause.values().length)
@@ -159,9 +159,9 @@ class SeatProperties {
         assertThat(causes).containsExactlyInAnyOrder(Cause.values());
     }
 
-    /** A closed interval instead of a half-open one. */
+    /** Injected fault: slots are treated as closed intervals instead of half-open ones. */
     @Example
-    void aNeighbourThatIsRefusedIsFound() {
+    void propertyDetectsRefusalOfAdjacentReservations() {
         assertFound(steps ->
                 SeatChecks.answersAreThoseOfTheNaiveLibrary(steps, rules -> (state, actor, now, command) -> {
                     Decision right = rules.decide(state, actor, now, command);
@@ -179,9 +179,9 @@ class SeatProperties {
         return state.overlapping(given.seat(), wider);
     }
 
-    /** Who has checked in no longer blocks. */
+    /** Injected fault: a checked-in reservation no longer blocks its seat. */
     @Example
-    void aSeatThatIsHeldTwiceIsFound() {
+    void propertyDetectsADoubleBookedSeat() {
         assertFound(steps -> SeatChecks.noSeatIsHeldTwice(steps, rules -> (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             boolean wrong = right.outcome() instanceof Outcome.Rejected rejected
@@ -208,21 +208,21 @@ class SeatProperties {
         return Decision.of(new Outcome.Reserved(reservation), SeatEvent.Changed.added(Cause.RESERVED, reservation));
     }
 
-    /** Something that is not in the log has a say in who is notified. */
+    /** Injected fault: the emitted events depend on a counter that is not in the log. */
     @Example
-    void anAnswerThatComesFromElsewhereIsFound() {
+    void propertyDetectsNondeterministicRules() {
         var tosses = new AtomicInteger();
         assertFound(steps ->
-                SeatChecks.theSameCommandsMakeTheSameState(steps, rules -> (state, actor, now, command) -> {
+                SeatChecks.sameCommandsProduceTheSameState(steps, rules -> (state, actor, now, command) -> {
                     Decision right = rules.decide(state, actor, now, command);
                     boolean drop = right.events().size() > 1 && tosses.incrementAndGet() % 2 == 0;
                     return drop ? new Decision(right.outcome(), right.events().subList(0, 1)) : right;
                 }));
     }
 
-    /** The numbers given last are read off the records that are left. */
+    /** Injected fault: after a restart, the last assigned ids are derived from the remaining records. */
     @Example
-    void aRestartThatLosesTheNumbersIsFound() {
+    void propertyDetectsARestartThatLosesTheLastIds() {
         assertFound(steps -> SeatChecks.aRestartChangesNothing(steps, running -> {
             var restarted = new Library(Limits.forProperties());
             running.copyRecordsTo(restarted);
@@ -230,17 +230,17 @@ class SeatProperties {
         }));
     }
 
-    /** A completed reservation is forgotten at once. */
+    /** Injected fault: a completed reservation is evicted from memory immediately. */
     @Example
-    void forgettingTooEarlyIsFound() {
+    void propertyDetectsPrematureEvictionFromMemory() {
         assertFound(steps ->
-                SeatChecks.forgettingChangesNoAnswer(steps, new SeatState(Limits.forgettingAfter(Duration.ZERO))));
+                SeatChecks.evictionFromMemoryChangesNoAnswer(steps, new SeatState(Limits.forgettingAfter(Duration.ZERO))));
     }
 
-    /** What is completed stays due. */
+    /** Injected fault: ticks never complete a reservation, so it stays due. */
     @Example
-    void aTickThatDoesNotDoWhatIsDueIsFound() {
-        assertFound(steps -> SeatChecks.ticksComeToAnEnd(steps, rules -> (state, actor, now, command) -> {
+    void propertyDetectsATickThatSkipsDueWork() {
+        assertFound(steps -> SeatChecks.tickProcessesDueWorkUpToItsLimit(steps, rules -> (state, actor, now, command) -> {
             Decision right = rules.decide(state, actor, now, command);
             return new Decision(
                     right.outcome(),

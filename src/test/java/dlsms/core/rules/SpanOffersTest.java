@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Who waits for a span of time is told of a seat that is free for all of it. */
+/** Checks that a user waiting for a time span is offered only seats that are free for the whole span. */
 class SpanOffersTest {
 
     private static final SeatId FIRST = new SeatId(1);
@@ -56,7 +56,7 @@ class SpanOffersTest {
                         new UserId(user), seat, "Main", Optional.of(span.start()), Optional.of(span.end())));
     }
 
-    /** Whom the seat is held for, and when. */
+    /** Returns the user and slot of each current offer of the seat. */
     private List<String> held(SeatId seat) {
         return library.state.offersOf(seat).stream()
                 .map(entry -> entry.user() + ": " + entry.offer().orElseThrow().slot())
@@ -64,7 +64,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void aSeatThatIsFreeAlreadyIsOfferedAtOnce() {
+    void freeSeatIsOfferedImmediately() {
         library.reserved(1, 1, hours(1, 3));
         waits(2, Optional.empty(), hours(2, 4));
         assertThat(held(FIRST)).isEmpty();
@@ -75,7 +75,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void aSeatThatIsFreeForAPartOnlyIsNotOffered() {
+    void partlyFreeSeatIsNotOffered() {
         Reservation first = library.reserved(1, 1, hours(1, 3));
         library.reserved(1, 1, hours(4, 5));
         Reservation last = library.reserved(1, 1, hours(5, 6));
@@ -89,7 +89,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void whatOneDoesNotWantIsForTheNext() {
+    void timeThatOneUserDoesNotNeedIsOfferedToTheNext() {
         Reservation long1 = library.reserved(1, 1, hours(1, 9));
         waits(2, Optional.of(FIRST), hours(2, 4));
         waits(3, Optional.of(FIRST), hours(3, 5));
@@ -103,7 +103,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void whoHasJustLeftComesLast() {
+    void userWhoJustCancelledIsOfferedTheSeatLast() {
         Reservation own = library.reserved(1, 1, hours(1, 3));
         waits(1, Optional.of(FIRST), hours(1, 3));
         waits(2, Optional.of(FIRST), hours(1, 3));
@@ -112,7 +112,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void nobodyOvertakesWhoWasPassedOver() {
+    void userSkippedDuringASuspensionKeepsTheirPosition() {
         library.does(new SeatCommand.ChangeSeat(SECOND, Library.closed(true), SeatCommand.WhenReserved.REFUSE));
         set(Map.of(BookingRule.HOLD_MINUTES, 10, BookingRule.NO_SHOWS_MAX, 1, BookingRule.PAUSE_DAYS, 1));
         Reservation taken = library.reserved(1, 1, hours(50, 52));
@@ -129,7 +129,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void theRestOfATimeThatHasBegunIsOfferedWhenTheSeatFallsFree() {
+    void restOfAStartedSpanIsOfferedWhenTheSeatBecomesFree() {
         library.does(new SeatCommand.SitDown(new UserId(1), FIRST, hour(1)));
         waits(2, Optional.of(FIRST), hours(0, 3));
         library.later(Duration.ofMinutes(61));
@@ -138,7 +138,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void whereNothingIsHeldOnePersonIsToldOfASeat() {
+    void withoutHoldsOnlyOneUserIsNotifiedOfAFreeSeat() {
         set(Map.of());
         Reservation taken = library.reserved(1, 1, hours(1, 3));
         WaitlistEntry anyTime = library.waits(2, 1);
@@ -152,7 +152,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void whoseSeatIsClosedIsOfferedAnotherOne() {
+    void anotherSeatIsOfferedWhenTheOfferedSeatCloses() {
         waits(2, Optional.empty(), hours(2, 4));
         assertThat(held(FIRST)).hasSize(1);
         library.does(new SeatCommand.ChangeSeat(FIRST, maintenance(true), SeatCommand.WhenReserved.REFUSE));
@@ -161,7 +161,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void aSeatThatIsOpenedOrNewIsOffered() {
+    void reopenedOrNewSeatIsOffered() {
         List.of(FIRST, SECOND)
                 .forEach(seat -> library.does(
                         new SeatCommand.ChangeSeat(seat, maintenance(true), SeatCommand.WhenReserved.REFUSE)));
@@ -189,7 +189,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void whoWasOfferedATimeThatIsClosedWaitsOnUntilItIsOpenAgain() {
+    void offerIsWithdrawnWhenTheDayClosesAndRenewedWhenItReopens() {
         waits(2, Optional.of(FIRST), hours(2, 4));
         close(true);
         assertThat(held(FIRST)).isEmpty();
@@ -198,7 +198,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void whoIsBlockedMakesWayForTheNext() {
+    void blockingAUserPassesTheirOfferToTheNext() {
         waits(2, Optional.of(FIRST), hours(2, 4));
         waits(3, Optional.of(FIRST), hours(2, 4));
         library.does(new SeatCommand.ChangeUser(new UserId(2), blocked()));
@@ -210,7 +210,7 @@ class SpanOffersTest {
     }
 
     @Test
-    void nobodyWaitsForATimeAtWhichTheyCouldNeverReserve() {
+    void waitingForATimeThatCannotBeReservedIsRefused() {
         var day = hour(0).atZone(ZoneOffset.UTC).toLocalDate();
         library.does(new SeatCommand.SetOpeningHours(
                 Scope.ALL,

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Nobody gets a reservation for which they can't check in any more: their clock may be slow. */
+/** Checks that a reservation is refused if its check-in deadline has passed, as happens with a slow client clock. */
 class StartedTooLongAgoTest {
 
     private static final UserId ANN = new UserId(1);
@@ -45,7 +45,7 @@ class StartedTooLongAgoTest {
     }
 
     @Test
-    void aStartLongAgoIsRefusedWithTheEarliestOne() {
+    void startPastTheCheckInDeadlineIsRefusedWithTheEarliestPossibleStart() {
         library.raiseLevel();
         assertThat(reserve(minutes(-15, 60))).isEqualTo(refused);
         assertThat(library.reserve(1, 1, minutes(-20, 60)))
@@ -55,13 +55,13 @@ class StartedTooLongAgoTest {
     }
 
     @Test
-    void aStartForWhichThereIsTimeToCheckInIsFine() {
+    void pastStartWithinTheGracePeriodIsAccepted() {
         library.raiseLevel();
         assertThat(reserve(minutes(-14, 60))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
-    void whereTheTimeToCheckInCountsFromTheReservationAnyStartIsFine() {
+    void anyPastStartIsAcceptedIfTheCheckInDeadlineCountsFromNow() {
         library.raiseLevel();
         rules(Map.of(BookingRule.CHECK_IN_LATE_MINUTES, 10));
         assertThat(reserve(minutes(-60, 60))).isInstanceOf(Outcome.Reserved.class);
@@ -70,7 +70,7 @@ class StartedTooLongAgoTest {
     }
 
     @Test
-    void ofSeveralTheOneThatIsTooLateIsNamed() {
+    void refusalOfSeveralReservationsNamesTheLateItem() {
         library.raiseLevel();
         var wanted = List.of(
                 new SeatCommand.SeatTime(SEAT, minutes(0, 60)),
@@ -81,7 +81,7 @@ class StartedTooLongAgoTest {
     }
 
     @Test
-    void whoseReservationHasBegunCanStillMoveAndStayLonger() {
+    void startedReservationCanStillBeMovedAndExtended() {
         library.raiseLevel();
         Reservation there = library.reserved(1, 1, minutes(0, 120));
         library.checkIn(there);
@@ -102,9 +102,9 @@ class StartedTooLongAgoTest {
                 .isInstanceOf(Outcome.Reserved.class);
     }
 
-    /** Clients of the original system know it so; but nobody is barred for what they couldn't help. */
+    /** Clients of the original system expect success, but the unavoidable no-show must not suspend the user. */
     @Test
-    void theOriginalSystemsClientsGetItAndItIsNoAbsence() {
+    void lateReservationFromTheOriginalApiIsAcceptedWithoutANoShowPenalty() {
         library.raiseLevel();
         rules(Map.of(BookingRule.NO_SHOWS_MAX, 1));
         var late = new SeatCommand.Reserve(ANN, SEAT, minutes(-20, 60), true);
@@ -115,7 +115,7 @@ class StartedTooLongAgoTest {
     }
 
     @Test
-    void belowLevelTwoItIsReservedAndMissed() {
+    void lateReservationBecomesANoShowBelowLevelTwo() {
         library.raiseLevel(Level.ONE);
         rules(Map.of(BookingRule.NO_SHOWS_MAX, 1));
         assertThat(reserve(minutes(-20, 60))).isInstanceOf(Outcome.Reserved.class);

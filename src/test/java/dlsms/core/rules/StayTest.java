@@ -52,7 +52,7 @@ class StayTest {
     }
 
     @Test
-    void whoSitsDownHasTheSeatAtOnce() {
+    void sittingDownReservesAndChecksInAtOnce() {
         Reservation there = sitDown(1, 1);
         assertThat(there.status()).isEqualTo(Status.CHECKED_IN);
         assertThat(there.slot()).isEqualTo(hours(0, 2));
@@ -63,9 +63,9 @@ class StayTest {
                 .isEqualTo(Refusal.SEAT_TAKEN.rejected(hours(0, 2)));
     }
 
-    /** Pages ask from the full minute on. */
+    /** The web pages round the requested start down to a full minute. */
     @Test
-    void aSeatThatWasJustGivenBackCanBeHadFromThenOn() {
+    void reservationOfAJustReleasedSeatStartsAtTheRelease() {
         library.raiseLevel(Level.TWO);
         Reservation there = sitDown(1, 1);
         library.later(Duration.ofMinutes(60).plusSeconds(20));
@@ -81,7 +81,7 @@ class StayTest {
     }
 
     @Test
-    void secondsMakeNoStayTooShort() {
+    void minimumDurationIgnoresSeconds() {
         library.raiseLevel(Level.TWO);
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.MINUTES_MIN, 120))));
         library.later(Duration.ofSeconds(59));
@@ -93,7 +93,7 @@ class StayTest {
     }
 
     @Test
-    void whoLeavesForAWhileKeepsTheSeat() {
+    void userOnABreakKeepsTheSeat() {
         allowBreaks(30);
         Reservation there = sitDown(1, 1);
         stepAway(there);
@@ -104,7 +104,7 @@ class StayTest {
     }
 
     @Test
-    void whoStaysAwayLosesItToTheNextOne() {
+    void overstayingABreakReleasesTheSeatToTheWaitlist() {
         allowBreaks(30);
         Reservation there = sitDown(1, 1);
         WaitlistEntry waiter = library.waits(2, 1);
@@ -121,14 +121,14 @@ class StayTest {
     }
 
     @Test
-    void whereNothingIsSetNobodyKeepsASeatThatWay() {
+    void breaksAreRefusedByDefault() {
         assertThat(stepAway(sitDown(1, 1))).isEqualTo(Refusal.NO_BREAKS.rejected());
         assertThat(stepAway(library.reserved(1, 2, hours(1, 2))))
                 .isEqualTo(Refusal.CANNOT_LEAVE.rejected(Status.CONFIRMED));
     }
 
     @Test
-    void whoMayLeaveOnlyAtMealsHearsWhenThatIs() {
+    void refusalOfABreakNamesTheNextMealtime() {
         int noon = 12 * 60;
         var rules = Map.of(BookingRule.MEAL_AWAY_MINUTES, 45, BookingRule.MEAL_FROM, noon);
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(rules)));
@@ -138,7 +138,7 @@ class StayTest {
     }
 
     @Test
-    void whatIsLeftIsFreeForOthers() {
+    void checkingOutFreesTheRemainingTime() {
         Reservation there = sitDown(1, 1);
         WaitlistEntry waiter = library.waits(2, 1);
         library.later(Duration.ofMinutes(45));
@@ -151,7 +151,7 @@ class StayTest {
     }
 
     @Test
-    void aSeatThatStandsInAnotherAreaLeavesThePlanOfTheOld() {
+    void movingASeatToAnotherAreaClearsItsFloorPlanPosition() {
         library.raiseLevel();
         var there = new SeatDetails.Position(10, 20);
         library.does(change(new SeatId(1), Optional.of(there), Optional.empty()));
@@ -183,7 +183,7 @@ class StayTest {
     }
 
     @Test
-    void aSeatIsClosedOnceItIsSaidWhatBecomesOfItsReservations() {
+    void closingAReservedSeatRequiresConsentToCancelItsReservations() {
         Reservation reserved = library.reserved(1, 1, hours(1, 2));
         var closed = SeatChange.builder().label("A-1").maintenance(true).build();
         assertThat(library.does(new SeatCommand.ChangeSeat(new SeatId(1), closed, SeatCommand.WhenReserved.REFUSE)))
@@ -196,8 +196,8 @@ class StayTest {
     }
 
     @Test
-    void whoHasReservedAClosedSeatMovesToOneAlike() {
-        library.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false)); // seat 3 has power, too
+    void reservationOfAClosedSeatMovesToAnEquivalentSeat() {
+        library.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false)); // like seat 1, seat 3 has power
         Reservation later = library.reserved(1, 1, hours(1, 2));
         Reservation other = library.reserved(2, 1, hours(2, 3));
         library.reserved(2, 3, hours(2, 3));
@@ -210,7 +210,7 @@ class StayTest {
     }
 
     @Test
-    void aPasswordIsSetByItsUserOrByStaff() {
+    void onlyOwnerAndStaffCanSetAPassword() {
         var command = new SeatCommand.SetPassword(new UserId(1), "other");
         assertThat(library.does(student(2), command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(library.does(student(1), command)).isInstanceOf(Outcome.Changed.class);

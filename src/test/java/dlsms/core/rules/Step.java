@@ -45,17 +45,17 @@ import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
 
 /**
- * A random command in small numbers, which shrink well. What they mean is found out when it is their turn: times count
- * from then, reservations from the newest.
+ * A random command, described by small numbers that shrink well. The numbers are resolved when the step runs: times are
+ * relative to that moment, and reservation ids are relative to the newest reservation.
  *
- * @param pause units of five minutes that pass before
- * @param actor 0: staff; else the student of that number
- * @param from units of five minutes from now to the start of a slot or a desired time
- * @param length units of five minutes
+ * @param pause the delay before the step, in units of five minutes
+ * @param actor 0 for staff, otherwise the id of a student
+ * @param from the time from now to the start of a slot or desired time, in units of five minutes
+ * @param length a duration, in units of five minutes
  */
 record Step(Kind kind, int pause, int actor, int user, int seat, int from, int length) {
 
-    /** How often each is drawn, next to the others. */
+    /** The kinds of step, each with its relative frequency. */
     enum Kind {
         RESERVE(20),
         CHECK_IN(18),
@@ -98,7 +98,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         SET_WEBHOOK(1),
         REMOVE_WEBHOOK(1),
 
-        // Only NewerSteps draw the following kinds, after they have raised the level.
+        // Only NewerSteps generates the following kinds, after raising the level.
         SET_NEWER_RULES(0),
         MAKE_ROOM(0),
         RESERVE_HOURS(0),
@@ -134,7 +134,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
     private static final int USERS = 6;
     private static final int SEATS = 4;
 
-    /** Lists of commands that meet one another: few users, few seats, few hours. */
+    /** Returns step lists that use few users, seats and hours, so that the commands often conflict. */
     static Arbitrary<List<Step>> lists(int max) {
         return steps().list().ofMinSize(max / 4).ofMaxSize(max);
     }
@@ -161,7 +161,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 .as(Step::new);
     }
 
-    /** All alike, where jqwik by itself would mostly take the smallest. */
+    /** Returns uniformly distributed integers. By default, jqwik favours small values. */
     static Arbitrary<Integer> numbers(int min, int max) {
         return Arbitraries.integers().between(min, max).withDistribution(RandomDistribution.uniform());
     }
@@ -181,7 +181,11 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         return minutes(pause);
     }
 
-    /** @param last the numbers given so far */
+    /**
+     * Returns the command for this step.
+     *
+     * @param last the highest ids assigned so far
+     */
     SeatCommand command(Instant now, LastIds last) {
         var newest = new ReservationId(last.reservation() - Math.floorMod(length, 2));
         return switch (kind) {
@@ -207,7 +211,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         };
     }
 
-    /** What users don't do themselves. */
+    /** Returns the command for an administrative step. */
     private SeatCommand ofStaff(Instant now) {
         return switch (kind) {
             case SET_RETENTION -> new SeatCommand.SetRetention(length % 12 - 1);
@@ -263,7 +267,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 .with(new TreeMap<>(length % 3 == 0 ? Map.of(LocalName.DE, from > 0 ? "Neu" : "") : Map.of()));
     }
 
-    /** The same seat once more later, or another one. */
+    /** Returns two requests: either the same seat at two times, or two seats at the same time. */
     List<SeatCommand.SeatTime> several(Instant now) {
         Slot slot = slot(now);
         Instant later = slot.end().plus(minutes(pause));
@@ -274,7 +278,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                         : new SeatCommand.SeatTime(new SeatId(3 - seat), slot));
     }
 
-    /** Half of the times none. */
+    /** Returns the slot of a closure, which is empty half of the time. */
     private Slot closed(Instant now) {
         return length % 2 == 0 ? new Slot(now, now) : slot(now);
     }
@@ -303,7 +307,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 length % 3 == 0,
                 length % 2 == 0 ? Optional.of(from % 4 == 3 ? List.of() : List.of(branch())) : Optional.empty(),
                 kind == Kind.CHANGE_USER && length % 5 == 0
-                        ? Optional.of("S" + (user + from)) // a table finds people by it
+                        ? Optional.of("S" + (user + from)) // imports match users by this ID
                         : Optional.empty(),
                 kind == Kind.CHANGE_USER && length % 7 == 0);
     }
@@ -329,7 +333,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
                 .texts();
     }
 
-    /** Clocks go back by an hour on the first evening. */
+    /** Returns a time zone whose clocks go back one hour on the first evening. */
     private ZoneOffsets zone(String data) {
         var winter = new ZoneOffsets.Change(Library.hour(10), 3_600 * (user % 3));
         return new ZoneOffsets(
@@ -367,7 +371,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         return new Slot(start, start.plus(minutes(length)));
     }
 
-    /** At any time, at a moment, or for a span. */
+    /** Returns a command to join the waitlist for any time, a specific moment or a time span. */
     private SeatCommand join(Instant now) {
         Slot slot = slot(now);
         Optional<SeatId> wanted = length % 2 == 0 ? Optional.of(new SeatId(seat)) : Optional.empty();
@@ -385,7 +389,7 @@ record Step(Kind kind, int pause, int actor, int user, int seat, int from, int l
         };
     }
 
-    /** As some people would type it. */
+    /** Returns the name, sometimes in lower case or with a trailing space. */
     private String typed(String name) {
         return switch (Math.floorMod(from, 5)) {
             case 2 -> name.toLowerCase(Locale.ROOT);

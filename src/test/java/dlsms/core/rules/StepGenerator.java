@@ -14,7 +14,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Tuple;
 
-/** Draws the {@link Step}s of {@link SeatProperties} from a seed, one list after another. */
+/** Generates an endless sequence of the {@link Step}s of {@link SeatProperties} from a seed. */
 public final class StepGenerator implements CommandGenerator {
 
     public static final Policy POLICY = Limits.forProperties();
@@ -48,7 +48,8 @@ public final class StepGenerator implements CommandGenerator {
         return new Drawn(step.pauses(), step.asks(), step.command(now.plus(step.pauses()), state.lastIds()));
     }
 
-    // Only sample() works both inside and outside a property, but it takes no seed. jqwik's caches are not thread-safe.
+    // Draws one step list. Only {@code sample()} works both inside and outside a property, but it takes no seed, so the
+    // generator is wrapped. Synchronized because jqwik's caches are not thread-safe.
     private static synchronized List<Step> draw(Random dice) {
         return Arbitraries.fromGenerator(unseeded -> LISTS.generator(JQWIK_SIZE).next(dice))
                 .sample();

@@ -16,14 +16,14 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A person in a test who acts for themselves, so that the rules for booking bind them. */
+/** A test user who acts on their own behalf, and so is subject to the booking rules. */
 record Student(Library library, UserId id) {
 
     Outcome does(SeatCommand command) {
         return library.does(Library.student(id.value()), command);
     }
 
-    /** Staff put the person into a group of users. */
+    /** Adds the user to a group, acting as staff. */
     void joins(String group) {
         library.does(new SeatCommand.ChangeUser(
                 id, UserChange.described(Optional.empty(), Optional.empty(), Optional.of(group))));
@@ -69,7 +69,11 @@ record Student(Library library, UserId id) {
         return does(new SeatCommand.Cancel(reservation.id()));
     }
 
-    /** Replaces the party. @param people 0: the host and the guests */
+    /**
+     * Replaces the party of a reservation.
+     *
+     * @param people the party size, or 0 to count the host and the guests
+     */
     Outcome comesWith(Reservation reservation, int people, Student... guests) {
         return does(new PartyCommand.ChangeParty(reservation.id(), party(people, guests)));
     }

@@ -40,8 +40,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A library with four lockers (places 1 to 4), its two seats as places 5 and 6, students 1 to 8, and two members of
- * staff. Clocks show UTC.
+ * A test library for loans, with four lockers (places 1 to 4), two seats (places 5 and 6), students 1 to 8, and two
+ * staff accounts. The time zone is UTC.
  */
 public final class Term {
 
@@ -81,7 +81,7 @@ public final class Term {
         return commands;
     }
 
-    /** Returns places, an allocation, an application and a loan. They refer to no seat. */
+    /** Returns example records: lockers, an allocation, an application and a loan. None refers to a seat. */
     public static Stream<LoanRecord> lockerRecords() {
         var term = new Term();
         term.announce(1);
@@ -98,7 +98,7 @@ public final class Term {
         return library.state.loans();
     }
 
-    /** Counts the days from today. */
+    /** Returns a date range, given as offsets in days from today. */
     RuleTerms.Days days(int first, int last) {
         return days(library.now(), first, last);
     }
@@ -108,7 +108,10 @@ public final class Term {
         return new RuleTerms.Days(today.plusDays(first), today.plusDays(last));
     }
 
-    /** People apply for a day. The number comes on day 2, its substitute on day 4. Loans last from day 30 to 150. */
+    /**
+     * Returns allocation terms: applications close after one day, the public number appears on day 2 and its substitute
+     * on day 4, and loans run from day 30 to day 150.
+     */
     AllocationTerms terms(List<Integer> places, AllocationTerms.Applicants applicants) {
         return terms(library.now(), places, applicants);
     }
@@ -128,13 +131,13 @@ public final class Term {
                 30);
     }
 
-    /** Everybody may apply, and the group "PhD" has the weight 3. */
+    /** Announces an allocation that is open to everyone and gives the group "PhD" a weight of 3. */
     Outcome announce(Integer... places) {
         var applicants = new AllocationTerms.Applicants(List.of(), true, new TreeMap<>(Map.of("PhD", 3)));
         return library.does(new AllocationCommand.Announce(terms(List.of(places), applicants), false));
     }
 
-    /** Applies in allocation 1. Without wishes any place is welcome. */
+    /** Submits the student's application to allocation 1. Without wishes, the student accepts any place. */
     Outcome apply(int student, Integer... wishes) {
         return by(student, new AllocationCommand.Apply(1, "T" + student, List.of(wishes), wishes.length == 0));
     }
@@ -156,7 +159,7 @@ public final class Term {
                 new UserId(student), UserChange.described(Optional.empty(), Optional.empty(), Optional.of(group)));
     }
 
-    /** Lets time pass, and ticks whenever something is due. */
+    /** Advances the clock, and runs a tick at each deadline on the way. */
     void later(Duration time) {
         Instant end = library.now().plus(time);
         for (int ticks = 0;
@@ -170,7 +173,7 @@ public final class Term {
         library.waitUntil(end);
     }
 
-    /** Goes on to day 2, and draws allocation 1 with a number that orders the tickets by their students' numbers. */
+    /** Advances two days and draws allocation 1 with a public number that orders the tickets by student id. */
     void draw() {
         later(DAY.multipliedBy(2));
         List<Application> wanted = book().applications(1)
@@ -202,7 +205,7 @@ public final class Term {
         return book().loansOf(new UserId(student)).toList().getLast();
     }
 
-    /** Says, by student, where each ticket of allocation 1 stands. */
+    /** Returns the status and place of each application to allocation 1, ordered by student. */
     List<String> line() {
         return book().applications(1)
                 .named()

@@ -19,7 +19,7 @@ class TickTest {
     private final Library library = Library.open();
 
     @Test
-    void fifteenMinutesAfterTheStartAnUncheckedReservationIsANoShow() {
+    void reservationWithoutCheckInBecomesANoShowAfter15Minutes() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         assertThat(library.state.nextDue()).contains(minutes(75, 0).start());
 
@@ -34,7 +34,7 @@ class TickTest {
     }
 
     @Test
-    void atItsEndACheckedInOneIsCompleted() {
+    void checkedInReservationIsCompletedAtItsEnd() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
         assertThat(library.state.nextDue()).contains(hour(3));
@@ -46,7 +46,7 @@ class TickTest {
     }
 
     @Test
-    void aShortOneThatNobodyCheckedInIsANoShowAfterItsEnd() {
+    void shortReservationBecomesANoShowOnlyAfterTheFullGracePeriod() {
         Reservation reservation = library.reserved(1, 1, minutes(0, 5));
         library.waitUntil(minutes(5, 0).start());
         library.tick();
@@ -58,7 +58,7 @@ class TickTest {
     }
 
     @Test
-    void oneThatIsReservedLateIsReleasedAtOnce() {
+    void reservationMadeAfterItsCheckInDeadlineIsReleasedImmediately() {
         library.waitUntil(hour(1));
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.tick();
@@ -67,7 +67,7 @@ class TickTest {
     }
 
     @Test
-    void whereNothingIsDueNothingHappens() {
+    void tickWithNothingDueEmitsNoEvents() {
         library.reserved(1, 1, hours(1, 3));
         int before = library.events.size();
 
@@ -76,7 +76,7 @@ class TickTest {
     }
 
     @Test
-    void whatFellDueFirstComesFirstAndOneTickDoesSoMuchAndNoMore() {
+    void tickProcessesTheOldestDeadlinesFirstUpToItsLimit() {
         var small = Library.open(Limits.seats(9));
         Reservation third = small.reserved(1, 1, hours(3, 4));
         Reservation first = small.reserved(1, 1, hours(1, 2));
@@ -97,7 +97,7 @@ class TickTest {
     }
 
     @Test
-    void studentsCanNotMakeTimePass() {
+    void studentsCannotSendATick() {
         assertThat(library.does(Library.student(1), new SeatCommand.Tick())).isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 }

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Walks a student through the files in docs/using/rules that are about times, and tries the ways round them. */
+/** Scenarios for the rule sets in docs/using/rules that restrict times, including attempts to bypass them. */
 final class TimeWalks {
 
     static final Map<String, Consumer<Campus>> ALL = Map.of(
@@ -62,7 +62,7 @@ final class TimeWalks {
         Reservation there = accepted(ann.sitsDown(DESK, campus.at("13:00")));
         campus.waitsUntil("09:50");
         there = accepted(ann.moves(there, OTHER_DESK));
-        accepted(ann.changesEnd(there, campus.at("11:10"))); // after the check-in she can leave at any time
+        accepted(ann.changesEnd(there, campus.at("11:10"))); // after check-in, Ann may leave at any time
         refused(Refusal.DAY_HAS_ENOUGH, ann.reserves(DESK, campus.from("18:00", "22:00")));
     }
 
@@ -91,7 +91,7 @@ final class TimeWalks {
         }
     }
 
-    /** Ann reserves for tomorrow and doesn't come. */
+    /** Makes Ann reserve a seat for tomorrow and miss the check-in. */
     private void misses() {
         Instant start = campus.at("09:00").plus(Duration.ofDays(1));
         accepted(ann.reserves(DESK, new Slot(start, start.plus(Duration.ofHours(1)))));
@@ -109,7 +109,7 @@ final class TimeWalks {
         campus.waitsUntil("19:00");
         accepted(ann.stepsAway(there));
         campus.waitsUntil("19:15");
-        accepted(ann.stepsAway(there)); // leaving again gives her no more time
+        accepted(ann.stepsAway(there)); // starting the break again does not extend it
         campus.library.waitUntil(campus.at("19:20")); // no tick has released the seat yet
         refused(Refusal.CANNOT_CANCEL, ann.cancels(there));
         assertThat(ann.standing().noShows()).hasSize(1);
@@ -127,7 +127,7 @@ final class TimeWalks {
         refused(Refusal.PAUSED, ann.sitsDown(DESK, campus.at("22:00")));
     }
 
-    /** Ann leaves, is told when to be back, and is back a minute before that. */
+    /** Starts a break for Ann, checks its deadline, and checks her in again one minute before it. */
     private void takesABreak(Reservation there, String leaves, String mustBeBack) {
         campus.waitsUntil(leaves);
         assertThat(accepted(ann.stepsAway(there)).checkInDeadline()).contains(campus.at(mustBeBack));
@@ -152,7 +152,7 @@ final class TimeWalks {
         campus.waitsUntil("09:00");
         accepted(ann.checksIn(moved));
         campus.waitsUntil("09:10");
-        accepted(ann.cancels(moved)); // it was used, so it is the first of the twenty
+        accepted(ann.cancels(moved)); // used, so it counts as the first of the term's 20 reservations
 
         for (int day = 1; day < 20; day++) {
             campus.uses(ann, DESK, Library.hours(48 * day, 48 * day + 1));
@@ -184,7 +184,7 @@ final class TimeWalks {
         Reservation moved = accepted(ann.moves(made, OTHER_DESK));
         refused(Refusal.WEEK_TOO_LONG, ann.changesEnd(moved, campus.at("15:30")));
         campus.waitsUntil("14:59");
-        accepted(ann.cancels(moved)); // only the last minute comes back
+        accepted(ann.cancels(moved)); // only the unused last minute is refunded
         refused(Refusal.WEEK_TOO_LONG, ann.reserves(DESK, campus.from("2026-03-08 09:00", "09:02")));
 
         accepted(ann.sitsDown(DESK, campus.at("19:00")));
@@ -225,7 +225,7 @@ final class TimeWalks {
         Reservation moved = accepted(ann.moves(there, OTHER_TABLE));
         refused(Refusal.MONTH_TOO_LONG, ann.changesEnd(moved, campus.at("16:30")));
         campus.waitsUntil("15:00");
-        accepted(ann.cancels(moved)); // one of the 16 hours is left
+        accepted(ann.cancels(moved)); // one of the month's 16 hours is left
         Slot lastDay = campus.from("2026-03-31 09:00", "11:00");
         assertThat(refused(Refusal.MONTH_TOO_LONG, ann.reserves(TABLE, lastDay)).possibleFrom())
                 .contains(campus.at("2026-04-01 00:00"));

@@ -31,7 +31,7 @@ class WaitlistTest {
     private final Library library = Library.open();
 
     @Test
-    void whoWaitsForASeatShowsItsBranch() {
+    void entryForASeatUsesTheBranchOfThatSeat() {
         var expected = new WaitlistEntry(
                 new WaitlistId(1),
                 new UserId(1),
@@ -52,7 +52,7 @@ class WaitlistTest {
     }
 
     @Test
-    void whoAsksThreeTimesHasOneTurn() {
+    void joiningTwiceForTheSameSeatCreatesOneEntry() {
         library.raiseLevel();
         WaitlistEntry entry = library.waits(1, 1);
         assertThat(library.waits(1, 1)).isEqualTo(entry);
@@ -61,7 +61,7 @@ class WaitlistTest {
     }
 
     @Test
-    void whoHasJustGivenTheSeatBackIsNotTold() {
+    void userWhoCancelledIsNotNotifiedOfTheSameSeat() {
         library.raiseLevel();
         Reservation given = library.reserved(1, 1, hours(1, 2));
         library.waits(1, 1);
@@ -71,7 +71,7 @@ class WaitlistTest {
     }
 
     @Test
-    void afterAWhileTheNextOneIsToldIfTheSeatIsStillFree() {
+    void expiredOfferPassesToTheNextUserIfTheSeatIsStillFree() {
         library.does(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
         library.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
         library.does(new SeatCommand.SetBookingRules(Scope.ALL, new TreeMap<>(Map.of(BookingRule.OFFER_MINUTES, 10))));
@@ -97,7 +97,7 @@ class WaitlistTest {
     }
 
     @Test
-    void aSeatOrABranchIsNeeded() {
+    void joiningRequiresASeatOrABranch() {
         var neither = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), " ", Optional.empty());
 
         assertThat(library.does(neither)).isEqualTo(Refusal.SEAT_OR_BRANCH_NEEDED.rejected());
@@ -105,7 +105,7 @@ class WaitlistTest {
     }
 
     @Test
-    void userAndSeatMustBeKnown() {
+    void joiningRequiresAKnownUserAndSeat() {
         assertThat(library.does(
                         new SeatCommand.JoinWaitlist(new UserId(9), Optional.of(new SeatId(9)), "", Optional.empty())))
                 .isEqualTo(Refusal.USER_UNKNOWN.rejected());
@@ -115,7 +115,7 @@ class WaitlistTest {
     }
 
     @Test
-    void whoLeavesIsGone() {
+    void leavingRemovesTheEntry() {
         WaitlistEntry entry = library.waits(1, 1);
 
         assertThat(library.does(student(2), new SeatCommand.LeaveWaitlist(entry.id())))
@@ -128,14 +128,14 @@ class WaitlistTest {
     }
 
     @Test
-    void aStudentJoinsForNobodyElse() {
+    void studentCannotJoinForAnotherUser() {
         var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
 
         assertThat(library.does(student(2), command)).isEqualTo(Refusal.NOT_ALLOWED.rejected());
     }
 
     @Test
-    void staffNotifyTheOldestOfTheSeatThenOfItsBranch() {
+    void staffNotifyEntriesForTheSeatBeforeEntriesForItsBranch() {
         WaitlistEntry ofBranch = library.waits(1, "Main");
         WaitlistEntry younger = library.waits(2, 1);
         WaitlistEntry ofOtherSeat = library.waits(2, 2);
@@ -150,7 +150,7 @@ class WaitlistTest {
     }
 
     @Test
-    void whatStaffSayIsNotMeasuredAgainstDesiredTimes() {
+    void notificationByStaffIgnoresDesiredTimes() {
         WaitlistEntry entry = library.waits(1, 1, hour(-5));
 
         assertThat(library.does(new SeatCommand.Notify(new SeatId(1), "Come")))
@@ -158,14 +158,14 @@ class WaitlistTest {
     }
 
     @Test
-    void onlyStaffNotifyAndOnlyOfSeatsThatThereAre() {
+    void onlyStaffCanNotifyAndOnlyForExistingSeats() {
         assertThat(library.does(student(1), new SeatCommand.Notify(new SeatId(1), "")))
                 .isEqualTo(Refusal.NOT_ALLOWED.rejected());
         assertThat(library.does(new SeatCommand.Notify(new SeatId(9), ""))).isEqualTo(Refusal.SEAT_UNKNOWN.rejected());
     }
 
     @Test
-    void aCancelledReservationTellsTheOldestInTheSameEntry() {
+    void cancellingImmediatelyNotifiesTheLongestWaitingUser() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         WaitlistEntry older = library.waits(2, 1);
         library.waits(1, 1);
@@ -182,7 +182,7 @@ class WaitlistTest {
     }
 
     @Test
-    void aDesiredTimeMustLieInWhatFallsFree() {
+    void desiredTimeMustBeWithinTheFreedSlot() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         library.waits(2, 1, hour(3));
         library.waits(2, 1, minutes(59, 0).start());
@@ -195,7 +195,7 @@ class WaitlistTest {
     }
 
     @Test
-    void ofAReservationThatHasBegunOnlyTheRestFallsFree() {
+    void cancellingAStartedReservationOffersOnlyTheRemainingTime() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
         library.waits(2, 1, hour(1));
@@ -208,7 +208,7 @@ class WaitlistTest {
     }
 
     @Test
-    void theSeatsOwnWaitersComeBeforeThoseOfItsBranch() {
+    void entriesForASeatHavePriorityOverEntriesForItsBranch() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         WaitlistEntry ofBranch = library.waits(2, "Main");
         library.waits(2, "Elsewhere");
@@ -223,7 +223,7 @@ class WaitlistTest {
     }
 
     @Test
-    void noShowsTellOneWaiterEachAndNobodyTwice() {
+    void eachNoShowNotifiesADifferentWaitlistEntry() {
         library.reserved(1, 1, hours(0, 3));
         library.reserved(1, 2, hours(0, 3));
         WaitlistEntry first = library.waits(2, "Main");
@@ -237,7 +237,7 @@ class WaitlistTest {
     }
 
     @Test
-    void aReservationThatIsOverFreesNothing() {
+    void noShowAfterTheEndOfTheSlotNotifiesNobody() {
         library.reserved(1, 1, minutes(0, 10));
         library.waits(2, 1);
         library.waitUntil(minutes(15, 0).start());
@@ -247,7 +247,7 @@ class WaitlistTest {
     }
 
     @Test
-    void aCompletedReservationTellsNobodyForItHadItsTime() {
+    void completedReservationNotifiesNobody() {
         library.checkIn(library.reserved(1, 1, hours(0, 3)));
         library.waits(2, 1);
         library.waitUntil(hour(3));
@@ -257,7 +257,7 @@ class WaitlistTest {
     }
 
     @Test
-    void entriesAreLimitedPerUserAndNotifiedOnesMakeRoom() {
+    void entriesPerUserAreLimitedAndNotifiedEntriesAreEvicted() {
         var small = Library.open(Limits.waitlist(2));
         WaitlistEntry first = small.waits(1, 1);
         small.waits(1, 1);
@@ -271,7 +271,7 @@ class WaitlistTest {
     }
 
     @Test
-    void entriesAreLimitedForAllTogether() {
+    void totalNumberOfEntriesIsLimited() {
         var small = Library.open(Limits.waitlist(1));
         small.does(new SeatCommand.Register("S3", "Cem", "hash", Role.STUDENT));
         small.waits(1, 1);
@@ -282,7 +282,7 @@ class WaitlistTest {
     }
 
     @Test
-    void whenTheNumbersRunOutNoneIsGivenTwice() {
+    void joiningIsRefusedWhenIdsAreExhausted() {
         library.state.restore(new LastIds(2, 2, 0, Integer.MAX_VALUE));
         var command = new SeatCommand.JoinWaitlist(new UserId(1), Optional.empty(), "Main", Optional.empty());
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A week has Monday to Sunday; {@link Library#MORNING} is a Monday's. */
+/** Tests weekly limits. Weeks run from Monday to Sunday, and {@link Library#MORNING} is on a Monday. */
 class WeekRulesTest {
 
     private static final int DAY = 24;
@@ -47,11 +47,11 @@ class WeekRulesTest {
     }
 
     @Test
-    void whatWasUsedDaysAgoCounts() {
+    void usageEarlierInTheWeekCountsTowardsTheLimit() {
         rule(BookingRule.WEEK_MINUTES_MAX, 300);
         use(hours(0, 2));
         use(hours(DAY, DAY + 2));
-        library.later(Duration.ofDays(2)); // by now the state has forgotten the first one
+        library.later(Duration.ofDays(2)); // the first reservation has left memory by now
         library.tick();
         Slot thursday = hours(3 * DAY + 4, 3 * DAY + 6);
         assertThat(reserve(thursday))
@@ -65,7 +65,7 @@ class WeekRulesTest {
     }
 
     @Test
-    void reservationsAreCountedTogetherWithThoseToCome() {
+    void pastAndFutureReservationsBothCountTowardsTheLimit() {
         rule(BookingRule.WEEK_RESERVATIONS_MAX, 2);
         use(hours(0, 1));
         assertThat(reserve(hours(DAY, DAY + 1))).isInstanceOf(Outcome.Reserved.class);

@@ -33,11 +33,11 @@ class ProfileTest {
         return library.state.user(ANN).orElseThrow().standing().profile();
     }
 
-    /** Records, commands and the API take a field from its name. */
+    /** Records, commands and the API look up each field by its name. */
     @ParameterizedTest
     @EnumSource(ProfileField.class)
     @EnumSource(AccountFlag.class)
-    void eachFieldIsInTheMessages(NamedField field) {
+    void eachProfileFieldExistsInTheProtobufMessages(NamedField field) {
         Stream.of(
                         Standing.getDescriptor(),
                         ChangeUser.getDescriptor(),
@@ -49,7 +49,7 @@ class ProfileTest {
     }
 
     @Test
-    void aTextIsKeptUntilItIsEmptied() {
+    void profileTextIsKeptUntilItIsCleared() {
         library.raiseLevel();
         change(ProfileField.EMAIL, " ann@uni.example ");
         change(ProfileField.LANGUAGE, "DE");
@@ -74,7 +74,7 @@ class ProfileTest {
     }
 
     @Test
-    void whatOlderNodesDontKnowNeedsTheLevel() {
+    void newerProfileFieldsNeedLevelTwo() {
         var mail = UserChange.NONE.with(ProfileField.EMAIL, Optional.of("ann@uni.example"));
         var both = mail.with(ProfileField.CARD, Optional.of("4711"));
         assertThat(new SeatCommand.ChangeUser(ANN, mail).since()).isEqualTo(Level.TWO);
@@ -85,7 +85,7 @@ class ProfileTest {
     }
 
     @Test
-    void oneAddressIsTaken() {
+    void emailFieldAcceptsExactlyOneAddress() {
         assertThat(ProfileField.EMAIL.problem("ann@uni.example")).isEmpty();
         assertThat(ProfileField.EMAIL.problem("jörg.groß@bücher.example")).isEmpty();
         assertThat(Stream.of("ann", "a@b, c@d", "Ann <ann@uni.example>", "a@b\nBcc: c@d"))

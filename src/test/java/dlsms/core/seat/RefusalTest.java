@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 
 class RefusalTest {
 
-    /** Clients of the original match on these. */
+    /** Clients of the original system match on these texts. */
     @Test
-    void theWordsOfTheContract() {
+    void refusalTextsMatchTheOriginalSystem() {
         var texts = new TreeMap<String, Outcome.Rejected>();
         texts.put("Student ID already exists", Refusal.STUDENT_ID_TAKEN.rejected());
         texts.put("Seat not found", Refusal.SEAT_UNKNOWN.rejected());
@@ -32,7 +32,7 @@ class RefusalTest {
     }
 
     @Test
-    void limitsStandInTheText() {
+    void refusalTextsIncludeTheLimit() {
         assertThat(Refusal.TOO_LONG.rejected(24).text()).contains("24 hours");
         assertThat(Refusal.TOO_FAR_AHEAD.rejected(366).text()).contains("366 days");
         assertThat(Refusal.limitReached("usersMax", 7).text()).contains("usersMax", "7");
@@ -40,7 +40,7 @@ class RefusalTest {
     }
 
     @Test
-    void eachRefusalHasItsOwnWordsAndNamesWhatTheyPromise() {
+    void refusalTextsAreUniqueAndFullyFormatted() {
         assertThat(Refusals.ALL.stream().map(Outcome.Rejected::text))
                 .doesNotHaveDuplicates()
                 .noneMatch(String::isBlank)

@@ -27,7 +27,7 @@ class SeatTextTest {
     }
 
     @Test
-    void aTextIsKeptUntilItIsEmptied() {
+    void seatNoteIsKeptUntilItIsCleared() {
         library.raiseLevel();
         long before = library.state.hash();
         note(" The socket is below the desk. ");
@@ -41,7 +41,7 @@ class SeatTextTest {
     }
 
     @Test
-    void whatOlderNodesDontKnowNeedsTheLevel() {
+    void seatNotesNeedLevelTwo() {
         var change =
                 SeatChange.builder().label("A-1").text(SeatText.NOTE, "Cold").build();
         assertThat(new SeatCommand.ChangeSeat(SEAT, change, SeatCommand.WhenReserved.REFUSE).since())

@@ -7,7 +7,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Where two nodes of one cluster have the same version of a branch, its seats show the same. */
+/** Checks that two nodes with the same version of a branch show the same seats. */
 class BranchVersionsProperties {
 
     private static final int STEPS = 250;
@@ -21,9 +21,9 @@ class BranchVersionsProperties {
         nodes.finish();
     }
 
-    /** Random commands that never make a branch change in one of the ways would show nothing about that way. */
+    /** The property proves nothing about a kind of change that the random commands never cause. */
     @Example
-    void theCommandsChangeBranchesInEveryWayAndLeaveThemAloneToo() {
+    void randomCommandsCoverEveryKindOfBranchChange() {
         var seen = new VersionedNodes.Seen();
         for (long seed = 1; seed <= 20; seed++) {
             var nodes = new VersionedNodes(new Random(seed));

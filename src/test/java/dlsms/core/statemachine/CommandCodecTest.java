@@ -37,7 +37,7 @@ class CommandCodecTest {
     private static final SeatId SEAT = new SeatId(3);
     private static final Actor ACTOR = new Actor(USER, Role.STAFF, "S7");
 
-    /** One of each kind at least: held by {@link #eachKindIsTried}. */
+    /** At least one command of each type, as {@link #examplesCoverEveryCommandType} checks. */
     private static final List<SeatCommand> COMMANDS = Stream.concat(
                     SeatCommands.ofEachKind(NOON).stream(),
                     Stream.of(
@@ -55,7 +55,7 @@ class CommandCodecTest {
             .toList();
 
     @Test
-    void eachKindIsTried() {
+    void examplesCoverEveryCommandType() {
         var kinds = Stream.of(SeatCommand.class, SeatCommand.SinceOne.class, PresenceCommand.class, PartyCommand.class)
                 .flatMap(type -> Stream.of(type.getPermittedSubclasses()))
                 .filter(type -> !type.isInterface());
@@ -63,7 +63,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void whatWasEncodedIsDecoded() {
+    void commandsSurviveARoundTrip() {
         for (SeatCommand command : COMMANDS) {
             var request = new Request("request-1", ACTOR, command);
             assertThat(CommandCodec.decode(CommandCodec.encode(request))).isEqualTo(request);
@@ -72,9 +72,9 @@ class CommandCodecTest {
         }
     }
 
-    /** Two nodes may be of different versions, and repetitions of a command may span an upgrade. */
+    /** Two nodes may run different versions, and retries of a command may span an upgrade. */
     @Test
-    void theIdentityIsTheCommandAloneWhoeverSendsItAndUnderWhichId() {
+    void commandIdentityIgnoresActorAndRequestId() {
         for (SeatCommand command : COMMANDS) {
             byte[] alone = identity("", new Actor(new UserId(0), Role.STUDENT, ""), command);
             assertThat(identity("request-1", ACTOR, command)).isEqualTo(alone);
@@ -88,7 +88,7 @@ class CommandCodecTest {
         }
     }
 
-    /** A proof and the list of recent reservations may differ between two tries. */
+    /** Returns whether the command has a proof or a list of recent reservations, which may differ between retries. */
     private static boolean hasProof(SeatCommand command) {
         return switch (command) {
             case SeatCommand.CheckIn checkIn -> checkIn.proof().isPresent();
@@ -100,7 +100,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void whatIsDrawnByChanceIsNoPartOfTheIdentity() {
+    void commandIdentityIgnoresRandomValues() {
         var register = new SeatCommand.Register("S1", "Ann", "$2b$12$one", Role.STUDENT);
         var again = new SeatCommand.Register("S1", "Ann", "$2b$12$other", Role.STUDENT);
         assertThat(identity("r", ACTOR, register)).isEqualTo(identity("r", ACTOR, again));
@@ -120,7 +120,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void momentsBeyondTheRangeBecomeTheNearestInIt() {
+    void outOfRangeInstantsAreClamped() {
         var command = new SeatCommand.Reserve(USER, SEAT, new Slot(Instant.MIN, Instant.MAX));
         var decoded = CommandCodec.decode(CommandCodec.encode(new Request("", ACTOR, command)));
         Slot slot = ((SeatCommand.Reserve) decoded.command()).slot();
@@ -150,12 +150,12 @@ class CommandCodecTest {
     }
 
     @Test
-    void whatALaterReleaseHasAddedIsNotKnown() {
+    void fieldsAndCommandsOfALaterReleaseAreReportedAsUnknown() {
         for (SeatCommand command : COMMANDS) {
             byte[] encoded = CommandCodec.encode(new Request("r", ACTOR, command));
             assertThat(CommandCodec.knows(encoded)).as(command.toString()).isTrue();
             byte[] withOneFieldMore = Arrays.copyOf(encoded, encoded.length + 3);
-            withOneFieldMore[encoded.length] = (byte) 0xF8; // field 31, a number
+            withOneFieldMore[encoded.length] = (byte) 0xF8; // field 31, a varint
             withOneFieldMore[encoded.length + 1] = 0x01;
             withOneFieldMore[encoded.length + 2] = 0x05;
             assertThat(CommandCodec.knows(withOneFieldMore)).isFalse();
@@ -179,7 +179,7 @@ class CommandCodecTest {
     }
 
     @Test
-    void bytesThatAreNoCommandAreCorruption() {
+    void invalidBytesAreReportedAsCorruption() {
         assertThatThrownBy(() -> CommandCodec.decode(new byte[0])).isInstanceOf(CorruptDataException.class);
         byte[] whole = CommandCodec.encode(new Request("r", ACTOR, COMMANDS.get(4)));
         var random = new Random(5);

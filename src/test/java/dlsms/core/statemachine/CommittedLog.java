@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a cluster has committed, made by hand: each test says what is in it and when. */
+/** A hand-built committed log, in which a test controls the entries and their timestamps. */
 final class CommittedLog {
 
     static final Instant START = Instant.parse("2026-11-02T08:00:00Z");
@@ -19,7 +19,7 @@ final class CommittedLog {
     private final List<LogEntry> entries = new ArrayList<>();
     private Instant clock = START;
 
-    /** The next entries are stamped that much later. */
+    /** Advances the timestamp of the following entries. */
     CommittedLog after(Duration time) {
         clock = clock.plus(time);
         return this;
@@ -53,7 +53,7 @@ final class CommittedLog {
         return entries.size();
     }
 
-    /** From the entry at {@code index} on. */
+    /** Returns the entries from {@code index} to the end. */
     List<LogEntry> from(long index) {
         return List.copyOf(entries.subList((int) index - 1, entries.size()));
     }

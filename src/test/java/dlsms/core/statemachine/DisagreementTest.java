@@ -24,14 +24,14 @@ class DisagreementTest {
     }
 
     @Test
-    void theOneThatDiffersFromAMajorityIsOutvoted() {
+    void nodeThatDiffersFromTheMajorityIsOutvoted() {
         var good = at(7, GOOD);
         assertThat(of(BAD, good, good, good, good)).contains(new Disagreement(7, true));
         assertThat(of(BAD, good, good, good)).contains(new Disagreement(7, true));
     }
 
     @Test
-    void aMinorityMakesNobodyLeave() {
+    void nodeIsNotOutvotedByAMinority() {
         var good = at(7, GOOD);
         assertThat(of(GOOD, good, good, good, at(7, BAD))).contains(new Disagreement(7, false));
         assertThat(of(GOOD, at(7, BAD), at(7, BAD))).contains(new Disagreement(7, false));

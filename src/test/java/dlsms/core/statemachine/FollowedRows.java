@@ -20,7 +20,7 @@ import dlsms.core.storage.Outbox;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The state as somebody outside has it: taken from a moment once, and from then on kept up to date by events alone. */
+/** An external copy of the state, initialized from a consistent view and then updated only from outbox events. */
 record FollowedRows(
         SortedMap<UserId, User> users,
         SortedMap<SeatId, Seat> seats,
@@ -37,7 +37,11 @@ record FollowedRows(
         return rows;
     }
 
-    /** @return up to which entry */
+    /**
+     * Applies all outbox events after {@code from}.
+     *
+     * @return the index of the last entry read
+     */
     long follow(Outbox outbox, long from) {
         Outbox.Batch batch = outbox.after(from, 100, 20_000);
         long position = from;
@@ -73,8 +77,8 @@ record FollowedRows(
             case Seat seat -> seats.put(seat.id(), seat);
             case Reservation reservation -> put(reservation);
             case WaitlistEntry entry -> waitlist.put(entry.id(), entry);
-            case PlaceRecord set -> {} // followed by the projection's own tests
-            case LoanRecord lending -> {} // followed by the projection's own tests
+            case PlaceRecord set -> {} // covered by the projection tests
+            case LoanRecord lending -> {} // covered by the projection tests
         }
     }
 

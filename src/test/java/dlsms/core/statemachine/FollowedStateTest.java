@@ -16,7 +16,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A moment of the state and the events after it make the state of any later moment: nothing else is needed outside. */
+/** Checks that a consistent view and the events after it are enough to reconstruct any later state. */
 class FollowedStateTest {
 
     private static final int ENTRIES = 1_500;
@@ -25,7 +25,7 @@ class FollowedStateTest {
     Path folder;
 
     @Test
-    void whoTakesOneMomentAndFollowsTheEventsHasTheState() {
+    void initialViewPlusLaterEventsReproducesTheState() {
         var random = new Random(11);
         var commands = new RandomCommands(random);
         var log = new CommittedLog();

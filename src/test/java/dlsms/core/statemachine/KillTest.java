@@ -21,7 +21,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A process that writes is killed, again and again: kill -9, at any point of a turn. */
+/** Repeatedly kills a writing process with kill -9, at random points of a turn. */
 class KillTest {
 
     private static final int ROUNDS = 20;
@@ -32,64 +32,66 @@ class KillTest {
     Path folder;
 
     /**
-     * Also: term and vote never go back, and what is applied is never apart from its index (bugs 4, 27). Where a kill
-     * would have to strike between two writes it needs luck for that; OthersBugsOfDisksTest needs none.
+     * Also checks that term and vote never go back, and that the state always matches its applied index (bugs 4, 27).
+     * Kills between two writes happen here only by chance; OthersBugsOfDisksTest tests that case deterministically.
      */
     @Test
-    void nothingAcknowledgedIsMissingAndTheStateIsThatOfItsLog() throws Exception {
+    void killedProcessLosesNoAcknowledgedWriteAndItsStateMatchesItsLog() throws Exception {
         var random = new Random(3);
         long termBefore = 0;
         int acknowledged = 0;
         for (int round = 0; round < ROUNDS; round++) {
-            List<String> said = killedAfter(round, 1 + random.nextInt(APPENDS_MAX));
-            acknowledged += said.size() / 2;
-            long term = assertHolds(said);
+            List<String> output = killedAfter(round, 1 + random.nextInt(APPENDS_MAX));
+            acknowledged += output.size() / 2;
+            long term = assertHolds(output);
             assertThat(term).isGreaterThanOrEqualTo(termBefore);
             termBefore = term;
         }
         assertThat(acknowledged).isGreaterThan(ROUNDS);
     }
 
-    /** All that the process said until its death, which comes soon after that many appends. */
+    /** Starts the writer, kills it shortly after the given number of appends, and returns its output. */
     private List<String> killedAfter(int seed, int appends) throws IOException, InterruptedException {
         Process process =
                 ChildProcess.start(KilledWriter.class, HEAP_MEGABYTES, folder.toString(), Integer.toString(seed));
-        var said = new ArrayList<String>();
+        var output = new ArrayList<String>();
         try (BufferedReader reader = process.inputReader()) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                said.add(line);
-                if (said.size() == 2 * appends) {
-                    process.toHandle().destroyForcibly(); // leaves us what it said before
+                output.add(line);
+                if (output.size() == 2 * appends) {
+                    process.toHandle().destroyForcibly(); // keeps the output so far readable
                 }
             }
         } finally {
             process.destroyForcibly();
         }
         assertThat(process.waitFor()).as("killed by signal 9").isEqualTo(128 + 9);
-        assertThat(said).as("what the writer said").hasSizeGreaterThanOrEqualTo(2 * appends);
-        return said;
+        assertThat(output).as("what the writer said").hasSizeGreaterThanOrEqualTo(2 * appends);
+        return output;
     }
 
-    /** The disk holds what was done last, or what was tried after that. */
-    private long assertHolds(List<String> said) {
+    /**
+     * Checks that the disk holds the last completed write or the one attempted after it, and returns the stored term.
+     */
+    private long assertHolds(List<String> output) {
         try (var database = new RocksDatabase(folder, KilledWriter.SELF)) {
             var machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
             RecoveredState restored =
                     new RocksLogStore(database).restore(machine.appliedIndex(), Long.MAX_VALUE, Long.MAX_VALUE);
             String holds =
                     KilledWriter.summary(restored.hardState(), restored.suffix().getLast());
-            List<String> possible = said.subList(said.size() - 2, said.size()).stream()
+            List<String> possible = output.subList(output.size() - 2, output.size()).stream()
                     .map(line -> line.substring(line.indexOf(' ') + 1))
                     .toList();
             assertThat(possible).contains(holds);
-            assertIsThatOfItsLog(machine, restored);
-            assertIsThatOfItsEvents(database, machine.appliedIndex());
+            assertMatchesLog(machine, restored);
+            assertMatchesEvents(database, machine.appliedIndex());
             return restored.hardState().term();
         }
     }
 
-    /** Who follows the events from the beginning comes to the same state, whenever the process died. */
-    private static void assertIsThatOfItsEvents(RocksDatabase database, long appliedIndex) {
+    /** Checks that replaying all outbox events reproduces the stored state. */
+    private static void assertMatchesEvents(RocksDatabase database, long appliedIndex) {
         var followed = new FollowedRows();
         assertThat(followed.follow(new Outbox(database), 0)).isEqualTo(appliedIndex);
         try (ConsistentView moment = ConsistentView.open(database)) {
@@ -97,7 +99,7 @@ class KillTest {
         }
     }
 
-    private static void assertIsThatOfItsLog(SeatMachine machine, RecoveredState restored) {
+    private static void assertMatchesLog(SeatMachine machine, RecoveredState restored) {
         var replayed = new SeatMachine(new MemorySeatRecords(), Policy.DEFAULT);
         replayed.apply(restored.suffix().subList(0, (int) machine.appliedIndex()));
         assertThat(machine.state().hash()).isEqualTo(replayed.state().hash());

@@ -25,10 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 
-/**
- * Writes to a data folder as a node does, turn after turn, until it is killed: says what it tries before each append,
- * and that it is done after it.
- */
+/** Writes to a data folder like a node until it is killed. Prints "try" before each append and "done" after it. */
 final class KilledWriter {
 
     static final NodeId SELF = new NodeId("n1");
@@ -49,7 +46,7 @@ final class KilledWriter {
         hardState = restored.hardState();
     }
 
-    /** {@code FOLDER SEED}; does not return. */
+    /** Runs until killed. The arguments are {@code FOLDER SEED}. */
     public static void main(String[] arguments) {
         var database = new RocksDatabase(Path.of(arguments[0]), SELF);
         var writer = new KilledWriter(database, Long.parseLong(arguments[1]));
@@ -61,7 +58,7 @@ final class KilledWriter {
     private void turn() {
         Optional<HardState> change = random.nextInt(4) == 0 ? Optional.of(later()) : Optional.empty();
         hardState = change.orElse(hardState);
-        // A new leader may cut what is not committed; what is applied was committed.
+        // A new leader may truncate uncommitted entries, but never applied ones.
         int applied = (int) machine.appliedIndex();
         int kept = change.isPresent() ? applied + random.nextInt(log.size() - applied + 1) : log.size();
         var more = entries(kept, 1 + random.nextInt(ENTRIES_PER_APPEND_MAX));
@@ -113,7 +110,7 @@ final class KilledWriter {
         return new Slot(start, start.plus(Duration.ofHours(1)));
     }
 
-    /** Tells one durable state from any other: the chain stands for the whole log. */
+    /** Returns a text that identifies the durable state. The chain hash of the last entry covers the whole log. */
     static String summary(HardState hardState, LogEntry last) {
         String vote = hardState.vote().map(NodeId::value).orElse("-");
         return hardState.term() + " " + vote + " " + last.index() + " " + last.chain();

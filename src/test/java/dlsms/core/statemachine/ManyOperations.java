@@ -26,8 +26,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Applies reservations that are cancelled at once, as a node would for years, with a request id each and a log that is
- * compacted; or opens what that left as a node does at its start. Says how long it took and what stayed on the heap.
+ * Simulates years of use: applies reservations that are cancelled immediately, each with a request id, and compacts the
+ * log. Can also open the resulting folder as a starting node does. Prints the elapsed time and the heap usage.
  */
 final class ManyOperations {
 
@@ -48,7 +48,7 @@ final class ManyOperations {
         machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
     }
 
-    /** {@code write FOLDER COUNT} or {@code open FOLDER} */
+    /** The arguments are {@code write FOLDER COUNT} or {@code open FOLDER}. */
     public static void main(String[] arguments) {
         long begin = System.nanoTime();
         try (var database = new RocksDatabase(Path.of(arguments[1]), SELF)) {
@@ -62,7 +62,7 @@ final class ManyOperations {
                             RaftSettings.Limits.DEFAULT.suffixEntriesMax());
                 default -> throw new IllegalArgumentException(arguments[0]);
             }
-            node.say(arguments[0], (System.nanoTime() - begin) / 1e9);
+            node.report(arguments[0], (System.nanoTime() - begin) / 1e9);
         }
     }
 
@@ -102,7 +102,7 @@ final class ManyOperations {
         }
     }
 
-    private void say(String what, double seconds) {
+    private void report(String what, double seconds) {
         System.gc();
         var runtime = Runtime.getRuntime();
         System.out.printf(

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Fills a data folder with reservations, or opens one as a node does at its start, and says how long it took. */
+/** Fills a data folder with reservations, or opens one as a starting node does, and prints the elapsed time. */
 final class ManyReservations {
 
     private static final NodeId SELF = new NodeId("n1");
@@ -32,7 +32,7 @@ final class ManyReservations {
 
     private ManyReservations() {}
 
-    /** {@code write FOLDER COUNT} or {@code open FOLDER} */
+    /** The arguments are {@code write FOLDER COUNT} or {@code open FOLDER}. */
     public static void main(String[] arguments) {
         Path folder = Path.of(arguments[1]);
         switch (arguments[0]) {
@@ -42,7 +42,7 @@ final class ManyReservations {
         }
     }
 
-    /** The hash of the state. */
+    /** Writes the reservations to the folder and returns the state hash. */
     static long write(Path folder, int reservations) {
         long begin = System.nanoTime();
         var log = new CommittedLog();

@@ -14,24 +14,21 @@ class ManyReservationsTest {
     private static final int RESERVATIONS = 200_000;
     private static final int HEAP_MEGABYTES = 256;
 
-    /**
-     * A node must serve within 3 s of its start. How long this part of it takes is printed, not asserted: machines
-     * differ.
-     */
+    /** A node must serve within 3 s of starting. The load time is printed but not asserted, because machines differ. */
     @Test
-    void aNodesHeapHoldsThemAndAFreshProcessReadsThemBack(@TempDir Path folder) throws Exception {
+    void manyReservationsFitInANodesHeapAndSurviveARestart(@TempDir Path folder) throws Exception {
         long hash = ManyReservations.write(folder, RESERVATIONS);
-        String said = open(folder);
-        System.out.print(said);
-        assertThat(said)
+        String output = open(folder);
+        System.out.print(output);
+        assertThat(output)
                 .contains("opened " + RESERVATIONS + " reservations")
                 .contains(String.format(Locale.ROOT, "state %016x", hash));
     }
 
     private static String open(Path folder) throws IOException, InterruptedException {
         Process process = ChildProcess.start(ManyReservations.class, HEAP_MEGABYTES, "open", folder.toString());
-        String said = new String(process.getInputStream().readAllBytes());
+        String output = new String(process.getInputStream().readAllBytes());
         assertThat(process.waitFor()).isZero();
-        return said;
+        return output;
     }
 }

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The search and the rules together, on a state machine that gets its entries from the test. */
+/** Tests the search for expired personal data together with the rules, on a state machine driven by the test. */
 class OldNamesSearchTest {
 
     private static final Duration DAY = Duration.ofDays(1);
@@ -46,7 +46,7 @@ class OldNamesSearchTest {
         machine.apply(List.of(log.add(command)));
     }
 
-    /** Reserves an hour and cancels it. */
+    /** Reserves a seat for one hour and cancels the reservation. */
     private ReservationId cancelled(Duration ahead) {
         Instant start = machine.now().plus(ahead).plusSeconds(60);
         apply(new SeatCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600))));
@@ -74,7 +74,7 @@ class OldNamesSearchTest {
     }
 
     @Test
-    void nothingGoesUntilStaffSaySo() {
+    void namesAreKeptUntilStaffSetARetentionPeriod() {
         ReservationId id = cancelled(Duration.ZERO);
         sweepAfter(999, List.of());
         apply(new NamesCommand.DropNames(machine.now(), List.of(id), List.of(), List.of(), List.of()));
@@ -83,7 +83,7 @@ class OldNamesSearchTest {
     }
 
     @Test
-    void reservationsGoByTheirEndAndFiveHundredAtATime() {
+    void reservationsAreDeletedByEndTimeInBatchesOf500() {
         apply(new NamesCommand.KeepNames(7));
         ReservationId early = cancelled(DAY.multipliedBy(100));
         IntStream.range(0, 1_100).forEach(any -> cancelled(Duration.ZERO));
@@ -99,7 +99,7 @@ class OldNamesSearchTest {
     }
 
     @Test
-    void whatWasLiveAtOneSearchIsFoundByALaterOne() {
+    void reservationStillLiveDuringOneSweepIsDeletedByALaterSweep() {
         apply(new NamesCommand.KeepNames(1));
         Instant start = machine.now().plus(DAY.multipliedBy(5));
         apply(new SeatCommand.Reserve(new UserId(1), new SeatId(1), new Slot(start, start.plusSeconds(3_600))));
@@ -118,7 +118,7 @@ class OldNamesSearchTest {
     }
 
     @Test
-    void eachWaitCountsOnce() {
+    void eachWaitlistWaitIsCountedOnceInTheTotals() {
         apply(new NamesCommand.KeepNames(1));
         List<NamesCommand.Wait> waits = IntStream.range(0, 1_234)
                 .mapToObj(
@@ -130,7 +130,7 @@ class OldNamesSearchTest {
     }
 
     @Test
-    void theRetentionKeepsTheTotalsToo() {
+    void deletingHistoryKeepsTheUsageTotals() {
         cancelled(Duration.ZERO);
         apply(new SeatCommand.SetRetention(1));
         log.after(DAY.multipliedBy(2));

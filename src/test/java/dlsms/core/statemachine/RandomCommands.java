@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 
-/** What a few users of a small library ask for; mostly what can be done. */
+/** Generates random, mostly valid commands for a small library with few users. */
 final class RandomCommands {
 
-    /** So that one entry can't forget or drop all that it might. */
+    /** A policy with limits so low that one log entry cannot evict or delete everything that is due. */
     static final Policy POLICY = new Policy(
             Duration.ofHours(24), Duration.ofDays(366), Duration.ofMinutes(15), 9, 8, 99, 20, 4, 3, 1, 30, 9);
 
@@ -30,7 +30,11 @@ final class RandomCommands {
         this.random = random;
     }
 
-    /** @param state with at least one seat, and the users 1 and 2 */
+    /**
+     * Returns the next random command.
+     *
+     * @param state must contain at least one seat and the users 1 and 2
+     */
     SeatCommand next(SeatState state, Instant now) {
         return switch (random.nextInt(20)) {
             case 0 ->
@@ -60,7 +64,7 @@ final class RandomCommands {
                 && now.isBefore(reservation.slot().start().plus(POLICY.noShowGrace()));
     }
 
-    /** Some reservation that is on now; where there is none, any number. */
+    /** Returns the id of a current reservation that matches {@code wanted}, or a random id if there is none. */
     private ReservationId held(SeatState state, Instant now, Predicate<Reservation> wanted) {
         List<ReservationId> held = state.seats().stream()
                 .flatMap(seat -> state.overlapping(seat.id(), new Slot(now, now.plusMillis(1))).stream())

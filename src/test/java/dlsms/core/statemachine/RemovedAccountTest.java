@@ -25,7 +25,7 @@ class RemovedAccountTest {
     private static final UserId LEAVER = new UserId(2);
 
     @Test
-    void theDiskKeepsItsNumberAndItsPastReservation(@TempDir Path folder) {
+    void removedAccountKeepsItsIdAndHistoryAcrossARestart(@TempDir Path folder) {
         var log = new CommittedLog();
         log.add(new SeatCommand.RaiseLevel(Level.TWO, 0));
         log.add(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
@@ -52,7 +52,7 @@ class RemovedAccountTest {
             assertThat(restarted.state().userByStudentId("S2").map(User::number))
                     .contains(3);
         }
-        // This folder has no log, so only the state's families are judged.
+        // This folder has no log, so only the column families of the state are checked.
         assertThat(FolderVerification.of(folder, command -> {}).problems())
                 .extracting(FolderVerification.Problem::where)
                 .doesNotContain("users", "live", "past", "events");

@@ -13,9 +13,9 @@ class RequestTableProperties {
 
     private record Remembered(int hash, long stampMicros) {}
 
-    /** Few different hashes, so that many collide; indexes that pass the 32 bits that the table keeps of them. */
+    /** Uses few distinct hashes to force collisions, and indexes that exceed the 32 bits that the table stores. */
     @Property(tries = 60)
-    void itHoldsWhatASortedMapHolds(@ForAll long seed) {
+    void tableBehavesLikeASortedMap(@ForAll long seed) {
         var random = new Random(seed);
         var table = new RequestTable();
         SortedMap<Long, Remembered> model = new TreeMap<>();

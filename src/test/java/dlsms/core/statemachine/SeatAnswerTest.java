@@ -54,7 +54,7 @@ class SeatAnswerTest {
             Optional.of(new Offer(new SeatId(2), SLOT, NOON, true)),
             "");
 
-    /** One of each kind at least: held by {@link #eachKindIsTried}. */
+    /** Returns at least one outcome of each type, as {@link #examplesCoverEveryOutcomeType} checks. */
     private static List<Outcome> outcomes() {
         var outcomes = new ArrayList<Outcome>(List.of(
                 new Outcome.Done(),
@@ -79,14 +79,14 @@ class SeatAnswerTest {
     }
 
     @Test
-    void eachKindIsTried() {
+    void examplesCoverEveryOutcomeType() {
         assertThat(Outcome.class.getPermittedSubclasses())
                 .allSatisfy(kind ->
                         assertThat(outcomes()).extracting(Object::getClass).contains(kind));
     }
 
     @Test
-    void anAnswerIsTheSameAfterItsJourney() {
+    void answersSurviveARoundTrip() {
         for (Outcome outcome : outcomes()) {
             var answer = new SeatAnswer(outcome, new LogPosition(3, 17));
             var travelled = new Answer.Encoded(answer.encoded());
@@ -97,7 +97,7 @@ class SeatAnswerTest {
     }
 
     @Test
-    void bytesThatAreNoAnswerAreCorruption() {
+    void invalidBytesAreReportedAsCorruption() {
         for (byte[] bytes : List.of(new byte[0], new byte[] {1, 2, 3})) {
             assertThatThrownBy(() -> SeatAnswer.of(new Answer.Encoded(bytes)).outcome())
                     .isInstanceOf(CorruptDataException.class);

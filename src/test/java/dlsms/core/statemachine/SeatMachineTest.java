@@ -80,7 +80,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void whoIsToldThatItIsOverFindsItSo() {
+    void refusedLateCheckInPersistsTheNoShow() {
         addUserAndSeat();
         apply(log.add(reserve(0, 1)));
         long hash = machine.eventsHash();
@@ -101,7 +101,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void anEntryThatIsNoCommandStopsTheNode() {
+    void undecodableEntryStopsTheNode() {
         var entry = log.add(LogEntry.Kind.COMMAND, new byte[] {1, 2, 3});
         assertThatThrownBy(() -> machine.apply(List.of(entry)))
                 .isInstanceOf(CorruptDataException.class)
@@ -109,7 +109,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void anEntryIsNeitherAppliedTwiceNorLeftOut() {
+    void repeatedOrSkippedEntryIsRejected() {
         addUserAndSeat();
         assertThatThrownBy(() -> machine.apply(log.from(2))).isInstanceOf(IllegalStateException.class);
         log.add(reserve(0, 1));
@@ -118,7 +118,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void aRestartContinuesFromWhereItWas() {
+    void stateSurvivesARestart() {
         addUserAndSeat();
         apply(log.add(new SeatCommand.InitializeCluster(new Cluster("c1", new byte[] {7}))));
         apply(log.add(reserve(0, 1)));
@@ -137,7 +137,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void aReservationThatIsOverIsHistory() {
+    void cancelledReservationMovesToHistory() {
         addUserAndSeat();
         apply(log.add(reserve(0, 1)));
         apply(log.add(new SeatCommand.Cancel(new ReservationId(1))));
@@ -147,7 +147,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void aReloadIsARestartInPlace() {
+    void reloadKeepsStateAndRequestIds() {
         addUserAndSeat();
         apply(log.add("r1", reserve(0, 1)));
         long hash = machine.state().hash();
@@ -160,9 +160,9 @@ class SeatMachineTest {
         assertThat(other.eventsHash()).isEqualTo(machine.eventsHash());
     }
 
-    /** As after a snapshot: what the records hold now counts, and nothing of what was in memory. */
+    /** As after installing a snapshot, the stored records replace everything that was in memory. */
     @Test
-    void aReloadTakesOverAnotherState() {
+    void reloadReplacesMemoryWithTheStoredState() {
         addUserAndSeat();
         var behind = new SeatMachine(records, Policy.DEFAULT);
         apply(log.add("r1", reserve(0, 1)));
@@ -177,7 +177,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void whatIsDroppedInOneCallWithItsEndComesBackNowhere() {
+    void reservationCompletedAndDeletedInOneBatchDoesNotReappear() {
         addUserAndSeat();
         apply(log.add(new SeatCommand.SetRetention(1)));
         apply(log.add(reserve(0, 1)));
@@ -199,7 +199,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void theRulesKnowWhatLeftTheStateOneEntryBefore() {
+    void rulesSeeAReservationEvictedEarlierInTheSameBatch() {
         addUserAndSeat();
         log.add(reserve(0, 1));
         log.add(new SeatCommand.Cancel(new ReservationId(1)));
@@ -213,7 +213,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void howManyEntriesOneCallTakesMakesNoDifference() {
+    void batchSizeDoesNotAffectResults() {
         addUserAndSeat();
         log.add("a", reserve(0, 1));
         log.add("a", reserve(0, 1));
@@ -231,7 +231,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void aRepetitionGetsTheFirstAnswerAndChangesNothing() {
+    void retriedRequestGetsTheFirstAnswerAndChangesNothing() {
         addUserAndSeat();
         Outcome first = apply(log.add(new Request("r1", ALICE, reserve(0, 1))));
         apply(log.add(reserve(1, 2)));
@@ -246,7 +246,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void aRefusalIsRememberedToo() {
+    void retriedRequestGetsTheFirstRefusal() {
         addUserAndSeat();
         apply(log.add(reserve(0, 1)));
         Outcome first = apply(log.add("r1", reserve(0, 1)));
@@ -256,28 +256,28 @@ class SeatMachineTest {
     }
 
     @Test
-    void anIdWithAnotherCommandIsRefused() {
+    void reusingARequestIdForAnotherCommandIsRefused() {
         addUserAndSeat();
         apply(log.add("r1", reserve(0, 1)));
         assertThat(apply(log.add("r1", reserve(1, 2)))).isEqualTo(Refusal.REQUEST_ID_REUSED.rejected());
     }
 
     @Test
-    void anotherActorsIdIsAnotherRequest() {
+    void requestIdsAreScopedPerActor() {
         addUserAndSeat();
         apply(log.add("r1", reserve(0, 1)));
         assertThat(apply(log.add(new Request("r1", ALICE, reserve(1, 2))))).isInstanceOf(Outcome.Reserved.class);
     }
 
     @Test
-    void aRepeatedRegistrationMayHaveAnotherSalt() {
+    void retriedRegistrationMayHaveADifferentSalt() {
         Outcome first = apply(log.add("r1", new SeatCommand.Register("S1", "Alice", "$2b$salt1", Role.STUDENT)));
         assertThat(apply(log.add("r1", new SeatCommand.Register("S1", "Alice", "$2b$salt2", Role.STUDENT))))
                 .isEqualTo(first);
     }
 
     @Test
-    void anIdIsForgottenAfterADayOfTheLogsTime() {
+    void requestIdExpiresAfterOneDayOfLogTime() {
         addUserAndSeat();
         apply(log.add("r1", reserve(0, 1)));
         apply(log.after(Duration.ofHours(23)).add("r1", reserve(0, 1)));
@@ -287,7 +287,7 @@ class SeatMachineTest {
     }
 
     @Test
-    void whenTooManyIdsAreRememberedOneMoreIsRefusedUntilOneIsForgotten() {
+    void newRequestIdIsRefusedWhileTheTableIsFull() {
         machine = new SeatMachine(records, Policy.DEFAULT, 2);
         apply(log.add("r1", new SeatCommand.AddSeat("Main", "Silent", true, false, false)));
         apply(log.after(Duration.ofHours(1)).add("r2", new SeatCommand.Operation("x", "")));

@@ -21,7 +21,7 @@ import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A wrong clock has moved the state's time ahead, and an operator has it set back. */
+/** Tests setting the state's time back after a wrong clock has moved it ahead. */
 class TimeSetBackTest {
 
     private static final Duration WRONG = Duration.ofHours(5);
@@ -40,7 +40,7 @@ class TimeSetBackTest {
         return apply(log.add(new SeatCommand.Reserve(new UserId(1), new SeatId(seat), slot)));
     }
 
-    /** Five hours ahead, with one reservation that was lost by it. */
+    /** Moves the state's time five hours ahead, which turns one reservation into a no-show. */
     private void movedAhead() {
         apply(log.add(new SeatCommand.Register("S1", "Alice", "$2b$hash", Role.STUDENT)));
         apply(log.add(new SeatCommand.AddSeat("Main", "Silent", true, false, false)));
@@ -52,7 +52,7 @@ class TimeSetBackTest {
     }
 
     @Test
-    void seatsForNowCanBeHadAgainAndWhatWasReleasedStaysReleased() {
+    void settingTimeBackAllowsReservingAgainButKeepsNoShows() {
         movedAhead();
         assertThat(apply(log.add(new SeatCommand.SetTimeBack(NOW)))).isEqualTo(new Outcome.Done());
 
@@ -64,7 +64,7 @@ class TimeSetBackTest {
     }
 
     @Test
-    void timeGoesOnFromThereAndARestartKnowsIt() {
+    void correctedTimeSurvivesARestartAndAdvancesNormally() {
         movedAhead();
         apply(log.add(new SeatCommand.SetTimeBack(NOW)));
         machine = new SeatMachine(records, Policy.DEFAULT);
@@ -73,9 +73,11 @@ class TimeSetBackTest {
         assertThat(machine.now()).isAfter(NOW).isBefore(NOW.plus(Duration.ofHours(1)));
     }
 
-    /** As long as those of today, and not until the wrong time has come and gone; on each node alike. */
+    /**
+     * On every node, these request ids expire a day after the corrected time, not a day after their wrong timestamps.
+     */
     @Test
-    void requestsOfTheWrongTimeAreRememberedForADay() {
+    void requestIdsFromTheWrongTimeExpireADayAfterTheCorrection() {
         movedAhead();
         apply(log.add("back", new SeatCommand.SetTimeBack(NOW)));
         assertThat(index(machine, log.add("tick", new SeatCommand.Tick())))
@@ -89,7 +91,7 @@ class TimeSetBackTest {
     }
 
     @Test
-    void nothingHappensWhereTheTimeIsRightAndOnlyStaffMayAsk() {
+    void onlyStaffCanSetTimeBackAndALaterTimeIsIgnored() {
         movedAhead();
         var student = new Actor(new UserId(1), Role.STUDENT, "S1");
         assertThat(apply(log.add(new Request("", student, new SeatCommand.SetTimeBack(NOW)))))
@@ -100,9 +102,9 @@ class TimeSetBackTest {
         assertThat(machine.now()).isEqualTo(before);
     }
 
-    /** What was completed and has left the state since could be reserved once more. */
+    /** Otherwise, the time of a completed reservation that has left memory could be reserved again. */
     @Test
-    void moreThanADayIsRefused() {
+    void settingTimeBackMoreThanADayIsRefused() {
         movedAhead();
         Instant before = machine.now();
         assertThat(apply(log.add(new SeatCommand.SetTimeBack(before.minus(Duration.ofHours(25))))))
@@ -110,7 +112,7 @@ class TimeSetBackTest {
         assertThat(machine.now()).isEqualTo(before);
     }
 
-    /** Of the entry whose answer this one gets. */
+    /** Applies the entry and returns the index of the entry that first produced its answer. */
     private static long index(SeatMachine machine, LogEntry entry) {
         return SeatAnswer.of(machine.apply(List.of(entry)).getFirst().answer()).index();
     }

@@ -26,7 +26,7 @@ class UserRolesTest {
     private final UserRoles roles = new UserRoles();
 
     @Test
-    void aRoleIsWhatTheNewestChangeMadeOfTheUser() {
+    void roleFollowsTheLatestChangeOfTheUser() {
         roles.happens(Changed.added(Cause.USER_REGISTERED, AS_STAFF));
         assertThat(roles.of(DESK)).isEqualTo(Role.STAFF);
         assertThat(roles.of(new UserId(8))).isEqualTo(Role.STUDENT);
@@ -36,7 +36,7 @@ class UserRolesTest {
     }
 
     @Test
-    void whoWantsToHearOfOwnReservationsIsKnownAtOnce() {
+    void optInToMessagesAboutOwnReservationsTakesEffectImmediately() {
         User wants = UserChange.NONE
                 .with(ProfileField.MESSAGES, Optional.of("reservations:mail"))
                 .of(AS_STUDENT);
@@ -51,7 +51,7 @@ class UserRolesTest {
     }
 
     @Test
-    void whoIsGoneIsNotOfTheStaff() {
+    void removedUserLosesTheStaffRole() {
         roles.load(List.of(AS_STAFF));
         assertThat(roles.of(DESK)).isEqualTo(Role.STAFF);
 

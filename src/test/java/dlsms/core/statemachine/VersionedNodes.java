@@ -21,8 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Three nodes and one random log: one node applies each entry as it comes, one several at a time and starts anew now
- * and then, one gets the first one's state by snapshots only. What each of them shows at which version is compared.
+ * Three nodes that follow one random log. The first applies entries one by one, the second applies them in batches and
+ * sometimes restarts, and the third only installs snapshots of the first. Checks that equal versions show equal seats.
  */
 final class VersionedNodes {
 
@@ -38,17 +38,17 @@ final class VersionedNodes {
     private final MemorySeatRecords restartedRecords = new MemorySeatRecords();
     private SeatMachine restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY);
 
-    /** What was shown at a version, by whichever node. */
+    /** The view that any node first showed for each branch and version. */
     private final SortedMap<String, List<String>> shown = new TreeMap<>();
 
     private Seen seen = new Seen();
 
-    /** Timetables of all nodes, and what they showed when they were made. */
+    /** The timetables of all nodes, each with its contents at the time it was created. */
     private final List<Kept> timetables = new ArrayList<>();
 
     private record Kept(Timetable timetable, List<String> view) {}
 
-    /** How often a branch changed for which reason, or did not. */
+    /** Counts how often a branch changed, by cause, and how often it stayed the same. */
     record Seen(
             int changedByEvents,
             int changedByForgettingAlone,
@@ -91,17 +91,17 @@ final class VersionedNodes {
                 apply(commands.next(steady.state(), log.clock()));
             }
         }
-        look(steady);
+        checkViews(steady);
         if (random.nextInt(4) == 0) {
             followSome();
         }
         if (random.nextInt(6) == 0) {
             installed.reload();
-            look(installed);
+            checkViews(installed);
         }
     }
 
-    /** Many are over by now, and not all of them are forgotten when somebody asks what may be dropped. */
+    /** Advances more than a day, so that history is deleted while some finished reservations are still in memory. */
     private void nextDay() {
         log.after(Duration.ofHours(28));
         apply(new SeatCommand.Tick());
@@ -109,12 +109,12 @@ final class VersionedNodes {
         apply(random.nextBoolean() ? new SeatCommand.DropHistory() : new SeatCommand.Operation("probe", ""));
     }
 
-    /** All nodes come to the same end. */
+    /** Lets all nodes catch up and checks that they reach the same state. */
     void finish() {
         restarted.apply(log.from(restarted.appliedIndex() + 1));
-        look(restarted);
+        checkViews(restarted);
         installed.reload();
-        look(installed);
+        checkViews(installed);
         assertThat(restarted.state().hash()).isEqualTo(steady.state().hash());
         assertThat(installed.state().hash()).isEqualTo(steady.state().hash());
         assertThat(timetables)
@@ -125,10 +125,10 @@ final class VersionedNodes {
     private void followSome() {
         List<LogEntry> missing = log.from(restarted.appliedIndex() + 1);
         restarted.apply(missing.subList(0, random.nextInt(missing.size() + 1)));
-        look(restarted);
+        checkViews(restarted);
         if (random.nextInt(3) == 0) {
             restarted = new SeatMachine(restartedRecords, RandomCommands.POLICY);
-            look(restarted);
+            checkViews(restarted);
         }
     }
 
@@ -148,7 +148,10 @@ final class VersionedNodes {
                 });
     }
 
-    /** A version is another one after an entry if, and only if, there is something else to see. */
+    /**
+     * Applies an entry and checks that a version changes if and only if its view does. Returns whether any view
+     * changed.
+     */
     private boolean apply(LogEntry entry) {
         SortedMap<String, List<String>> before = views(steady.state());
         SortedMap<String, Long> versions = versions(steady);
@@ -163,10 +166,10 @@ final class VersionedNodes {
         return !views(steady.state()).equals(before);
     }
 
-    /** What this node shows at a version, another one may not have shown otherwise. */
-    private void look(SeatMachine machine) {
+    /** Checks that this node's views match those that any node has shown for the same versions. */
+    private void checkViews(SeatMachine machine) {
         if (random.nextInt(3) == 0) {
-            lookAtTimetable(machine.state());
+            checkTimetable(machine.state());
         }
         SortedMap<String, Long> versions = versions(machine);
         views(machine.state()).forEach((name, view) -> {
@@ -179,8 +182,8 @@ final class VersionedNodes {
         });
     }
 
-    /** It shows what the state does, and goes on showing it whatever happens to the state. */
-    private void lookAtTimetable(SeatState state) {
+    /** Checks that the timetable matches the state, and keeps it to check later that it never changes. */
+    private void checkTimetable(SeatState state) {
         Timetable timetable = state.timetable();
         List<String> view = state.seats().stream()
                 .flatMap(seat -> view(state, seat).stream())
@@ -234,7 +237,7 @@ final class VersionedNodes {
                 .toList();
     }
 
-    /** All that can be seen of a seat, whichever window is asked for, and whenever: its taken times. */
+    /** Returns everything that a query can show of a seat: its record and all its reserved slots. */
     private static List<String> view(SeatState state, Seat seat) {
         var view = new ArrayList<String>();
         view.add(seat.toString());

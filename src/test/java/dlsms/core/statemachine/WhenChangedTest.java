@@ -30,14 +30,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who follows the state from outside is told when there is something in the outbox, and finds it there. */
+/** Checks that the change listener is called when new events are in the outbox, and only once they can be read. */
 class WhenChangedTest {
 
     @TempDir
     Path folder;
 
     private final CommittedLog log = new CommittedLog();
-    private final List<Long> told = new ArrayList<>();
+    private final List<Long> notified = new ArrayList<>();
     private RocksDatabase database;
     private SeatMachine machine;
 
@@ -46,7 +46,7 @@ class WhenChangedTest {
         database = new RocksDatabase(folder, new NodeId("n1"));
         machine = new SeatMachine(new SeatStore(database), Policy.DEFAULT);
         var outbox = new Outbox(database);
-        machine.whenChanged(() -> told.add(outbox.after(0, 1_000, 1 << 20).through()));
+        machine.whenChanged(() -> notified.add(outbox.after(0, 1_000, 1 << 20).through()));
     }
 
     @AfterEach
@@ -55,39 +55,39 @@ class WhenChangedTest {
     }
 
     @Test
-    void onceForAllThatIsAppliedTogether() {
+    void listenerIsCalledOncePerBatch() {
         log.add(new SeatCommand.Register("S1", "Alice", "$2b$hash", Role.STUDENT));
         log.add(new SeatCommand.AddSeat("Main", "Silent", true, false, false));
         machine.apply(log.all());
-        assertThat(told).containsExactly(2L);
+        assertThat(notified).containsExactly(2L);
     }
 
     @Test
-    void notWhereNothingHappens() {
+    void listenerIsNotCalledWithoutEvents() {
         log.add(LogEntry.Kind.NOOP, new byte[0]);
         log.add(new SeatCommand.Tick());
         machine.apply(log.all());
         machine.apply(List.of());
-        assertThat(told).isEmpty();
+        assertThat(notified).isEmpty();
     }
 
     @Test
-    void afterAReloadForThereMayBeWhatNobodyWasToldOf() {
+    void listenerIsCalledAfterAReload() {
         log.add(new SeatCommand.Operation("probe", ""));
         machine.apply(log.all());
         machine.reload();
-        assertThat(told).containsExactly(1L, 1L);
+        assertThat(notified).containsExactly(1L, 1L);
     }
 
     @Test
-    void notWhereItCouldNotBeWritten() {
+    void listenerIsNotCalledIfTheWriteFails() {
         log.add(new SeatCommand.Operation("probe", ""));
         machine.apply(log.all());
         var failing = new SeatMachine(new Unwritable(new SeatStore(database)), Policy.DEFAULT);
-        failing.whenChanged(() -> told.add(-1L));
+        failing.whenChanged(() -> notified.add(-1L));
         log.add(new SeatCommand.Operation("again", ""));
         assertThatThrownBy(() -> failing.apply(log.from(2))).isInstanceOf(DiskException.class);
-        assertThat(told).containsExactly(1L);
+        assertThat(notified).containsExactly(1L);
     }
 
     private record Unwritable(SeatRecords held) implements SeatRecords {

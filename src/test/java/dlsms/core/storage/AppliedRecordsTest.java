@@ -34,7 +34,7 @@ class AppliedRecordsTest {
     }
 
     @Test
-    void aClusterOfTheFirstLevelHasTheFirstReleasesRecord() {
+    void levelZeroRecordUsesOnlyFieldsOfTheFirstRelease() {
         AppliedRecord record = AppliedRecords.encode(at(Level.ZERO, UpgradeHold.NONE));
         assertThat(record.getAllFields().keySet())
                 .hasSize(FIRST_RELEASES_LAST_FIELD)
@@ -42,7 +42,7 @@ class AppliedRecordsTest {
     }
 
     @Test
-    void theFirstReleaseRefusesTheRecordOfAHigherLevel() {
+    void higherLevelUsesAFormatThatTheFirstReleaseRejects() {
         assertThat(formatOf(Level.ZERO)).isEqualTo((byte) 1);
         assertThat(formatOf(Level.ONE)).isEqualTo((byte) 2);
     }
@@ -52,14 +52,14 @@ class AppliedRecordsTest {
     }
 
     @Test
-    void levelAndHoldComeBack() {
+    void levelAndUpgradeHoldSurviveARoundTrip() {
         AppliedState applied = at(Level.ONE, new UpgradeHold(8, false));
         assertThat(AppliedRecords.decode(stored(AppliedRecords.encode(applied))))
                 .isEqualTo(applied);
     }
 
     @Test
-    void aLaterReleasesLevelMakesThisNodeTooOld() {
+    void unknownLevelIsReportedAsNodeTooOld() {
         AppliedRecord later = AppliedRecords.encode(at(Level.ONE, UpgradeHold.NONE)).toBuilder()
                 .setLevel(Level.NEWEST.number() + 1)
                 .build();

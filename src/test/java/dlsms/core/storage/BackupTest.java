@@ -35,7 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was backed up is what is restored, in a cluster that is another one; what was changed on its way is refused. */
+/** Checks that a restore reproduces the backed-up state in a new cluster, and that corrupt backups are refused. */
 class BackupTest {
 
     private static final Instant NOON = Instant.parse("2026-11-02T12:00:00Z");
@@ -80,7 +80,7 @@ class BackupTest {
     }
 
     @Test
-    void aBackupSaysWhatItIsOfAndIsSmallerThanTheState() {
+    void backupHasMetadataAndIsSmallerThanTheState() {
         byte[] backup = backup();
         var reader = new BackupReader(file(backup));
         BackupInfo info = reader.info();
@@ -95,7 +95,7 @@ class BackupTest {
     }
 
     @Test
-    void theRestoredNodeHasTheStateInAClusterOfItsOwn() {
+    void restoreCreatesANewClusterWithTheSameState() {
         Restore.Done done = Restore.into(target(false), file(backup()));
         assertThat(done.backup().cluster()).isEqualTo("c1");
         assertThat(done.cluster()).isNotEqualTo("c1");
@@ -121,7 +121,9 @@ class BackupTest {
         }
     }
 
-    /** All but what another cluster has otherwise: its id, and records that name an index. */
+    /**
+     * Returns the database contents without what a restore changes: the cluster id and records that contain an index.
+     */
     private static List<String> unnumbered(FilledDatabase node) {
         String cluster = "META 636c7573746572";
         return node.contents().stream()
@@ -132,7 +134,7 @@ class BackupTest {
     }
 
     @Test
-    void noNumberAndNoIndexThatTheOldClusterMayHaveGivenOutIsGivenAgain() {
+    void restoreSkipsIdsAndIndexesThatTheOldClusterMayHaveUsed() {
         AppliedState before = source.records.load(new SeatState(Policy.DEFAULT));
         AppliedState after = Restore.into(target(false), file(backup())).applied();
         assertThat(after.position().index()).isEqualTo(before.position().index() + 100_000_000_000L);
@@ -145,7 +147,7 @@ class BackupTest {
     }
 
     @Test
-    void howeverOftenItIsRestoredNumbersRemain() {
+    void repeatedRestoresDoNotExhaustIds() {
         int last = 1;
         for (int restores = 0; restores < 1_000; restores++) {
             last = Math.addExact(last, NewClusterDatabase.skippedAfter(last));
@@ -156,7 +158,7 @@ class BackupTest {
     }
 
     @Test
-    void aRequestThatTheBackupHasIsRememberedUnderItsNewIndex() {
+    void requestIdsAreRestoredUnderTheirNewIndexes() {
         Restore.into(target(false), file(backup()));
         long index = source.last().index();
         RememberedRequest before = source.records.request(index).orElseThrow();
@@ -173,9 +175,9 @@ class BackupTest {
         }
     }
 
-    /** The old cluster may have sent them after the backup. */
+    /** The old cluster may have sent these messages after the backup was made. */
     @Test
-    void messagesThatWaitedAreNotRestored() {
+    void queuedMessagesAreNotRestored() {
         var queued = new SeatEvent.MessagesChanged(
                 Optional.of(new MessageProgress(new NoticeId(7, 1), NOON)),
                 List.of(SeatRecordsContract.message("7-1-mail")),
@@ -199,7 +201,7 @@ class BackupTest {
     }
 
     @Test
-    void whatIsThereIsGivenUpOnlyIfThatIsSaid() {
+    void existingDataIsOverwrittenOnlyOnRequest() {
         try (var other = FilledDatabase.made(restored, "r1")) {
             other.fill(3, 1);
             assertThatThrownBy(() -> Restore.into(target(true), file(backup())))
@@ -216,7 +218,7 @@ class BackupTest {
     }
 
     @Test
-    void aChangedFileIsRefusedAndWhatWasThereStays() throws IOException {
+    void corruptBackupIsRefusedAndExistingDataIsKept() throws IOException {
         byte[] backup = backup();
         try (var other = FilledDatabase.made(restored, "r1")) {
             other.fill(3, 1);
@@ -248,7 +250,7 @@ class BackupTest {
     }
 
     @Test
-    void aFileThatCantBeReadIsTheDisksFault() {
+    void readErrorIsReportedAsADiskFailure() {
         var broken = new InputStream() {
             @Override
             public int read() throws IOException {
@@ -259,7 +261,7 @@ class BackupTest {
     }
 
     @Test
-    void withoutAClusterThereIsNothingToBackUp() {
+    void backupOfAnUninitializedNodeFails() {
         try (var fresh = new FilledDatabase(temporary.resolve("fresh"), "n9")) {
             assertThatThrownBy(() -> Backup.open(fresh.database, InstantSource.system()))
                     .isInstanceOf(IllegalStateException.class);
@@ -267,7 +269,7 @@ class BackupTest {
     }
 
     @Test
-    void aRebuiltNodeBeginsAnewOnAnotherDisk() throws IOException {
+    void rebuiltNodeStartsEmptyWithANewDiskId() throws IOException {
         long disk = source.database.disk();
         Path folder = temporary.resolve("source");
         assertThatThrownBy(() -> FolderRebuild.of(folder)).isInstanceOf(DataFolderLockedException.class);
@@ -284,7 +286,7 @@ class BackupTest {
     }
 
     @Test
-    void aRestoredFolderIsRebuiltToo() {
+    void restoredFolderCanBeRebuilt() {
         Restore.into(target(false), file(backup()));
         assertThat(FolderRebuild.of(restored)).containsExactly("db-1");
         try (var node = new FilledDatabase(restored, "r1")) {

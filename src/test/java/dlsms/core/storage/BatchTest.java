@@ -19,10 +19,10 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 
-/** A batch is byte for byte what RocksDB itself makes of the same writes. */
+/** Checks that {@link Batch} produces the same bytes as RocksDB's own write batch. */
 class BatchTest {
 
-    /** Around each length at which a varint becomes a byte longer. */
+    /** Payload sizes around each point at which a varint needs another byte. */
     private static final List<Integer> SIZES = List.of(0, 1, 8, 60, 127, 128, 300, 16_383, 16_384, 70_000);
 
     private static final int WRITES = 400;
@@ -31,7 +31,7 @@ class BatchTest {
     Path folder;
 
     @Test
-    void itIsWhatRocksDbMakesOfTheSameWrites() throws RocksDBException {
+    void encodingMatchesARocksDbWriteBatch() throws RocksDBException {
         var handles = new ArrayList<ColumnFamilyHandle>();
         try (var options = new RocksOptions();
                 RocksDB database = RocksDB.open(options.database(), folder.toString(), options.families(), handles);
@@ -90,7 +90,7 @@ class BatchTest {
     }
 
     @Test
-    void whatIsWrittenIsThereInTheLastWritesForm() {
+    void lastWriteToAKeyWins() {
         try (var database = new RocksDatabase(folder, new NodeId("n1"))) {
             byte[] key = BigEndianKeys.ofIndex(7);
             byte[] large = new byte[1 << 20];
@@ -111,7 +111,7 @@ class BatchTest {
     }
 
     @Test
-    void aPayloadOfAnotherLengthThanSaidIsRefused() {
+    void payloadThatDiffersFromItsDeclaredLengthIsRejected() {
         var batch = new Batch(new int[ColumnFamily.values().length]);
         assertThatThrownBy(() -> batch.put(ColumnFamily.LOG, new byte[8], 3, payload -> payload.putInt(1)))
                 .isInstanceOf(BufferOverflowException.class);

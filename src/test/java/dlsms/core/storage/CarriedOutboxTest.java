@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The outbox comes along with the state, in a snapshot and in a backup, and still knows what it lacks. */
+/** Checks that snapshots and backups include the outbox, and its record of which entries were trimmed. */
 class CarriedOutboxTest {
 
     private static final OutboxLimits SMALL = new OutboxLimits(100, 10, 1 << 20, 1 << 10);
@@ -64,22 +64,22 @@ class CarriedOutboxTest {
     }
 
     @Test
-    void anInstalledSnapshotBringsTheOutboxOfItsSender() {
+    void installedSnapshotIncludesTheSendersOutbox() {
         var outbox = new Outbox(target.database);
         assertThat(outbox.completeAfter()).isZero();
         install();
         long gone = outbox.completeAfter();
         assertThat(gone).isEqualTo(new Outbox(source.database).completeAfter()).isBetween(190L, 200L);
         assertThat(outbox.size()).isEqualTo(new Outbox(source.database).size());
-        // Who followed this node until entry 6 hears that it has missed some.
+        // A consumer that had read up to entry 6 can see that it has missed entries.
         assertThat(outbox.after(6, 1, 1).after()).isEqualTo(gone);
         assertThat(all(target.database, 0)).isEqualTo(all(source.database, 0));
         assertThat(all(target.database, 0).entries()).hasSize((int) (300 - gone));
     }
 
-    /** The folder is another one from one look to the next: each look is at one of them alone. */
+    /** An install may replace the database between two reads, but each read must see a single database. */
     @Test
-    void itIsReadWhileSnapshotsAreInstalled() throws Exception {
+    void outboxReadsStayConsistentWhileSnapshotsAreInstalled() throws Exception {
         var outbox = new Outbox(target.database);
         var done = new AtomicBoolean();
         var reader = CompletableFuture.supplyAsync(
@@ -96,7 +96,7 @@ class CarriedOutboxTest {
                     }
                     return seen;
                 },
-                task -> new Thread(task).start()); // the common pool may have one thread only
+                task -> new Thread(task).start()); // the common pool may have only one thread
         for (int round = 0; round < 4; round++) {
             source.fill(25, 10);
             install();
@@ -106,7 +106,7 @@ class CarriedOutboxTest {
     }
 
     @Test
-    void anInstalledOutboxGoesOn() {
+    void installedOutboxAcceptsAndTrimsNewEntries() {
         install();
         for (long index = 301; index <= 500; index++) {
             target.records.write(
@@ -120,7 +120,7 @@ class CarriedOutboxTest {
     }
 
     @Test
-    void aSnapshotOfASenderThatDoesNotSayItsSizeIsCounted() {
+    void outboxSizeIsRecomputedIfTheSnapshotLacksIt() {
         Batch batch = source.database.batch();
         batch.delete(ColumnFamily.META, MetaKey.OUTBOX);
         source.database.write(batch);
@@ -131,9 +131,9 @@ class CarriedOutboxTest {
         assertThat(new Outbox(target.database).size()).isEqualTo(new Outbox(source.database).size());
     }
 
-    /** It says what happened until the backup; what comes after it in the old cluster, nobody here knows. */
+    /** The outbox covers the events up to the backup. Later events of the old cluster are lost. */
     @Test
-    void aRestoredBackupBringsTheOutboxUnderAnotherCluster() {
+    void restoredBackupIncludesTheOutboxUnderANewClusterId() {
         var file = new ByteArrayOutputStream();
         try (Backup backup = Backup.open(source.database, InstantSource.system())) {
             for (Optional<byte[]> piece = backup.next(); piece.isPresent(); piece = backup.next()) {

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Another JVM with this one's classes and flags. */
+/** Starts a child JVM with this JVM's class path and flags. */
 public final class ChildProcess {
 
     private ChildProcess() {}
 
-    /** Runs {@code main} with a heap of that many megabytes; what it prints to stderr goes to ours. */
+    /** Runs {@code main} with the given heap size. The child's stderr goes to this process's stderr. */
     public static Process start(Class<?> main, int heapMegabytes, String... arguments) throws IOException {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

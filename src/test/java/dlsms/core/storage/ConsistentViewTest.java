@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The state of one moment, all of it and nothing of a later one, whatever the loop does meanwhile. */
+/** Checks that a view shows the complete state at one point in time, regardless of concurrent writes. */
 class ConsistentViewTest {
 
     private static final int ENTRIES = 40;
@@ -38,7 +38,7 @@ class ConsistentViewTest {
         filled.close();
     }
 
-    /** All of one kind, after a look at the sizes of the chunks. */
+    /** Returns all records of one type in the view, and checks the sizes of the chunks. */
     private static <R extends StateRecord> List<R> all(ConsistentView moment, int chunk, Class<R> kind) {
         var chunks = new ArrayList<List<StateRecord>>();
         moment.each(chunk, chunks::add);
@@ -72,7 +72,7 @@ class ConsistentViewTest {
     }
 
     @Test
-    void allOfItComesInChunks() {
+    void viewReturnsAllRecordsInChunks() {
         try (ConsistentView moment = ConsistentView.open(filled.database)) {
             for (int chunk : List.of(1, 7, ENTRIES, 1_000)) {
                 assertWhole(moment, chunk);
@@ -82,7 +82,7 @@ class ConsistentViewTest {
     }
 
     @Test
-    void whatHappensLaterIsNotInIt() {
+    void viewDoesNotSeeLaterWrites() {
         try (ConsistentView moment = ConsistentView.open(filled.database)) {
             filled.fill(20, 10);
             filled.database.flush();
@@ -94,9 +94,9 @@ class ConsistentViewTest {
         }
     }
 
-    /** A consumer that takes long, as one that writes to a database far away, holds up nobody. */
+    /** A slow consumer, such as one that writes to a remote database, must not block the node. */
     @Test
-    void whoIsToldOfAChunkHoldsNothingUp() {
+    void slowConsumerDoesNotBlockWritesOrReopening() {
         try (ConsistentView moment = ConsistentView.open(filled.database)) {
             var seen = new ArrayList<StateRecord>();
             assertThatThrownBy(() -> moment.each(10, users -> {
@@ -105,7 +105,7 @@ class ConsistentViewTest {
                         assertThat(new Outbox(filled.database).after(0, 1, 1).entries())
                                 .hasSize(1);
                         if (seen.size() == 20) {
-                            filled.database.reopen(); // waits for whoever reads
+                            filled.database.reopen(); // waits for active readers
                         }
                     }))
                     .isInstanceOf(IllegalStateException.class)
@@ -119,7 +119,7 @@ class ConsistentViewTest {
     }
 
     @Test
-    void onlySoManyAreOpenAtOnce() {
+    void numberOfOpenViewsIsLimited() {
         var open = new ArrayList<ConsistentView>();
         for (int i = 0; i < RocksSnapshots.READERS_MAX; i++) {
             open.add(ConsistentView.open(filled.database));
@@ -135,7 +135,7 @@ class ConsistentViewTest {
     }
 
     @Test
-    void beforeTheFirstEntryThereIsNothing() {
+    void viewOfAFreshDatabaseIsEmpty() {
         try (var fresh = new FilledDatabase(folder.resolve("fresh"), "n2");
                 ConsistentView moment = ConsistentView.open(fresh.database)) {
             assertThat(moment.applied()).isEqualTo(AppliedState.NONE);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Damage is found and named; nothing that was acknowledged is ever missing without a word. */
+/** Checks that damage on disk is detected and reported, so that acknowledged data is never lost silently. */
 class DamageTest {
 
     private static final NodeId SELF = new NodeId("n1");
@@ -54,10 +54,10 @@ class DamageTest {
         }
     }
 
-    // Put back by RocksDB's own way, which leaves out what follows the damage: PointInTimeRecovery in RocksOptions, and
-    // RocksFolder without JournalCheck: red.
+    // Verified to fail (red) if RocksOptions uses PointInTimeRecovery and RocksFolder skips JournalCheck. RocksDB then
+    // drops everything after the damage.
     @Test
-    void bug7AFlippedBitInTheJournalStopsTheNodeAndIsNotTakenForItsEnd() throws IOException {
+    void bug7FlippedJournalBitStopsTheNodeInsteadOfTruncatingTheLog() throws IOException {
         Path journal = Folders.journal(folder);
         int length = (int) Files.size(journal);
         for (int at = 3; at < length; at += length / 12) {
@@ -68,7 +68,7 @@ class DamageTest {
     }
 
     @Test
-    void ofAJournalThatWasCutOffWhatIsWholeRemains() throws IOException {
+    void truncatedJournalKeepsItsCompleteRecords() throws IOException {
         int length = (int) Files.size(Folders.journal(folder));
         int before = ENTRIES.size() + 1;
         for (int left = length; left > length / 2; left -= length / 12) {
@@ -82,7 +82,7 @@ class DamageTest {
     }
 
     @Test
-    void anyFlippedByteOfATableIsFoundOrHarmless() throws IOException {
+    void flippedByteInATableIsDetectedOrHarmless() throws IOException {
         flush();
         int found = 0;
         int tries = 0;
@@ -127,7 +127,7 @@ class DamageTest {
     }
 
     @Test
-    void aMissingEntryBeforeTheSuffixIsFoundWhenItIsRead() {
+    void missingOldEntryIsDetectedWhenItIsRead() {
         change((database, batch) -> batch.delete(ColumnFamily.LOG, BigEndianKeys.ofIndex(50)));
         try (var database = new RocksDatabase(folder, SELF)) {
             var store = new RocksLogStore(database);
@@ -144,7 +144,7 @@ class DamageTest {
     }
 
     @Test
-    void anEntryUnderAnotherIndexStopsTheNode() {
+    void entryStoredUnderTheWrongIndexStopsTheNode() {
         change((database, batch) -> batch.put(
                 ColumnFamily.LOG,
                 BigEndianKeys.ofIndex(150),
@@ -154,9 +154,9 @@ class DamageTest {
                 .hasMessageContaining("checksum");
     }
 
-    // Put back by ending the log before the entry that doesn't check, in RocksLogStore.readSuffix: red.
+    // Verified to fail (red) if RocksLogStore.readSuffix ends the log before the invalid entry.
     @Test
-    void bug7AnEntryThatDoesNotFollowStopsTheNodeAndCutsNothing() {
+    void bug7BrokenHashChainStopsTheNodeWithoutTruncatingTheLog() {
         LogEntry old = ENTRIES.get(149);
         LogEntry foreign = LogEntry.chained(4711, old.position(), old.kind(), old.stampMicros(), old.command());
         change((database, batch) -> LogRecord.put(batch, foreign));
@@ -173,7 +173,7 @@ class DamageTest {
     }
 
     @Test
-    void aForgottenHardStateStopsTheNode() {
+    void missingHardStateStopsTheNode() {
         change((database, batch) -> batch.delete(ColumnFamily.META, MetaKey.HARD_STATE));
         assertThatThrownBy(() -> read(folder))
                 .isInstanceOf(CorruptDataException.class)

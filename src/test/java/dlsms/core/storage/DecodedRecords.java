@@ -28,7 +28,7 @@ public final class DecodedRecords {
 
     private DecodedRecords() {}
 
-    /** Returns the records under "state", "log" and "outbox". */
+    /** Returns the decoded records, grouped under the keys "state", "log" and "outbox". */
     public static Map<String, List<String>> of(RocksDatabase database) {
         Map<String, List<String>> places = new TreeMap<>();
         for (ColumnFamily family : ColumnFamily.values()) {
@@ -45,7 +45,7 @@ public final class DecodedRecords {
         return places;
     }
 
-    /** Makes a backup. */
+    /** Returns a backup of the database. */
     public static byte[] backup(RocksDatabase database) {
         var bytes = new ByteArrayOutputStream();
         try (Backup backup = Backup.open(database, InstantSource.system())) {
@@ -103,7 +103,7 @@ public final class DecodedRecords {
             case META ->
                 MetaKey.startsWith(MetaKey.MESSAGES, key)
                         ? text(MessageRecords.message(key, record))
-                        : new String(record, StandardCharsets.UTF_8); // A cursor returns texts uncompressed.
+                        : new String(record, StandardCharsets.UTF_8); // A cursor returns values uncompressed.
         };
     }
 

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Entries for tests, chained as a leader would. */
+/** Builds log entries for tests, with a valid hash chain. */
 final class Entries {
 
     private Entries() {}
 
-    /** The first {@code count} entries of a log. */
+    /** Returns the first {@code count} entries of a log. */
     static List<LogEntry> ofTerm(long term, int count) {
         return following(LogPosition.NONE.index(), 0, term, count);
     }
@@ -24,13 +24,13 @@ final class Entries {
         return following(last.index(), last.chain(), term, count);
     }
 
-    /** The next entry, which brings members. */
+    /** Returns a membership entry that follows {@code last}. */
     static LogEntry members(LogEntry last, long term, Membership members) {
         var position = new LogPosition(term, last.index() + 1);
         return LogEntry.chained(last.chain(), position, LogEntry.Kind.MEMBERS, 0, members.encode());
     }
 
-    /** With commands of that many bytes. */
+    /** Returns entries that follow {@code last} and whose commands have the given size. */
     static List<LogEntry> large(LogEntry last, int count, int bytes) {
         var entries = new ArrayList<LogEntry>();
         LogEntry before = last;

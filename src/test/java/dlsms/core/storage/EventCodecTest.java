@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What goes into the outbox comes out of it, but for what is to stay behind. */
+/** Checks that events survive encoding for the outbox, except for the data that is deliberately omitted. */
 class EventCodecTest {
 
     private static final LogPosition POSITION = new LogPosition(3, 7);
@@ -61,7 +61,7 @@ class EventCodecTest {
             Optional.empty(),
             "");
 
-    /** One of each kind, none of which holds anything that stays behind. */
+    /** Returns one event of each type, without any data that the encoding omits. */
     private static List<SeatEvent> events() {
         Reservation reserved = SeatRecordsContract.reservation(1);
         var events = new ArrayList<SeatEvent>(List.of(
@@ -86,7 +86,7 @@ class EventCodecTest {
                 new SeatEvent.TimeSetBack(
                         Instant.parse("2026-02-03T11:00:00Z"), Instant.parse("2026-02-03T10:00:00.000001Z")),
                 new SeatEvent.OperationExecuted("probe", "n1")));
-        // Later causes share one form.
+        // All newer causes share one encoding.
         Stream.of(Cause.values())
                 .filter(cause -> causes(events).noneMatch(cause::equals))
                 .map(cause -> SeatEvent.Changed.updated(cause, reserved, reserved.checkedInAt(NOON)))
@@ -99,23 +99,23 @@ class EventCodecTest {
         return events.stream().flatMap(event -> event.changed().stream()).map(SeatEvent.Changed::cause);
     }
 
-    private static OutboxEntry thereAndBack(SeatEvent event) throws Exception {
+    private static OutboxEntry roundTrip(SeatEvent event) throws Exception {
         byte[] encoded =
                 EventCodec.encode(POSITION, 1_234_567, ALICE, List.of(event)).toByteArray();
         return EventCodec.decode(EventsRecord.parseFrom(encoded));
     }
 
     @Test
-    void everyKindOfEventComesBackAsItWas() throws Exception {
+    void everyEventTypeSurvivesARoundTrip() throws Exception {
         for (SeatEvent event : events()) {
-            assertThat(thereAndBack(event))
+            assertThat(roundTrip(event))
                     .isEqualTo(
                             new OutboxEntry(POSITION, Instant.EPOCH.plusNanos(1_234_567_000), ALICE, List.of(event)));
         }
         assertThat(events().stream().map(Object::getClass).distinct().toList())
                 .containsExactlyInAnyOrderElementsOf(Stream.of(SeatEvent.class.getPermittedSubclasses())
                         .flatMap(type -> type.isSealed() ? Stream.of(type.getPermittedSubclasses()) : Stream.of(type))
-                        // The outbox has none of these.
+                        // These two event types are never written to the outbox.
                         .filter(type -> type != SeatEvent.MessagesChanged.class && type != NamesEvent.TotalsAdded.class)
                         .toList());
         assertThat(causes(events())).containsExactlyInAnyOrder(Cause.values());
@@ -128,8 +128,8 @@ class EventCodecTest {
     }
 
     @Test
-    void secretsAndWhatWasDroppedStayBehind() throws Exception {
-        assertThat(thereAndBack(new SeatEvent.ClusterInitialized(SeatRecordsContract.CLUSTER))
+    void secretsAndDeletedReservationsAreNotEncoded() throws Exception {
+        assertThat(roundTrip(new SeatEvent.ClusterInitialized(SeatRecordsContract.CLUSTER))
                         .events())
                 .containsExactly(new SeatEvent.ClusterInitialized(new Cluster("c1", new byte[0])));
         var user = new User(new UserId(2), "S2", "Bob", "$2b$12$hash", Role.STUDENT, NOON, AccountStanding.NEW);
@@ -149,7 +149,7 @@ class EventCodecTest {
     }
 
     @Test
-    void anEventThatNobodyKnowsIsRefused() {
+    void unknownEventTypeIsRejected() {
         var record = EventsRecord.newBuilder().addEvents(Event.getDefaultInstance());
         assertThatThrownBy(() -> EventCodec.decode(record.build()))
                 .isInstanceOf(CorruptDataException.class)

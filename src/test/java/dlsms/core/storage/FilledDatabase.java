@@ -31,7 +31,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
-/** A data folder with something of everything in it, and a log that fits; grows by {@link #fill}. */
+/** A data folder with sample records in every column family and a matching log. {@link #fill} adds more. */
 final class FilledDatabase implements AutoCloseable {
 
     final RocksDatabase database;
@@ -51,7 +51,7 @@ final class FilledDatabase implements AutoCloseable {
         snapshots = new RocksSnapshots(database);
     }
 
-    /** With the members n1 and n2, and the log's first entry. */
+    /** Creates a database with the members n1 and n2 and one log entry. */
     static FilledDatabase made(Path folder, String node) {
         return made(folder, node, OutboxLimits.DEFAULT);
     }
@@ -64,7 +64,11 @@ final class FilledDatabase implements AutoCloseable {
         return made;
     }
 
-    /** As many entries, of which each makes something happen. @return the last one's index */
+    /**
+     * Appends and applies log entries that each produce events.
+     *
+     * @return the index of the last entry
+     */
     long fill(int entries, int textBytes) {
         var more = Entries.after(last, 1, entries);
         log.append(Optional.empty(), more);
@@ -119,7 +123,7 @@ final class FilledDatabase implements AutoCloseable {
                 "");
     }
 
-    /** All that a snapshot must bring, in words that can be compared. */
+    /** Returns everything that a snapshot must contain, as comparable text. */
     List<String> contents() {
         return contents(database);
     }
@@ -141,7 +145,11 @@ final class FilledDatabase implements AutoCloseable {
         return contents;
     }
 
-    /** Sends all of it. @return how many chunks */
+    /**
+     * Copies all chunks of a snapshot to the staging area.
+     *
+     * @return the number of chunks
+     */
     static long send(SnapshotReader reader, SnapshotStaging staging) {
         long number = staging.begin(reader.meta());
         long read = 0;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What root does in the data folder of another user's node belongs to that user. Only root can try that. */
+/** Checks that files created by root in another user's data folder belong to that user. Runs only as root. */
 class FolderOwnerTest {
 
     private static final String USER = "nobody";
@@ -37,7 +37,7 @@ class FolderOwnerTest {
     }
 
     @Test
-    void everyToolLeavesTheFolderToItsOwner() throws IOException {
+    void toolsRunAsRootPreserveTheFolderOwner() throws IOException {
         byte[] backup = backupOfANode();
         assertThat(owners()).as("a database was opened").containsExactly(USER);
 
@@ -52,7 +52,7 @@ class FolderOwnerTest {
     }
 
     @Test
-    void aLinkIsNotFollowed() throws IOException {
+    void symbolicLinksAreNotFollowed() throws IOException {
         Path roots = Files.createFile(folder.resolve("of-root"));
         Files.createSymbolicLink(data.resolve("link"), roots);
 
@@ -62,7 +62,7 @@ class FolderOwnerTest {
     }
 
     @Test
-    void rootsFolderTakesNothingFromTheNode() throws IOException {
+    void filesInARootOwnedFolderKeepTheirOwner() throws IOException {
         Path mounted = Files.createDirectory(folder.resolve("mounted"));
         Path file = Files.createFile(mounted.resolve("lock"));
         Files.setOwner(file, Files.getOwner(data));
@@ -73,7 +73,7 @@ class FolderOwnerTest {
     }
 
     @Test
-    void aNewFolderBelongsToTheOwnerOfTheOneAroundIt() throws IOException {
+    void newFolderGetsTheOwnerOfItsParent() throws IOException {
         Path made = data.resolve("a/b");
 
         FolderOwner.makeAlike(made, () -> Files.createDirectories(made));

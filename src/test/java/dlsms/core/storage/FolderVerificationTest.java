@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever is wrong is named, with family and key; what is right is left as it was. */
+/** Checks that verification reports each problem with its column family and key, and modifies nothing. */
 class FolderVerificationTest {
 
     private static final int ENTRIES = 30;
@@ -68,7 +68,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aSoundFolderIsCountedAndNothingInItChanges() throws IOException {
+    void healthyFolderIsCountedAndLeftUnchanged() throws IOException {
         var before = files(folder);
         var report = report();
         assertThat(report.problems()).isEmpty();
@@ -87,7 +87,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aFolderThatIsInUseOrHoldsNothingIsRefused() {
+    void lockedOrMissingFolderIsRefused() {
         try (var open = new FilledDatabase(folder, "n1")) {
             assertThatThrownBy(this::report).isInstanceOf(DataFolderLockedException.class);
             assertThat(open.database.disk()).isPositive();
@@ -121,13 +121,13 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aMissingEntry() {
+    void missingLogEntryIsReported() {
         delete(ColumnFamily.LOG, BigEndianKeys.ofIndex(12));
         assertFound("log", BigEndianKeys.ofIndex(13), "log entries 12 to 12 are missing");
     }
 
     @Test
-    void anEntryThatDoesNotFollow() {
+    void brokenHashChainIsReported() {
         change((database, batch) -> {
             byte[] key = BigEndianKeys.ofIndex(12);
             LogEntry old =
@@ -141,7 +141,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aFlippedBitInAnyFamily() {
+    void flippedBitIsReportedInEachColumnFamily() {
         for (ColumnFamily family : List.of(
                 ColumnFamily.LOG, ColumnFamily.USERS, ColumnFamily.SEATS, ColumnFamily.LIVE, ColumnFamily.EVENTS)) {
             change((database, batch) -> {
@@ -159,7 +159,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aUserOrASeatThatIsMissing() {
+    void missingUserOrSeatIsReported() {
         delete(ColumnFamily.USERS, BigEndianKeys.ofNumber(1));
         assertFound("live", BigEndianKeys.ofNumber(3), "user 1 is missing");
         delete(ColumnFamily.SEATS, BigEndianKeys.ofNumber(1));
@@ -168,7 +168,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void historyThatLeadsNowhere() {
+    void danglingHistoryRecordIsReported() {
         byte[] byNumber = PastRecords.byNumber(new ReservationId(8));
         byte[] byUser = PastRecords.byUser(new UserId(1), new ReservationId(8));
         delete(ColumnFamily.PAST, byNumber);
@@ -179,13 +179,13 @@ class FolderVerificationTest {
     }
 
     @Test
-    void anOutboxThatLacksWhatIsSaidOfIt() {
+    void outboxSizeMismatchIsReported() {
         delete(ColumnFamily.EVENTS, BigEndianKeys.ofIndex(17));
         assertFound("meta", MetaKey.OUTBOX, "the outbox is said to be");
     }
 
     @Test
-    void twoReservationsOfOneSeatAtOneMoment() {
+    void overlappingReservationsAreReported() {
         change((database, batch) -> {
             var twice = SeatRecordsContract.reservation(5);
             byte[] key = BigEndianKeys.ofNumber(4);
@@ -198,14 +198,14 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aStateThatIsAheadOfTheLogOrBehindItsBase() {
+    void stateAheadOfTheLogIsReported() {
         change((database, batch) ->
                 batch.deleteRange(ColumnFamily.LOG, BigEndianKeys.ofIndex(20), BigEndianKeys.ofIndex(99)));
         assertThat(report().lines()).anyMatch(line -> line.contains("the state has applied entry 30"));
     }
 
     @Test
-    void aTermThatIsForgotten() {
+    void missingTermIsReported() {
         change((database, batch) ->
                 batch.put(ColumnFamily.META, MetaKey.HARD_STATE, MetaRecords.encode(HardState.INITIAL)));
         assertThat(report().lines()).anyMatch(line -> line.contains("newest term seen is 0"));
@@ -214,14 +214,14 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aRecordThatNobodyKnows() {
+    void unknownRecordIsReported() {
         byte[] key = "what".getBytes(StandardCharsets.US_ASCII);
         change((database, batch) -> batch.put(ColumnFamily.META, key, Frame.wrap(key, new byte[3])));
         assertFound("meta", key, "nobody knows");
     }
 
     @Test
-    void everyKindOfRecordIsKnown() {
+    void everyRecordKindIsRecognized() {
         List<StateRecord> ofPlaces = List.of(
                 new BookingRules(1, Scope.ALL, new TreeMap<>()),
                 new OpeningHours(1, Scope.ALL, Optional.empty(), new Hours(new TreeMap<>(), new TreeMap<>())),
@@ -253,7 +253,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aDamagedTableOrJournal() throws IOException {
+    void damagedTableOrJournalIsReported() throws IOException {
         Path journal = Folders.journal(folder);
         Path copy = Folders.copy(folder, temporary.resolve("copy"));
         Folders.flip(Folders.journal(copy), (int) Files.size(journal) / 2, 1);
@@ -270,7 +270,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void manyProblemsAreCountedAndTheFirstAreNamed() {
+    void allProblemsAreCountedButOnlyTheFirstAreListed() {
         try (var filled = FilledDatabase.made(temporary.resolve("many"), "n1")) {
             filled.fill(FolderVerification.PROBLEMS_MAX + 20, 1);
         }
@@ -283,7 +283,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void aSnapshotThatHasNotComeWholeIsNoProblem() {
+    void partlyReceivedSnapshotIsNotAProblem() {
         try (var source = FilledDatabase.made(temporary.resolve("source"), "n2")) {
             source.fill(100, 5_000);
             try (var target = new FilledDatabase(folder, "n1");
@@ -298,7 +298,7 @@ class FolderVerificationTest {
     }
 
     @Test
-    void anInstalledSnapshotIsSound() {
+    void installedSnapshotPassesVerification() {
         try (var source = FilledDatabase.made(temporary.resolve("source"), "n2");
                 var target = new FilledDatabase(folder, "n1")) {
             source.fill(100, 50);

@@ -13,12 +13,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** Data folders as a damaged disk would give them back. */
+/** Helpers to copy, inspect and damage data folders. */
 final class Folders {
 
     private Folders() {}
 
-    /** Also of a folder in use: RocksDB deletes what it no longer needs whenever it likes. */
+    /** Copies a folder, even one in use. Skips files that RocksDB deletes during the copy. */
     static Path copy(Path source, Path target) throws IOException {
         for (Path file : all(source)) {
             try {
@@ -30,7 +30,7 @@ final class Folders {
         return target;
     }
 
-    /** Files and folders, each folder before what is in it, but those that vanish meanwhile. */
+    /** Returns all files and folders, parents first. Skips those that are deleted during the walk. */
     private static List<Path> all(Path folder) throws IOException {
         var found = new ArrayList<Path>();
         Files.walkFileTree(folder, new SimpleFileVisitor<>() {
@@ -54,7 +54,7 @@ final class Folders {
         return found;
     }
 
-    /** Those that hold something, by name. */
+    /** Returns the non-empty files with the given suffix, sorted by name. */
     static List<Path> files(Path folder, String ending) throws IOException {
         return all(folder).stream()
                 .filter(file -> file.toString().endsWith(ending))
@@ -63,19 +63,19 @@ final class Folders {
                 .toList();
     }
 
-    /** The one write-ahead log that holds something. */
+    /** Returns the only non-empty write-ahead log. */
     static Path journal(Path folder) throws IOException {
         List<Path> journals = files(folder, ".log");
         assertThat(journals).hasSize(1);
         return journals.getFirst();
     }
 
-    /** Of all files. */
+    /** Returns the total size of all files in the folder. */
     static long bytes(Path folder) throws IOException {
         return all(folder).stream().mapToLong(file -> file.toFile().length()).sum();
     }
 
-    /** Names of the RocksDB folders in a data folder. */
+    /** Returns the names of the RocksDB folders in a data folder. */
     static List<String> databases(Path folder) {
         return FolderFiles.list(folder).stream()
                 .map(file -> file.getFileName().toString())

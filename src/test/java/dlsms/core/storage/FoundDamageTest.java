@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever meets damage while the node runs, the node is told. */
+/** Checks that damage found by any reader of a running database is reported to the node. */
 class FoundDamageTest {
 
     @TempDir
@@ -32,7 +32,7 @@ class FoundDamageTest {
         filled.close();
     }
 
-    /** @return the key of the record that is damaged now */
+    /** Corrupts the first record of a column family and returns its key. */
     private byte[] damageFirst(ColumnFamily family) {
         byte[] key;
         byte[] record;
@@ -49,50 +49,50 @@ class FoundDamageTest {
         return key;
     }
 
-    private void assertTold() {
+    private void assertDamageReported() {
         assertThat(filled.database.damaged()).isCompletedExceptionally();
         assertThat(filled.database.damaged().exceptionNow()).isInstanceOf(CorruptDataException.class);
     }
 
     @Test
-    void byASnapshotForAnotherNode() {
+    void damageFoundWhileReadingASnapshotIsReported() {
         damageFirst(ColumnFamily.SEATS);
         try (SnapshotReader reader = filled.snapshots.open()) {
             assertThatThrownBy(() -> reader.chunk(0)).isInstanceOf(CorruptDataException.class);
         }
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
-    void byTheBeginningOfASnapshot() {
+    void damageFoundWhileOpeningASnapshotIsReported() {
         damageFirst(ColumnFamily.META);
         assertThatThrownBy(filled.snapshots::open).isInstanceOf(CorruptDataException.class);
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
-    void byABackup() {
+    void damageFoundByABackupIsReported() {
         damageFirst(ColumnFamily.EVENTS);
         try (Backup backup = Backup.open(filled.database, InstantSource.system())) {
             assertThat(backup.next()).isPresent();
             assertThatThrownBy(backup::next).isInstanceOf(CorruptDataException.class);
         }
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
-    void byAQuestionAboutHistory() {
+    void damageFoundByAHistoryQueryIsReported() {
         byte[] key = damageFirst(ColumnFamily.PAST);
         assertThatThrownBy(() -> filled.records.past(PastRecords.numberOf(key)))
                 .isInstanceOf(CorruptDataException.class);
-        assertTold();
+        assertDamageReported();
     }
 
     @Test
-    void byWhoReadsTheLog() {
+    void damageFoundWhileReadingTheLogIsReported() {
         damageFirst(ColumnFamily.LOG);
         assertThatThrownBy(() -> filled.log.read(new LogReadRequest(1, 1 << 20)))
                 .isInstanceOf(CorruptDataException.class);
-        assertTold();
+        assertDamageReported();
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a crash leaves is accepted, what a bad disk gives back is not. */
+/** Checks that a journal truncated by a crash is accepted, and that a corrupted journal is rejected. */
 class JournalCheckTest {
 
     private static final NodeId SELF = new NodeId("n1");
@@ -60,7 +60,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void aFlippedBitInAnyByteIsFound() {
+    void flippedBitInAnyByteIsDetected() {
         for (int at = 0; at < whole.length; at++) {
             for (int bit = at % 2; bit < 8; bit += 4) {
                 byte[] bytes = flipped(at, bit);
@@ -73,7 +73,7 @@ class JournalCheckTest {
     }
 
     @Test
-    void aWriteThatWasCutOffAnywhereIsAccepted() {
+    void journalTruncatedAtAnyByteIsAccepted() {
         for (int length = 0; length <= whole.length; length++) {
             byte[] bytes = Arrays.copyOf(whole, length);
             assertThatCode(() -> check(bytes)).as("cut to %d", length).doesNotThrowAnyException();
@@ -87,14 +87,14 @@ class JournalCheckTest {
     }
 
     @Test
-    void zerosInsteadOfRecordsAreFound() {
+    void zeroedRecordsAreDetected() {
         byte[] bytes = whole.clone();
         Arrays.fill(bytes, 0, 200, (byte) 0);
         assertThatThrownBy(() -> check(bytes)).isInstanceOf(CorruptDataException.class);
     }
 
     @Test
-    void damageInAJournalOfManyBlocksIsFoundToo() throws IOException {
+    void damageIsDetectedInAMultiBlockJournal() throws IOException {
         writeJournal(2_000);
         assertThat(whole.length).isGreaterThan(4 * 32_768);
         var random = new Random(11);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** kill -9 at any moment of a snapshot's coming: the old state or the new, whole, and never an older term. */
+/** Checks that kill -9 during a snapshot install leaves the complete old or new state, and never an older term. */
 class KilledInstallTest {
 
     private static final int ROUNDS = 12;
@@ -38,22 +38,22 @@ class KilledInstallTest {
     }
 
     @Test
-    void theStateIsAlwaysOneOfThoseThatWereSent() throws Exception {
+    void killDuringInstallLeavesEitherTheOldOrTheNewState() throws Exception {
         var random = new Random(5);
         for (int round = 0; round < ROUNDS; round++) {
-            List<String> said = killedAfter(1 + random.nextInt(8), random.nextInt(60));
-            assertHolds(said);
+            List<String> output = killedAfter(1 + random.nextInt(8), random.nextInt(60));
+            assertHolds(output);
         }
     }
 
     private List<String> killedAfter(int lines, int millis) throws IOException, InterruptedException {
         Process process = ChildProcess.start(KilledInstaller.class, HEAP_MEGABYTES, path("n1"), path("n2"), path("n3"));
-        var said = new ArrayList<String>();
+        var output = new ArrayList<String>();
         try (BufferedReader reader = process.inputReader()) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                said.add(line);
-                if (said.size() == lines) {
-                    Thread.sleep(millis); // somewhere in what comes after it: any moment will do
+                output.add(line);
+                if (output.size() == lines) {
+                    Thread.sleep(millis); // kill at a random point after this line of output
                     process.toHandle().destroyForcibly();
                 }
             }
@@ -61,39 +61,39 @@ class KilledInstallTest {
             process.destroyForcibly();
         }
         assertThat(process.waitFor()).as("killed by signal 9").isEqualTo(128 + 9);
-        return said;
+        return output;
     }
 
     private String path(String name) {
         return temporary.resolve(name).toString();
     }
 
-    private void assertHolds(List<String> said) {
+    private void assertHolds(List<String> output) {
         try (var target = new FilledDatabase(temporary.resolve("n1"), "n1")) {
             assertThat(possible).contains(target.contents());
             long applied =
                     target.database.reading(AppliedRecords::read).position().index();
             var restored = target.log.restore(applied, Long.MAX_VALUE, Long.MAX_VALUE);
-            assertThat(restored.hardState().term()).isGreaterThanOrEqualTo(newestTerm(said));
+            assertThat(restored.hardState().term()).isGreaterThanOrEqualTo(newestTerm(output));
             assertThat(restored.memberships()).hasSize(1);
             assertThat(target.log.membership().orElseThrow().membership()).isEqualTo(Entries.voters("n1", "n2"));
-            newestInstalled(said).forEach(index -> assertThat(applied).isEqualTo(index));
+            newestInstalled(output).forEach(index -> assertThat(applied).isEqualTo(index));
         }
         assertThat(FolderVerification.of(temporary.resolve("n1")).lines())
                 .noneMatch(line -> line.startsWith("PROBLEM"));
     }
 
-    private static long newestTerm(List<String> said) {
-        return said.stream()
+    private static long newestTerm(List<String> output) {
+        return output.stream()
                 .filter(line -> line.startsWith("term "))
                 .mapToLong(line -> Long.parseLong(line.substring(5)))
                 .max()
                 .orElse(0);
     }
 
-    /** Where nothing was begun since. */
-    private static List<Long> newestInstalled(List<String> said) {
-        String last = said.getLast();
+    /** Returns the index of the last installed snapshot, if the process had started nothing since. */
+    private static List<Long> newestInstalled(List<String> output) {
+        String last = output.getLast();
         boolean between = last.startsWith("installed ");
         return between ? List.of(Long.parseLong(last.substring("installed ".length()))) : List.of();
     }

@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Takes in two states in turn, as a node does that is often far behind, until it is killed: says the term that it has
- * written before each, and what it has begun and done.
+ * Alternately installs two snapshots until it is killed. Prints the term that it writes before each install, and when
+ * each install starts and ends.
  */
 final class KilledInstaller {
 
     private KilledInstaller() {}
 
-    /** {@code TARGET SOURCE SOURCE}; does not return. */
+    /** Runs until killed. The arguments are {@code TARGET SOURCE SOURCE}. */
     public static void main(String[] arguments) {
         var target = new FilledDatabase(Path.of(arguments[0]), "n1");
         var sources = List.of(

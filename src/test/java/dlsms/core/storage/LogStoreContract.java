@@ -19,19 +19,19 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link LogStore} promises: the fake of the tests and the real one are held to the same. */
+/** The contract tests of {@link LogStore}, run against both the in-memory fake and the real store. */
 interface LogStoreContract {
 
     long ALL = Long.MAX_VALUE;
     Optional<HardState> NO_STATE = Optional.empty();
 
-    /** The store under test; the same one in the whole test. */
+    /** Returns the store under test, the same instance throughout a test. */
     LogStore store();
 
-    /** The store after its process has ended and another has opened it. */
+    /** Returns the store as it is after a restart. */
     LogStore reopened();
 
-    /** Lets the store know that the state has applied the entry at {@code index}. */
+    /** Records that the state machine has applied the entry at {@code index}. */
     void applied(long index);
 
     @Test
@@ -40,7 +40,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void whatWasAppendedIsRestored() {
+    default void appendedEntriesAndHardStateAreRestored() {
         var entries = Entries.ofTerm(1, 3);
         var hardState = new HardState(1, Optional.of(new NodeId("n2")));
         store().append(Optional.of(hardState), entries);
@@ -49,20 +49,20 @@ interface LogStoreContract {
     }
 
     @Test
-    default void theVoteIsForgottenWithItsTerm() {
+    default void newTermClearsTheVote() {
         store().append(Optional.of(new HardState(4, Optional.of(new NodeId("n2")))), List.of());
         store().append(Optional.of(new HardState(5, Optional.empty())), List.of());
         assertThat(reopened().restore(0, ALL, ALL).hardState()).isEqualTo(new HardState(5, Optional.empty()));
     }
 
     @Test
-    default void nothingToWriteChangesNothing() {
+    default void emptyAppendChangesNothing() {
         store().append(NO_STATE, List.of());
         assertThat(reopened().restore(0, ALL, ALL)).isEqualTo(RecoveredState.EMPTY);
     }
 
     @Test
-    default void anEntryCutsWhatStoodAtItsIndexAndAfter() {
+    default void appendTruncatesEntriesFromItsIndexOn() {
         var old = Entries.ofTerm(1, 5);
         store().append(Optional.of(new HardState(2, Optional.empty())), old);
         var replacement = Entries.after(old.get(1), 2, 1);
@@ -79,7 +79,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void aCutFromTheFirstEntryOnForgetsAllTerms() {
+    default void truncatingTheWholeLogRemovesAllTerms() {
         store().append(Optional.of(new HardState(3, Optional.empty())), Entries.ofTerm(1, 2));
         store().append(NO_STATE, Entries.after(Entries.ofTerm(1, 2).getLast(), 2, 2));
         var replacement = Entries.ofTerm(3, 1);
@@ -90,7 +90,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void aGapIsRefused() {
+    default void appendWithAnIndexGapIsRefused() {
         var entries = Entries.ofTerm(1, 3);
         assertThatThrownBy(() -> store().append(NO_STATE, entries.subList(1, 3)))
                 .isInstanceOf(IllegalArgumentException.class);
@@ -99,14 +99,14 @@ interface LogStoreContract {
     }
 
     @Test
-    default void aTermThatGoesBackIsRefused() {
+    default void appendWithADecreasingTermIsRefused() {
         store().append(Optional.of(new HardState(2, Optional.empty())), Entries.ofTerm(2, 1));
         var back = Entries.after(Entries.ofTerm(2, 1).getLast(), 1, 1);
         assertThatThrownBy(() -> store().append(NO_STATE, back)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    default void theSuffixReachesToTheFirstEntryNotAppliedAndABitFurther() {
+    default void restoredSuffixHasAllUnappliedEntriesPlusAByteLimitedMargin() {
         var entries = Entries.ofTerm(1, 20);
         store().append(Optional.of(new HardState(1, Optional.empty())), entries);
         assertThat(store().restore(12, 0, ALL).suffix()).isEqualTo(entries.subList(12, 20));
@@ -116,7 +116,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void theSuffixIsBoundedInEntriesToo() {
+    default void restoredSuffixIsAlsoLimitedByEntryCount() {
         var entries = Entries.ofTerm(1, 20);
         store().append(Optional.of(new HardState(1, Optional.empty())), entries);
         assertThat(store().restore(12, ALL, 3).suffix()).isEqualTo(entries.subList(9, 20));
@@ -133,7 +133,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void entriesAreReadUpToAboutTheBytesWanted() {
+    default void readReturnsEntriesUpToTheByteLimitButAtLeastOne() {
         var entries = Entries.ofTerm(1, 10);
         store().append(Optional.of(new HardState(1, Optional.empty())), entries);
         int three = entries.subList(3, 6).stream().mapToInt(LogEntry::size).sum();
@@ -144,7 +144,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void anyMixOfAppendsCutsAndCompactionsIsRestoredAsAListWouldHoldIt() {
+    default void randomAppendsTruncationsAndCompactionsMatchAListModel() {
         var random = new Random(7);
         var model = new ArrayList<LogEntry>();
         LogEntry base = Entries.ofTerm(1, 1).getFirst();
@@ -171,7 +171,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void whatIsCompactedIsGoneAndTheRestGoesOn() {
+    default void compactionRemovesThePrefixAndKeepsTheRest() {
         var entries = twoTerms();
         store().append(Optional.of(new HardState(2, Optional.empty())), entries);
         applied(12);
@@ -195,7 +195,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void aWholeLogCanBeCompactedAndGoesOn() {
+    default void fullyCompactedLogAcceptsNewEntries() {
         var entries = twoTerms();
         store().append(Optional.of(new HardState(2, Optional.empty())), entries);
         applied(20);
@@ -224,7 +224,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void whatIsNotThereIsNotCompacted() {
+    default void compactingBeyondTheLastEntryIsRefused() {
         store().append(Optional.of(new HardState(2, Optional.empty())), twoTerms());
         applied(20);
         assertThatThrownBy(() -> store().compact(21)).isInstanceOf(IllegalArgumentException.class);
@@ -232,7 +232,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void nothingIsAppendedIntoWhatWasCompacted() {
+    default void appendingIntoTheCompactedPrefixIsRefused() {
         var entries = twoTerms();
         store().append(Optional.of(new HardState(2, Optional.empty())), entries);
         applied(20);
@@ -246,7 +246,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void aStateThatIsBehindTheBaseIsRefused() {
+    default void stateBehindTheCompactedPrefixIsRefused() {
         store().append(Optional.of(new HardState(2, Optional.empty())), twoTerms());
         applied(20);
         store().compact(15);
@@ -254,7 +254,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void theMembersAreKnownWithoutTheirEntries() {
+    default void membershipSurvivesCompactionOfItsEntry() {
         var first = Entries.ofTerm(1, 4);
         var five = Entries.members(first.getLast(), 1, Entries.voters("n1", "n2"));
         var six = Entries.members(five, 1, Entries.voters("n1", "n2", "n3"));
@@ -271,7 +271,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void theMembersAreCutWithTheLog() {
+    default void truncationRemovesMembershipChanges() {
         var first = Entries.ofTerm(1, 4);
         var five = Entries.members(first.getLast(), 1, Entries.voters("n1", "n2"));
         var six = Entries.members(five, 1, Entries.voters("n1", "n2", "n3"));
@@ -286,7 +286,7 @@ interface LogStoreContract {
     }
 
     @Test
-    default void bytesGoUpWithEntriesAndDownAsTheyGo() {
+    default void byteCountTracksAppendsTruncationAndCompaction() {
         assertThat(store().bytes()).isZero();
         var entries = twoTerms();
         store().append(Optional.of(new HardState(2, Optional.empty())), entries);
@@ -301,7 +301,7 @@ interface LogStoreContract {
         assertThat(store().bytes()).isZero();
     }
 
-    /** Ten of term 1, ten of term 2. */
+    /** Returns ten entries of term 1, followed by ten of term 2. */
     private static List<LogEntry> twoTerms() {
         var entries = new ArrayList<>(Entries.ofTerm(1, 10));
         entries.addAll(Entries.after(entries.getLast(), 2, 10));

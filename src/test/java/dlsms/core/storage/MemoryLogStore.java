@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A log that keeps its promise for as long as the object lives. Any thread. */
+/** An in-memory log store. Thread-safe. */
 public final class MemoryLogStore implements LogStore {
 
     private final List<LogEntry> log = new ArrayList<>();
@@ -31,12 +31,12 @@ public final class MemoryLogStore implements LogStore {
         return log.get(Math.toIntExact(index - base.index() - 1));
     }
 
-    /** The members before the first entry. */
+    /** Sets the founding members, which apply before the first entry. */
     public synchronized void found(Membership founders) {
         memberships.put(0L, founders);
     }
 
-    /** As after a snapshot: the log is empty and goes on after {@code newBase}. */
+    /** Simulates installing a snapshot: empties the log, which then continues after {@code newBase}. */
     public synchronized void install(LogBase newBase, MembershipAt membership) {
         log.clear();
         memberships.clear();

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** State that lives for as long as the object: each write is kept whole. One thread. */
+/** An in-memory store of the seat state, with atomic writes. Not thread-safe. */
 public final class MemorySeatRecords implements SeatRecords, StoredHistory {
 
     private final List<Cluster> cluster = new ArrayList<>();
@@ -42,7 +42,7 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
     private final DayTotals.Sums totals = new DayTotals.Sums();
     private AppliedState applied = AppliedState.NONE;
 
-    /** The last entry applied. */
+    /** Returns the position of the last applied entry. */
     public LogPosition applied() {
         return applied.position();
     }
@@ -176,13 +176,13 @@ public final class MemorySeatRecords implements SeatRecords, StoredHistory {
                 .toList();
     }
 
-    /** There is no outbox here. */
+    /** Returns false, because this fake has no outbox. */
     @Override
     public boolean hasEventsBefore(Instant moment) {
         return false;
     }
 
-    /** There are no files here. */
+    /** Does nothing, because this fake has no files. */
     @Override
     public void purge() {}
 }

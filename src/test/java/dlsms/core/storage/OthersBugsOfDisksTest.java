@@ -26,8 +26,8 @@ import org.rocksdb.Statistics;
 import org.rocksdb.TickerType;
 
 /**
- * Faults of other implementations that concern the disk, tested on the code that writes to it. {@code OthersBugsTest}
- * explains the numbers; 7 is in {@link DamageTest}. {@code dlsms.sim} tests what they do to a cluster.
+ * Tests the storage code for disk-related bugs known from other Raft implementations. {@code OthersBugsTest} explains
+ * the numbers; bug 7 is in {@link DamageTest}. {@code dlsms.sim} tests their effect on a cluster.
  */
 class OthersBugsOfDisksTest {
 
@@ -37,10 +37,10 @@ class OthersBugsOfDisksTest {
     @TempDir
     Path temporary;
 
-    // Without a sync RocksDB leaves what it has acknowledged to the system, and a power cut takes it.
-    // Put back by database.write instead of writeSynced, in RocksLogStore.append: red.
+    // Without a sync, RocksDB leaves acknowledged writes in the OS cache, where a power cut loses them.
+    // Verified to fail (red) if RocksLogStore.append calls database.write instead of writeSynced.
     @Test
-    void bug3EachAppendWaitsForTheDiskOnce() {
+    void bug3EachAppendSyncsExactlyOnce() {
         try (var statistics = new Statistics();
                 var database = new RocksDatabase(temporary, SELF, Optional.of(statistics))) {
             var store = new RocksLogStore(database);
@@ -53,9 +53,9 @@ class OthersBugsOfDisksTest {
         }
     }
 
-    // Put back by a write of the term without the vote before that of both, in RocksLogStore.append: red.
+    // Verified to fail (red) if RocksLogStore.append first writes the term without the vote.
     @Test
-    void bug4TermAndVoteAreFoundTogetherWhereverTheJournalEnds() throws IOException {
+    void bug4TermAndVoteAreWrittenAtomically() throws IOException {
         var before = new HardState(1, Optional.empty());
         var after = new HardState(2, Optional.of(SELF));
         Path folder = temporary.resolve("whole");
@@ -77,9 +77,10 @@ class OthersBugsOfDisksTest {
         assertThat(found).startsWith(before).endsWith(after).containsOnly(before, after);
     }
 
-    // Put back by leaving REQUESTS out of Family.STATE: red, the second answer is that the student number is taken.
+    // Verified to fail (red) if REQUESTS is left out of ColumnFamily.STATE: the retry is then refused because the
+    // student ID is taken.
     @Test
-    void bug26ARequestIdIsKnownToWhoHasItFromASnapshot() {
+    void bug26RequestIdsAreIncludedInSnapshots() {
         List<LogEntry> log = registrations(3);
         try (var source = new RocksDatabase(temporary.resolve("source"), SELF);
                 var target = new RocksDatabase(temporary.resolve("target"), new NodeId("n2"))) {
@@ -100,9 +101,10 @@ class OthersBugsOfDisksTest {
         }
     }
 
-    // Put back by a batch of its own for what was applied, after the others', in SeatStore.write: red, a user more.
+    // Verified to fail (red) if SeatStore.write stores the applied index in a separate, later batch: the state then has
+    // one user too many.
     @Test
-    void bug27HowFarTheStateHasComeIsFoundWithWhatItSpeaksOfWhereverTheJournalEnds() throws IOException {
+    void bug27AppliedIndexIsWrittenAtomicallyWithTheState() throws IOException {
         Path folder = temporary.resolve("whole");
         List<LogEntry> log = registrations(3);
         int begin;
@@ -130,7 +132,7 @@ class OthersBugsOfDisksTest {
         assertThat(found).startsWith(0L).endsWith(3L).contains(1L, 2L);
     }
 
-    /** Each entry registers a user, as a request of its own. */
+    /** Returns log entries that each register a user under their own request id. */
     private static List<LogEntry> registrations(int count) {
         var entries = new ArrayList<LogEntry>();
         long chain = 0;
@@ -159,7 +161,7 @@ class OthersBugsOfDisksTest {
         return (int) Files.size(Folders.journal(folder));
     }
 
-    /** As a power cut could leave the folder: with each of the beginnings that the journal has had since. */
+    /** Simulates power cuts: returns copies of the folder with the journal truncated at points after {@code begin}. */
     private List<Path> copiesCutAfter(int begin, Path folder) throws IOException {
         int whole = journalBytes(folder);
         assertThat(whole).isGreaterThan(begin + STEP_BYTES);

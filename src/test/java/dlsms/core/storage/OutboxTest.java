@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The outbox gives every event of the entries that it says it has, and says which it has no more. */
+/** Checks that the outbox returns all events in the range that it claims to cover, and reports what it has trimmed. */
 class OutboxTest {
 
     private static final int MANY = 1_000_000;
@@ -49,8 +49,8 @@ class OutboxTest {
         open();
     }
 
-    /** One entry that makes something happen, with that much text. */
-    private void happens(long index, int textBytes) {
+    /** Applies one log entry that produces an event with the given amount of text. */
+    private void applyWithEvent(long index, int textBytes) {
         records.write(SeatRecordsContract.change(index, List.of(operation(index, textBytes))));
     }
 
@@ -58,8 +58,8 @@ class OutboxTest {
         return new SeatEvent.OperationExecuted("x".repeat(textBytes), "entry " + index);
     }
 
-    /** One entry that makes nothing happen. */
-    private void nothingHappens(long index) {
+    /** Applies one log entry that produces no event. */
+    private void applyWithoutEvent(long index) {
         var applied = new AppliedState(new LogPosition(1, index), 0, 0, SeatRecordsContract.LAST_IDS);
         records.write(new StateChange(applied, List.of(), List.of(), List.of(), 1));
     }
@@ -76,7 +76,7 @@ class OutboxTest {
         return LongStream.rangeClosed(from, to).boxed().toList();
     }
 
-    /** What is said of the outbox is what lies on the disk. */
+    /** Checks that the reported size of the outbox matches the records on disk. */
     private void assertSizeIsRight() {
         long entries = 0;
         long bytes = 0;
@@ -92,9 +92,9 @@ class OutboxTest {
     }
 
     @Test
-    void anEmptyOneIsCompleteFromTheBeginning() {
+    void emptyOutboxReportsNoMissingEntries() {
         assertThat(all(0)).isEqualTo(new Outbox.Batch(List.of(), 0, 0));
-        nothingHappens(1);
+        applyWithoutEvent(1);
         reopen();
         assertThat(all(0)).isEqualTo(new Outbox.Batch(List.of(), 0, 1));
         assertThat(outbox.completeAfter()).isZero();
@@ -102,11 +102,11 @@ class OutboxTest {
     }
 
     @Test
-    void eventsComeInOrderAndEntriesWithoutAnyArePassedOver() {
-        nothingHappens(1);
-        happens(2, 1);
-        happens(3, 2);
-        nothingHappens(4);
+    void eventsAreReturnedInOrderSkippingEntriesWithoutEvents() {
+        applyWithoutEvent(1);
+        applyWithEvent(2, 1);
+        applyWithEvent(3, 2);
+        applyWithoutEvent(4);
         var batch = all(0);
         assertThat(indexes(batch)).containsExactly(2L, 3L);
         assertThat(batch.entries().getLast().position()).isEqualTo(new LogPosition(1, 3));
@@ -118,31 +118,31 @@ class OutboxTest {
     }
 
     @Test
-    void aNodeThatIsBehindSaysSo() {
-        happens(1, 1);
+    void readBeyondTheAppliedIndexReportsHowFarTheNodeIs() {
+        applyWithEvent(1, 1);
         assertThat(all(9)).isEqualTo(new Outbox.Batch(List.of(), 9, 1));
     }
 
     @Test
-    void aBatchEndsWhereALimitIsReached() {
+    void batchEndsAtTheEntryOrByteLimit() {
         for (long index = 1; index <= 10; index++) {
-            happens(index, 100);
+            applyWithEvent(index, 100);
         }
         assertThat(indexes(outbox.after(0, 3, Long.MAX_VALUE))).containsExactly(1L, 2L, 3L);
         assertThat(outbox.after(0, 3, Long.MAX_VALUE).through()).isEqualTo(3);
         assertThat(outbox.after(7, 3, Long.MAX_VALUE).through()).isEqualTo(10);
         long each = outbox.size().bytes() / 10;
         assertThat(indexes(outbox.after(2, MANY, 2 * each + each / 2))).containsExactly(3L, 4L);
-        // One that is larger than asked for is given all the same: else nobody would ever get past it.
+        // An entry larger than the byte limit is still returned, or no reader could get past it.
         assertThat(indexes(outbox.after(4, MANY, 1))).containsExactly(5L);
         assertThatThrownBy(() -> outbox.after(0, 0, 1)).isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> outbox.after(-1, 1, 1)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void theOldestGoByTheirNumberAndWhoMissedThemIsTold() {
+    void oldestEntriesAreTrimmedByCountAndReadersSeeTheGap() {
         for (long index = 1; index <= 250; index++) {
-            happens(index, 1);
+            applyWithEvent(index, 1);
             assertSizeIsRight();
         }
         long gone = outbox.completeAfter();
@@ -157,27 +157,29 @@ class OutboxTest {
     }
 
     @Test
-    void theOldestGoByTheirBytes() {
+    void oldestEntriesAreTrimmedBySize() {
         for (long index = 1; index <= 60; index++) {
-            happens(index, 400);
+            applyWithEvent(index, 400);
             assertThat(outbox.size().bytes()).isBetween(1L, SMALL.bytesMax());
             assertSizeIsRight();
         }
         assertThat(outbox.completeAfter()).isBetween(45L, 55L);
         assertThat(indexes(all(outbox.completeAfter()))).isEqualTo(indexes(outbox.completeAfter() + 1, 60));
-        // One that takes all the room there is stays alone, and is not lost.
-        happens(61, 20_000);
+        // An entry that exceeds the whole size limit evicts all others, but is itself kept.
+        applyWithEvent(61, 20_000);
         assertThat(indexes(all(60))).containsExactly(61L);
         assertThat(outbox.completeAfter()).isEqualTo(60);
-        happens(62, 1);
+        applyWithEvent(62, 1);
         assertThat(outbox.completeAfter()).isEqualTo(61);
         assertThat(indexes(all(61))).containsExactly(62L);
         assertSizeIsRight();
     }
 
-    /** With the journals, which may take 48 MiB by themselves. A busy machine comes to delete later. */
+    /**
+     * The size bound includes the journals, which alone may take 48 MiB. On a busy machine, files are deleted later.
+     */
     @Test
-    void whatIsTrimmedLeavesTheDisk() throws IOException {
+    void trimmingFreesDiskSpace() throws IOException {
         records = new SeatStore(database, new OutboxLimits(200_000, 4_096, 16 << 20, 1 << 20));
         byte[] incompressible = new byte[6_000];
         var random = new Random(1);
@@ -195,10 +197,10 @@ class OutboxTest {
     }
 
     @Test
-    void oneThatWasEmptiedIsNotTakenForOneThatNeverHeldAnything() {
-        happens(1, 1);
+    void fullyTrimmedOutboxStillReportsTheGap() {
+        applyWithEvent(1, 1);
         for (long index = 2; index <= 150; index++) {
-            nothingHappens(index);
+            applyWithoutEvent(index);
         }
         assertThat(outbox.size()).isEqualTo(new Outbox.Size(0, 0));
         assertThat(all(0).after()).isGreaterThan(0);
@@ -209,9 +211,9 @@ class OutboxTest {
     }
 
     @Test
-    void aRestartForgetsNothingOfIt() {
+    void outboxSurvivesARestart() {
         for (long index = 1; index <= 130; index++) {
-            happens(index, 1);
+            applyWithEvent(index, 1);
         }
         var before = all(0);
         var size = outbox.size();
@@ -219,38 +221,38 @@ class OutboxTest {
         assertThat(all(0)).isEqualTo(before);
         assertThat(outbox.size()).isEqualTo(size);
         for (long index = 131; index <= 300; index++) {
-            happens(index, 1);
+            applyWithEvent(index, 1);
         }
         assertSizeIsRight();
         assertThat(outbox.completeAfter()).isBetween(190L, 200L);
     }
 
     @Test
-    void aFolderFromBeforeItsSizeWasWrittenDownIsCounted() {
-        nothingHappens(1);
+    void sizeIsRecomputedForAFolderWithoutASizeRecord() {
+        applyWithoutEvent(1);
         for (long index = 2; index <= 20; index++) {
-            happens(index, 5);
+            applyWithEvent(index, 5);
         }
         var size = outbox.size();
         delete(MetaKey.OUTBOX);
         reopen();
-        // What stood before the first event is not known any more, so it counts as missing.
+        // Whether events existed before the first stored one is unknown, so that range counts as missing.
         assertThat(outbox.completeAfter()).isEqualTo(1);
         assertThat(outbox.size()).isEqualTo(size);
-        nothingHappens(21);
+        applyWithoutEvent(21);
         assertThat(database.get(ColumnFamily.META, MetaKey.OUTBOX)).isPresent();
         assertThat(indexes(all(1))).isEqualTo(indexes(2, 20));
         assertSizeIsRight();
     }
 
     @Test
-    void anEmptyOneFromBeforeItsSizeWasWrittenDownIsCompleteFromNowOn() {
-        nothingHappens(1);
-        nothingHappens(2);
+    void emptyOutboxWithoutASizeRecordIsCompleteFromTheAppliedIndex() {
+        applyWithoutEvent(1);
+        applyWithoutEvent(2);
         delete(MetaKey.OUTBOX);
         reopen();
         assertThat(outbox.completeAfter()).isEqualTo(2);
-        nothingHappens(3);
+        applyWithoutEvent(3);
         assertThat(all(2)).isEqualTo(new Outbox.Batch(List.of(), 2, 3));
         assertThat(all(3)).isEqualTo(new Outbox.Batch(List.of(), 3, 3));
     }
@@ -262,9 +264,9 @@ class OutboxTest {
     }
 
     @Test
-    void aDamagedRecordIsNotPassedOverAndEndsTheProcess() {
-        happens(1, 5);
-        happens(2, 5);
+    void damagedRecordStopsTheNodeInsteadOfBeingSkipped() {
+        applyWithEvent(1, 5);
+        applyWithEvent(2, 5);
         byte[] key = BigEndianKeys.ofIndex(2);
         byte[] record = database.get(ColumnFamily.EVENTS, key).orElseThrow();
         record[record.length - 1] ^= 1;
@@ -276,14 +278,14 @@ class OutboxTest {
     }
 
     @Test
-    void itIsReadWhileItIsFilledAndTrimmed() throws InterruptedException {
+    void readsStayConsistentDuringWritesAndTrimming() throws InterruptedException {
         long last = 5_000;
         var writer = Thread.ofPlatform().start(() -> {
             for (long index = 1; index <= last; index++) {
                 if (index % 7 == 0) {
-                    nothingHappens(index);
+                    applyWithoutEvent(index);
                 } else {
-                    happens(index, (int) (index % 90));
+                    applyWithEvent(index, (int) (index % 90));
                 }
             }
         });
@@ -291,7 +293,7 @@ class OutboxTest {
         try {
             long position = 0;
             for (int round = 0; position < last; round++) {
-                // At first now and then from far behind, so that something is missing; at the end without haste.
+                // Every third read starts far behind, so that it meets trimmed entries.
                 Outbox.Batch batch = outbox.after(round % 3 == 0 ? position / 2 : position, 20, 2_000);
                 assertThat(indexes(batch))
                         .isEqualTo(LongStream.rangeClosed(batch.after() + 1, batch.through())

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A survivor goes on with all that it has, or the folder stays as it was. */
+/** Checks that recovery keeps all data of a surviving node, and leaves the folder unchanged if it fails. */
 class RecoveryTest {
 
     private static final Membership AFTER = new Membership(List.of(
@@ -42,7 +42,7 @@ class RecoveryTest {
     }
 
     @Test
-    void itIsSaidHowTheNodeStands() {
+    void stoppedNodeReportsItsClusterLogPositionAndMembers() {
         assertThat(before)
                 .isEqualTo(new StoppedNode(
                         "n1", Optional.of("c1"), List.of(), new LogPosition(1, 51), Entries.voters("n1", "n2")));
@@ -52,7 +52,7 @@ class RecoveryTest {
     }
 
     @Test
-    void theNewestGoesOnAsTheOnlyVoterOfANewCluster() {
+    void recoveryLeaderBecomesTheOnlyVoterOfANewCluster() {
         AppliedState applied = Recovery.lead(folder, before, "c2", AFTER, copy -> {});
 
         assertThat(FolderVerification.of(folder).problems()).isEmpty();
@@ -74,7 +74,7 @@ class RecoveryTest {
     }
 
     @Test
-    void whatFailsHalfwayChangesNothing() {
+    void recoveryThatFailsHalfwayChangesNothing() {
         assertThatThrownBy(() -> Recovery.lead(folder, before, "c2", AFTER, copy -> {
                     Batch batch = copy.batch();
                     batch.deleteRange(
@@ -92,7 +92,7 @@ class RecoveryTest {
     }
 
     @Test
-    void aFolderThatHasChangedSinceIsRefused() {
+    void folderChangedSinceInspectionIsRefused() {
         try (var node = new FilledDatabase(folder, "n1")) {
             node.log.append(Optional.empty(), Entries.after(Entries.ofTerm(1, 1).getFirst(), 1, 1));
         }
@@ -102,7 +102,7 @@ class RecoveryTest {
     }
 
     @Test
-    void theOthersKeepAllThatTheyHaveUntilTheLeaderSendsMore() {
+    void recoveryFollowerKeepsItsDataUnderTheNewClusterId() {
         Recovery.follow(folder, before, "c2");
         assertThat(StoppedNode.of(folder))
                 .isEqualTo(new StoppedNode("n1", Optional.of("c2"), List.of("c1"), before.last(), before.members()));

@@ -32,9 +32,9 @@ class RocksDatabaseTest {
         new RocksDatabase(folder, SELF).close();
     }
 
-    /** Closing any channel to a file gives back the process's lock on it. */
+    /** Closing any channel to a file releases the process's lock on that file. */
     @Test
-    void aRefusalLeavesTheLockWhereItIs() throws Exception {
+    void failedSecondOpenDoesNotReleaseTheLock() throws Exception {
         try (var first = new RocksDatabase(folder, SELF)) {
             assertThatThrownBy(() -> new RocksDatabase(folder, SELF)).isInstanceOf(DataFolderLockedException.class);
             Process other = ChildProcess.start(FolderHolder.class, 32, folder.toString());
@@ -48,7 +48,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void aFolderOfAnotherProcessIsRefused() throws Exception {
+    void folderLockedByAnotherProcessIsRefused() throws Exception {
         Process holder = ChildProcess.start(FolderHolder.class, 32, folder.toString());
         try (var said = holder.inputReader()) {
             assertThat(said.readLine()).isEqualTo("open");
@@ -60,7 +60,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void aFolderOfAnotherNodeIsRefusedAndLeftAsItWas() {
+    void folderOfAnotherNodeIsRefusedAndLeftUnchanged() {
         new RocksDatabase(folder, SELF).close();
         assertThatThrownBy(() -> new RocksDatabase(folder, new NodeId("n2")))
                 .isInstanceOf(WrongDataFolderException.class)
@@ -69,7 +69,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void aFolderHasANumberOfItsOwnForEver() {
+    void folderHasAUniquePermanentDiskNumber() {
         long number;
         try (var database = new RocksDatabase(folder, SELF)) {
             number = database.disk();
@@ -84,7 +84,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void aFolderFromBeforeThereWereNumbersGetsOne() {
+    void folderWithoutADiskNumberIsAssignedOne() {
         try (var database = new RocksDatabase(folder, SELF)) {
             Batch batch = database.batch();
             batch.delete(ColumnFamily.META, MetaKey.DISK);
@@ -116,7 +116,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void aPlaceWhereNoFolderCanBeIsRefused() throws IOException {
+    void unwritablePathIsRefused() throws IOException {
         Path file = Files.createFile(folder.resolve("file"));
         assertThatThrownBy(() -> new RocksDatabase(file.resolve("n1"), SELF))
                 .isInstanceOf(DiskException.class)
@@ -124,14 +124,14 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void afterCloseEachUseSaysSo() {
+    void useAfterCloseThrows() {
         var database = new RocksDatabase(folder, SELF);
         database.close();
         database.close();
         assertThatThrownBy(database::clusterId).isInstanceOf(IllegalStateException.class);
     }
 
-    /** Opens a folder and holds it, or says that somebody has it. */
+    /** A child process that opens a folder and keeps it locked, or prints "refused" if it is already locked. */
     static final class FolderHolder {
 
         private FolderHolder() {}

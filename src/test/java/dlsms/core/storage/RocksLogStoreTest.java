@@ -60,7 +60,7 @@ class RocksLogStoreTest implements LogStoreContract {
     }
 
     @Test
-    void whatTheStateHasNotAppliedIsNotCompacted() {
+    void unappliedEntriesCannotBeCompacted() {
         store.append(Optional.of(new HardState(1, Optional.empty())), Entries.ofTerm(1, 7));
         applied(4);
         assertThatThrownBy(() -> store.compact(5))
@@ -70,7 +70,7 @@ class RocksLogStoreTest implements LogStoreContract {
     }
 
     @Test
-    void theFoundersAreKnownForEverAndToldOnce() {
+    void foundingMembersArePermanentAndCanBeSetOnlyOnce() {
         assertThat(store.membership()).isEmpty();
         store.found(Entries.voters("n1", "n2"));
         reopened();
@@ -85,7 +85,7 @@ class RocksLogStoreTest implements LogStoreContract {
     }
 
     @Test
-    void aLogThatWasNeverToldOfItsFoundersMayBeToldLater() {
+    void foundingMembersCanBeSetOnAnExistingLog() {
         var first = Entries.ofTerm(1, 4);
         var five = Entries.members(first.getLast(), 1, Entries.voters("n1", "n2"));
         store.append(Optional.of(new HardState(1, Optional.empty())), first);
@@ -97,7 +97,7 @@ class RocksLogStoreTest implements LogStoreContract {
     }
 
     @Test
-    void aTermWithoutItsBeginningStopsTheNodeAlsoBehindABase() {
+    void missingBaseOfACompactedLogStopsTheNode() {
         store.append(Optional.of(new HardState(1, Optional.empty())), Entries.ofTerm(1, 7));
         applied(4);
         store.compact(4);
@@ -108,7 +108,7 @@ class RocksLogStoreTest implements LogStoreContract {
     }
 
     @Test
-    void theLogOnDiskStaysBoundedHoweverMuchGoesThroughIt() throws IOException {
+    void diskUsageStaysBoundedWithCompaction() throws IOException {
         long written = 0;
         long most = 0;
         LogEntry last = Entries.ofTerm(1, 1).getFirst();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A search reads the outbox backwards, and no more of it than it needs. The allocated bytes stand for the work. */
+/** Checks that a search reads the outbox backwards and no further than needed. Work is measured in allocated bytes. */
 class SearchedOutboxTest {
 
     private static final int SMALL_ENTRIES = 10;
@@ -28,7 +28,7 @@ class SearchedOutboxTest {
     private RocksDatabase database;
     private OutboxSearch search;
 
-    /** Every second entry of the log has an event. The large ones are the size of an import's. */
+    /** Gives every second log entry an event. The large events are as large as those of an import. */
     @BeforeEach
     void fill(@TempDir Path folder) {
         database = new RocksDatabase(folder, new NodeId("n1"));
@@ -46,7 +46,7 @@ class SearchedOutboxTest {
     }
 
     @Test
-    void eachEntryIsFoundOnceAndTheNewestFirst() {
+    void searchReturnsEachEntryOnceNewestFirst() {
         var all = LongStream.rangeClosed(1, ENTRIES)
                 .map(number -> 2 * number)
                 .boxed()
@@ -81,7 +81,7 @@ class SearchedOutboxTest {
     }
 
     private long bytesToFind(long beforeIndex, int rowsMax) {
-        indexesBefore(beforeIndex, rowsMax); // loads the classes
+        indexesBefore(beforeIndex, rowsMax); // warm-up, to load the classes
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long before = threads.getCurrentThreadAllocatedBytes();
         indexesBefore(beforeIndex, rowsMax);

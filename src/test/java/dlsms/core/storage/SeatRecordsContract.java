@@ -41,7 +41,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What every {@link SeatRecords} promises: the fake of the tests and the real one are held to the same. */
+/** The contract tests of {@link SeatRecords}, run against both the in-memory fake and the real store. */
 interface SeatRecordsContract {
 
     Instant NOON = Instant.parse("2026-11-02T12:00:00.000001Z");
@@ -51,10 +51,10 @@ interface SeatRecordsContract {
 
     LastIds LAST_IDS = new LastIds(10, 20, 30, 40);
 
-    /** The records under test; the same ones in the whole test. */
+    /** Returns the store under test, the same instance throughout a test. */
     SeatRecords records();
 
-    /** The records after their process has ended and another has opened them. */
+    /** Returns the store as it is after a restart. */
     SeatRecords reopened();
 
     @Test
@@ -65,7 +65,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void whatHappenedIsLoadedAsTheStateHadIt() {
+    default void loadedStateMatchesTheAppliedEvents() {
         var waiting = new WaitlistEntry(
                 new WaitlistId(1),
                 ALICE.id(),
@@ -91,7 +91,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void whatIsOverIsFoundInTheHistoryOnly() {
+    default void cancelledAndMissedReservationsMoveToHistory() {
         var reserved = new ArrayList<SeatEvent>(
                 List.of(ChangeCodec.only(Cause.USER_REGISTERED, ALICE), ChangeCodec.only(Cause.SEAT_ADDED, SEAT)));
         for (int number = 1; number <= 5; number++) {
@@ -118,7 +118,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void everybodysHistoryIsReadFromTheNewestNumberDown() {
+    default void historyOfAllUsersIsReadInDescendingIdOrder() {
         var events = new ArrayList<SeatEvent>();
         for (int number = 1; number <= 4; number++) {
             events.add(ChangeCodec.only(Cause.RESERVED, reservation(number)));
@@ -183,7 +183,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void aCompletedReservationIsHistoryOnceItIsForgotten() {
+    default void completedReservationMovesToHistoryWhenEvicted() {
         Reservation completed = ended(1, Reservation.Status.COMPLETED);
         records()
                 .write(change(
@@ -200,7 +200,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void whatIsDroppedIsFoundNoMoreAndTheRestIs() {
+    default void deletingHistoryRemovesOnlyTheListedReservations() {
         var reserved = new ArrayList<SeatEvent>(
                 List.of(ChangeCodec.only(Cause.USER_REGISTERED, ALICE), ChangeCodec.only(Cause.SEAT_ADDED, SEAT)));
         for (int number = 1; number <= 3; number++) {
@@ -234,7 +234,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void whoLeftTheWaitlistIsGone() {
+    default void leavingTheWaitlistRemovesTheStoredEntry() {
         var entry = new WaitlistEntry(
                 new WaitlistId(1),
                 ALICE.id(),
@@ -263,7 +263,7 @@ interface SeatRecordsContract {
     }
 
     @Test
-    default void requestsAreFoundByTheirEntryAndLoadedOldestFirst() {
+    default void requestsAreFoundByIndexAndLoadedOldestFirst() {
         records().write(new StateChange(applied(9), List.of(), List.of(), List.of(request(3), request(9)), 3));
         var loaded = new ArrayList<List<Long>>();
         var reopened = reopened();

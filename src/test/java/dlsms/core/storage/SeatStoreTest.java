@@ -75,7 +75,7 @@ class SeatStoreTest implements SeatRecordsContract {
     }
 
     @Test
-    void theOutboxForgetsItsOldest() {
+    void outboxTrimsItsOldestEntries() {
         long step = 10_000;
         for (long index = step; index <= SeatStore.OUTBOX_ENTRIES_MAX + 2 * step; index += step) {
             records.write(SeatRecordsContract.change(index, List.of(new SeatEvent.OperationExecuted("x", ""))));
@@ -131,7 +131,7 @@ class SeatStoreTest implements SeatRecordsContract {
     }
 
     @Test
-    void aHistoryWithoutItsRecordStopsTheNode() {
+    void danglingHistoryIndexStopsTheNode() {
         byte[] byNumber = {'n', 0, 0, 0, 7};
         put(ColumnFamily.PAST, byNumber, Frame.wrap(byNumber, new byte[] {0, 0, 0, 1}));
         assertThatThrownBy(() -> records.past(new ReservationId(7))).isInstanceOf(CorruptDataException.class);

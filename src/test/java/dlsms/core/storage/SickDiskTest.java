@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A disk that says no, and what is found once it says yes again. A real one of a few megabytes; as root only. */
+/** Tests failure and recovery on a full disk, using a real file system of a few megabytes. Runs only as root. */
 class SickDiskTest {
 
     private static final NodeId SELF = new NodeId("n1");
@@ -55,7 +55,11 @@ class SickDiskTest {
         Files.delete(small.resolve("ballast"));
     }
 
-    /** Appends until the disk says no. @return what was acknowledged */
+    /**
+     * Appends entries until the disk is full.
+     *
+     * @return the entries that were acknowledged
+     */
     private static List<LogEntry> appendUntilFull(RocksLogStore log, LogEntry after) {
         var acknowledged = new ArrayList<LogEntry>();
         LogEntry last = after;
@@ -74,7 +78,7 @@ class SickDiskTest {
     }
 
     @Test
-    void aFullDiskTakesNothingAndGoesOnOnceThereIsRoom() throws IOException {
+    void fullDiskRefusesWritesAndRecoversWhenSpaceIsFreed() throws IOException {
         try (var database = new RocksDatabase(small.resolve("n1"), SELF)) {
             var log = new RocksLogStore(database);
             var records = new SeatStore(database);
@@ -83,7 +87,7 @@ class SickDiskTest {
             fillUp(1 << 20);
             var acknowledged = appendUntilFull(log, first);
             assertThat(acknowledged).isNotEmpty();
-            // Reads go on; no write does, though a small one would fit.
+            // Reads still work, but all writes fail, even those small enough to fit.
             assertThat(log.read(new LogReadRequest(2, 1))).containsExactly(acknowledged.getFirst());
             assertThatThrownBy(database::probe).isInstanceOf(DiskException.class);
             assertThatThrownBy(() -> records.write(SeatRecordsContract.change(1, List.of())))
@@ -109,11 +113,11 @@ class SickDiskTest {
         } catch (DiskException e) {
             return;
         }
-        // What was to be written then may have been given up: then there is room for a small record.
+        // Reopening may discard the failed write, which frees enough space for a small record.
         assertThat(database.disk()).isPositive();
     }
 
-    /** What was acknowledged is there; what was tried last may be there too, and nothing else. */
+    /** Checks that the log has all acknowledged entries, and at most the one failed entry after them. */
     private static void assertHolds(RocksLogStore log, LogEntry first, List<LogEntry> acknowledged) {
         var found = log.restore(0, Long.MAX_VALUE, Long.MAX_VALUE).suffix();
         assertThat(found.getFirst()).isEqualTo(first);
@@ -122,7 +126,7 @@ class SickDiskTest {
     }
 
     @Test
-    void aProcessThatEndsOnAFullDiskFindsAllThatWasAcknowledged() throws IOException {
+    void acknowledgedWritesSurviveARestartAfterAFullDisk() throws IOException {
         LogEntry first = Entries.ofTerm(1, 1).getFirst();
         List<LogEntry> acknowledged;
         try (var database = new RocksDatabase(small.resolve("n1"), SELF)) {
@@ -138,7 +142,7 @@ class SickDiskTest {
     }
 
     @Test
-    void aSnapshotIsNotTakenWhereThereIsLittleRoom() {
+    void snapshotIsRefusedWhenDiskSpaceIsLow() {
         try (var source = FilledDatabase.made(temporary.resolve("source"), "n2");
                 var database = new RocksDatabase(small.resolve("n1"), SELF);
                 var reader = source.snapshots.open()) {

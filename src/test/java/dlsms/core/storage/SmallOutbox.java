@@ -1,11 +1,11 @@
 package dlsms.core.storage;
 
-/** A state whose outbox holds little, for tests of those who miss something. */
+/** Creates stores with a small outbox, for testing consumers that miss events. */
 public final class SmallOutbox {
 
     private SmallOutbox() {}
 
-    /** Keeps the events of about so many entries. */
+    /** Returns a store whose outbox keeps the events of about {@code entriesMax} entries. */
     public static SeatStore of(RocksDatabase database, long entriesMax) {
         return new SeatStore(database, new OutboxLimits(entriesMax, 1, 1L << 30, 0));
     }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A state goes from one node to another: whole or not at all, and none of it from another moment. */
+/** Checks that a snapshot transfers the state of one point in time, either completely or not at all. */
 class SnapshotTest {
 
     private static final int ENTRIES = 400;
@@ -69,7 +69,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatWasInstalledIsTheOtherNodesStateAndItsLogGoesOnAfterIt() {
+    void installedSnapshotHasTheSendersStateAndTheLogContinuesAfterIt() {
         source.log.append(NO_STATE, List.of(Entries.members(source.last(), 1, Entries.voters("n1", "n2", "n3"))));
         long disk = target.database.disk();
         var vote = new HardState(7, Optional.of(new NodeId("n3")));
@@ -105,9 +105,9 @@ class SnapshotTest {
         assertThat(target.database.disk()).isEqualTo(disk);
     }
 
-    /** A log that is later than the node's own term would be refused at the next start. */
+    /** A log with a higher term than the node's own would be refused at the next start. */
     @Test
-    void theTermIsAtLeastThatOfTheStatesLastEntry() {
+    void installRaisesTheTermToThatOfTheSnapshot() {
         var later = Entries.after(source.last(), 5, 1);
         source.log.append(Optional.of(new HardState(5, Optional.empty())), later);
         var state = SeatRecordsContract.change(later.getFirst().index(), List.of());
@@ -125,7 +125,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aReaderSeesOneMomentWhateverIsWrittenMeanwhile() {
+    void snapshotReaderDoesNotSeeLaterWrites() {
         List<String> before = source.contents();
         try (SnapshotReader reader = source.snapshots.open()) {
             byte[] first = reader.chunk(0).orElseThrow();
@@ -142,7 +142,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aRecordThatIsLargerThanAChunkGoesInParts() {
+    void recordLargerThanAChunkIsSplit() {
         source.fill(2, 900_000);
         try (SnapshotReader reader = source.snapshots.open()) {
             List<byte[]> all = chunks(reader);
@@ -160,7 +160,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anEmptyStateIsASnapshotToo() {
+    void emptyStateYieldsAValidSnapshot() {
         try (var fresh = new FilledDatabase(temporary.resolve("fresh"), "n3");
                 SnapshotReader reader = fresh.snapshots.open()) {
             assertThat(reader.meta().base()).isEqualTo(LogBase.NONE);
@@ -171,7 +171,7 @@ class SnapshotTest {
     }
 
     @Test
-    void theGatheringGoesOnAfterARestart() {
+    void stagingResumesAfterARestart() {
         try (SnapshotReader reader = source.snapshots.open()) {
             List<byte[]> all = chunks(reader);
             staging().begin(reader.meta());
@@ -190,7 +190,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatDoesNotFitIsRefusedAndNothingIsLostByIt() {
+    void invalidChunksAreRefusedWithoutLosingProgress() {
         try (SnapshotReader reader = source.snapshots.open();
                 SnapshotReader other = source.snapshots.open()) {
             List<byte[]> all = chunks(reader);
@@ -223,7 +223,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aSnapshotThatEndsElsewhereThanItSaysIsRefused() {
+    void snapshotThatContradictsItsMetadataIsRefused() {
         try (SnapshotReader reader = source.snapshots.open()) {
             SnapshotMeta said = reader.meta();
             var other = new SnapshotMeta(said.id(), new LogBase(source.last().position(), 1), said.membership());
@@ -240,7 +240,7 @@ class SnapshotTest {
     }
 
     @Test
-    void nothingButStateComesByASnapshot() {
+    void snapshotWithHardStateOrLogRecordsIsRefused() {
         byte[] key = MetaKey.HARD_STATE;
         var meta = new SnapshotMeta(7, LogBase.NONE, new MembershipAt(0, Entries.voters("n1")));
         var writer = new SnapshotChunk.Writer(7, 0);
@@ -253,7 +253,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aDamagedRecordIsNotPassedOn() {
+    void damagedRecordIsNotSent() {
         byte[] key = BigEndianKeys.ofNumber(3);
         byte[] record = source.database.get(ColumnFamily.SEATS, key).orElseThrow();
         record[record.length - 1] ^= 1;
@@ -266,7 +266,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anotherSnapshotDropsTheOneThatWasThere() {
+    void newSnapshotReplacesTheStagedOne() {
         try (SnapshotReader first = source.snapshots.open();
                 SnapshotReader second = source.snapshots.open()) {
             FilledDatabase.send(first, staging());
@@ -274,7 +274,7 @@ class SnapshotTest {
             assertThatThrownBy(() -> target.database.install(first.meta()))
                     .isInstanceOf(DiskException.class)
                     .hasMessageContaining("not staged");
-            // It could have failed half-way, for all that the one who called knows.
+            // The caller cannot know whether the install failed halfway, so writes fail until the database is reopened.
             assertThatThrownBy(() -> target.fill(1, 1)).isInstanceOf(DiskException.class);
             target.database.reopen();
             assertThat(target.fill(1, 1)).isEqualTo(7);
@@ -285,7 +285,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aSnapshotIsInstalledOverAnInstalledOne() {
+    void snapshotsCanBeInstalledRepeatedly() {
         for (int round = 1; round <= 3; round++) {
             source.fill(20, 100);
             try (SnapshotReader reader = source.snapshots.open()) {
@@ -298,7 +298,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatWasStagedAndIsOfNoUseIsClearedAwayAtStart() {
+    void obsoleteStagedSnapshotIsDeletedAtStartup() {
         try (SnapshotReader reader = source.snapshots.open()) {
             staging().begin(reader.meta());
             staging().take(0, reader.chunk(0).orElseThrow());
@@ -313,7 +313,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aReaderWhoseDatabaseWasOpenedAnewSaysSo() {
+    void readerFailsAfterItsDatabaseIsReopenedOrClosed() {
         SnapshotReader reader = source.snapshots.open();
         source.database.reopen();
         assertThatThrownBy(() -> reader.chunk(0)).isInstanceOf(IllegalStateException.class);
@@ -326,7 +326,7 @@ class SnapshotTest {
     }
 
     @Test
-    void atMostSoManyAreReadAtOnce() {
+    void numberOfOpenReadersIsLimited() {
         List<SnapshotReader> readers = Stream.generate(source.snapshots::open)
                 .limit(RocksSnapshots.READERS_MAX)
                 .toList();
@@ -337,7 +337,7 @@ class SnapshotTest {
     }
 
     @Test
-    void chunksAreReadInOrderTheFirstTime() {
+    void chunksMustFirstBeReadInOrder() {
         try (SnapshotReader reader = source.snapshots.open()) {
             assertThatThrownBy(() -> reader.chunk(1)).isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> reader.chunk(-1)).isInstanceOf(IllegalArgumentException.class);
@@ -345,7 +345,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aCopyOfTheFolderBetweenAnyTwoStepsIsTheOldOrTheNew() throws IOException {
+    void crashBetweenInstallStepsLeavesTheOldOrTheNewState() throws IOException {
         List<String> old = target.contents();
         Path folder = temporary.resolve("target");
         var copies = new ArrayList<Path>();

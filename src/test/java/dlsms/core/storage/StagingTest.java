@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What gathers meets a disk that says no, or damage: the node gets over it without a restart. */
+/** Checks that snapshot staging recovers from a full disk or from damage without a restart. */
 class StagingTest {
 
     @TempDir
@@ -46,7 +46,7 @@ class StagingTest {
         return new ProcessBuilder(command).redirectErrorStream(true).start().waitFor() == 0;
     }
 
-    /** The staged database on a disk of its own, so that it alone meets the end of it. */
+    /** Moves the staged database to its own small file system, so that only staging runs out of space. */
     private void moveToSmallDisk() throws Exception {
         target.close();
         String kept = temporary.resolve("kept").toString();
@@ -59,7 +59,7 @@ class StagingTest {
     }
 
     @Test
-    void aSnapshotThatMetAFullDiskGoesOnOnceThereIsRoom() throws Exception {
+    void stagingResumesAfterAFullDiskIsFreed() throws Exception {
         source.fill(100, 100_000);
         try (SnapshotReader reader = source.snapshots.open()) {
             staging().begin(reader.meta());
@@ -79,12 +79,12 @@ class StagingTest {
     }
 
     @Test
-    void whatIsDamagedIsDroppedAndComesAnew() {
+    void damagedStagedSnapshotIsDiscardedAndReceivedAgain() {
         source.fill(20, 1_000);
         try (SnapshotReader reader = source.snapshots.open()) {
             long chunks = takeAll(reader);
             target.close();
-            spoil();
+            corruptStagedDatabase();
             target = new FilledDatabase(temporary.resolve("target"), "n2");
             assertThatThrownBy(() -> staging().complete(chunks))
                     .isInstanceOf(DiskException.class)
@@ -105,7 +105,7 @@ class StagingTest {
         return number;
     }
 
-    private void spoil() {
+    private void corruptStagedDatabase() {
         try (var folder = RocksFolder.open(staged, new RocksOptions())) {
             Batch batch = folder.batch();
             byte[] record = folder.get(ColumnFamily.META, MetaKey.APPLIED).orElseThrow();
@@ -116,7 +116,7 @@ class StagingTest {
     }
 
     @Test
-    void afterReopenOnlyTheDiskSaysWhatIsStaged() {
+    void stagingProgressIsReadFromDiskAfterReopening() {
         source.fill(20, 1_000);
         try (SnapshotReader reader = source.snapshots.open()) {
             assertThat(takeAll(reader)).isPositive();

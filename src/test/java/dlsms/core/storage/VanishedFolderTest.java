@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The folder is another one when it is opened anew: emptied, unmounted, mounted from elsewhere. A node that went on
- * with an empty log under its old disk number could vote twice in a term.
+ * Tests reopening a data folder that was emptied, unmounted or replaced. A node that continued with an empty log under
+ * its old disk number could vote twice in a term.
  */
 class VanishedFolderTest {
 
@@ -49,7 +49,7 @@ class VanishedFolderTest {
     }
 
     @Test
-    void anEmptiedFolderIsNotMadeAnewByTheProcessThatKnewIt() {
+    void reopeningDoesNotRecreateADeletedDatabase() {
         long disk = filled.database.disk();
         FolderFiles.delete(folder.resolve("db"));
         assertThatThrownBy(() -> filled.database.reopen())
@@ -64,14 +64,14 @@ class VanishedFolderTest {
     }
 
     @Test
-    void norIsOneThatIsGoneAsAWhole() {
+    void reopeningDoesNotRecreateADeletedDataFolder() {
         FolderFiles.delete(folder);
         assertThatThrownBy(() -> filled.database.reopen()).isInstanceOf(CorruptDataException.class);
         assertThat(folder).doesNotExist();
     }
 
     @Test
-    void aDatabaseWithoutItsFilesIsNotTakenForTheOneItWas() {
+    void reopeningADatabaseWithMissingFilesFails() {
         for (Path file : FolderFiles.list(folder.resolve("db"))) {
             if (!file.endsWith("CURRENT")) {
                 FolderFiles.delete(file);
@@ -82,7 +82,7 @@ class VanishedFolderTest {
     }
 
     @Test
-    void whereThePointerIsGoneTheFirstNameIsNoAnswer() throws IOException {
+    void missingCurrentFileFailsInsteadOfUsingTheDefaultDatabase() throws IOException {
         install();
         assertThat(Folders.databases(folder)).containsExactly("db-1");
         Files.delete(folder.resolve("current"));
@@ -93,7 +93,7 @@ class VanishedFolderTest {
     }
 
     @Test
-    void anotherDiskOfTheSameNodeIsRefusedAndNotServed() throws IOException {
+    void reopeningWithADifferentDiskNumberIsRefused() throws IOException {
         long disk = filled.database.disk();
         Path other = temporary.resolve("other");
         long number;

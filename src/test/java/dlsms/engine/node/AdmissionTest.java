@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Callers and a node that answers so many a millisecond, by a clock that the test moves. */
+/** Simulates callers and a node that answers a fixed number of requests per millisecond, on a manual clock. */
 class AdmissionTest {
 
     private static final int MOST = 10_000;
@@ -28,14 +28,14 @@ class AdmissionTest {
     private final Admission admission = new Admission(Proposals.WAIT_MAX, MOST, SETTINGS, counters, clock);
     private final ArrayDeque<Long> waiting = new ArrayDeque<>();
 
-    // Since the last look of the test.
+    // Statistics of the most recent {@code run}.
     private int asked;
     private int refused;
     private int answered;
     private int most;
     private long longestNanos;
 
-    /** What happens in each of so many milliseconds. */
+    /** Resets the statistics and calls {@code each} once per simulated millisecond. */
     private void run(int millis, Runnable each) {
         asked = 0;
         refused = 0;
@@ -72,7 +72,7 @@ class AdmissionTest {
         }
     }
 
-    /** All that have waited so long: a disk that is slow, but takes as many at a time as there are. */
+    /** Answers all requests that have waited at least {@code time}, like a slow disk with unlimited batch size. */
     private void answerAfter(Duration time) {
         while (!waiting.isEmpty() && clock.nanos() - waiting.peek() >= time.toNanos()) {
             answer(1);
@@ -80,7 +80,7 @@ class AdmissionTest {
     }
 
     @Test
-    void atTwiceTheRateThatCanBeHadThoseTakenKeepTheirTimeAndNoneIsLost() {
+    void doubleOverloadKeepsLatencyLowAndThroughputFull() {
         run(1_000, () -> {
             ask(1);
             answer(1);
@@ -105,7 +105,7 @@ class AdmissionTest {
     }
 
     @Test
-    void afterwardsAsManyMayWaitAgainAsAreAnsweredInTime() {
+    void refusalsStopAfterTheOverloadEnds() {
         run(3_000, () -> {
             ask(2);
             answer(1);
@@ -125,7 +125,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aBurstIsTakenAsAWhole() {
+    void burstIsAdmittedCompletely() {
         run(1, () -> ask(FIRST - 1));
         run(2_000, () -> answer(10));
 
@@ -134,7 +134,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aPauseOfTheMachineChangesNothing() {
+    void processPauseDoesNotLowerTheLimit() {
         for (int i = 0; i < 10; i++) {
             run(500, () -> {
                 ask(1);
@@ -149,9 +149,9 @@ class AdmissionTest {
         assertThat(admission.waitingMax()).isEqualTo(FIRST);
     }
 
-    /** Of those who wait for such a disk, none waits for another. */
+    /** The disk writes all waiting requests together, so no request queues behind another. */
     @Test
-    void aSlowDiskThatIsKnownRefusesNobody() {
+    void consistentlySlowDiskCausesNoRefusals() {
         var slow = Duration.ofMillis(400);
         run(30_000, () -> {
             if (clock.nanos() / 1_000_000 % 50 == 0) {
@@ -168,7 +168,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aDiskThatGrowsSlowUnderLoadIsUsedAllTheSame() {
+    void suddenlySlowDiskKeepsMostOfItsThroughput() {
         var slow = Duration.ofMillis(400);
         run(30_000, () -> {
             ask(1);
@@ -178,7 +178,7 @@ class AdmissionTest {
     }
 
     @Test
-    void fewAreNeverRefusedHoweverLongItTakes() {
+    void callersBelowTheMinimumQueueLengthAreNeverRefused() {
         run(30_000, () -> {
             if (waiting.size() < MIN) {
                 ask(1);
@@ -190,7 +190,7 @@ class AdmissionTest {
     }
 
     @Test
-    void nobodyIsAnsweredSoNothingIsKnown() {
+    void initialLimitAppliesUntilARequestCompletes() {
         run(10_000, () -> ask(1));
 
         assertThat(admission.waitingMax()).isEqualTo(FIRST);
@@ -198,7 +198,7 @@ class AdmissionTest {
     }
 
     @Test
-    void theMoreAreRefusedTheLaterTheyAreToComeAgain() {
+    void retryDelayGrowsWithTheOverload() {
         assertThat(admission.retryMillis()).isEqualTo(WAIT_MILLIS);
         run(5_000, () -> {
             ask(2);
@@ -213,12 +213,12 @@ class AdmissionTest {
     }
 
     @Test
-    void whatTheLeaderRefusesIsAskedOfItLessOften() {
+    void refusalsByTheLeaderLowerTheLocalLimit() {
         for (int i = 0; i < 400; i++) {
             run(100, () -> {
                 ask(4);
                 answer(3);
-                // It takes three of four.
+                // The leader accepts three of every four requests.
                 if (!waiting.isEmpty()) {
                     waiting.poll();
                     admission.refusedThere(700);
@@ -231,12 +231,12 @@ class AdmissionTest {
     }
 
     @Test
-    void mostOfWhatTheLeaderWouldRefuseIsRefusedHere() {
+    void followerRefusesLocallyMostRequestsThatTheLeaderWouldRefuse() {
         int[] there = new int[1];
         Runnable overload = () -> {
             int before = waiting.size();
             ask(6);
-            // It takes two of those that come in a millisecond, and refuses the rest.
+            // The leader accepts two requests per millisecond and refuses the rest.
             for (int more = waiting.size() - before; more > 2; more--) {
                 waiting.removeLast();
                 admission.refusedThere(300);
@@ -263,7 +263,7 @@ class AdmissionTest {
     }
 
     @Test
-    void aShareThatIsRefusedFallsThoughFewAsk() {
+    void refusalRateDecaysEvenUnderLightLoad() {
         run(2_000, () -> {
             ask(6);
             admission.refusedThere(300);
@@ -286,7 +286,7 @@ class AdmissionTest {
     }
 
     @Test
-    void asManyAsMayEverWaitAreTheMost() {
+    void hardQueueLimitIsNeverExceeded() {
         var small = new Admission(Reads.WAIT_MAX, 3, SETTINGS, counters, clock);
 
         assertThat(small.refuses(2)).isFalse();

@@ -36,7 +36,7 @@ class AwakeTimeTest {
     }
 
     @Test
-    void withoutAPauseItIsTheClock() {
+    void awakeTimeEqualsClockTimeWithoutPauses() {
         long before = awake.nanos();
         awake.look();
         passWithLooks(SECONDS);
@@ -45,7 +45,7 @@ class AwakeTimeTest {
     }
 
     @Test
-    void aPauseIsNotCounted() {
+    void processPauseIsNotCounted() {
         awake.look();
         long before = awake.nanos();
         clock.pass(SECONDS);
@@ -58,7 +58,7 @@ class AwakeTimeTest {
     }
 
     @Test
-    void aProcessThatIsStoppedInTheMiddleOfAWriteHasNoSickDisk() {
+    void processPauseDuringAWriteDoesNotMarkTheDiskSick() {
         awake.look();
         disk.timed(() -> clock.pass(SECONDS));
 
@@ -67,7 +67,7 @@ class AwakeTimeTest {
     }
 
     @Test
-    void aWriteThatHangsWhileTheProcessRunsShowsASickDisk() {
+    void hangingWriteMarksTheDiskSick() {
         awake.look();
         disk.timed(() -> passWithLooks(SECONDS));
 

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Which proposals a leader's loop takes together. */
+/** Tests how the leader's main loop groups proposals into batches. */
 class BatchesOfProposalsTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -28,7 +28,7 @@ class BatchesOfProposalsTest {
     private final Rig rig = new Rig(WIDE, N1, N2, N3).elected();
 
     @Test
-    void thoseThatComeWhileABatchIsUnderWayGoTogether() {
+    void proposalsArrivingDuringABatchFormTheNextBatch() {
         rig.propose("a", LONG);
         rig.node.advance();
         assertThat(lastIndex()).isEqualTo(2);
@@ -47,7 +47,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void aBatchThatTakesLongHoldsNobodyUp() {
+    void slowBatchDelaysTheNextOnlyUntilATimeout() {
         rig.propose("a", LONG);
         rig.node.advance();
         rig.propose("b", LONG);
@@ -59,9 +59,9 @@ class BatchesOfProposalsTest {
         assertThat(lastIndex()).isEqualTo(3);
     }
 
-    /** Counted from when it was taken: the leader's own disk may be what takes long. */
+    /** The timeout starts when the batch is taken, because the leader's own disk may be the slow part. */
     @Test
-    void neitherDoesOneThatTheLeadersDiskTookLongFor() {
+    void batchTimeoutIncludesTheLeadersOwnWrite() {
         rig.writing = UNDER_WAY_MAX;
         rig.propose("a", LONG);
         rig.node.advance();
@@ -71,7 +71,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void whoIsRefusedMakesNobodyWaitLonger() {
+    void refusedRequestDoesNotExtendTheBatchTimeout() {
         rig.propose("a", LONG);
         rig.node.advance();
         rig.clock.pass(UNDER_WAY_MAX);
@@ -84,9 +84,9 @@ class BatchesOfProposalsTest {
         assertThat(lastIndex()).isEqualTo(3);
     }
 
-    /** Nor does one that can't end, for its leader leads no more. */
+    /** The deposed leader's batch can never complete, so later proposals must not wait for it. */
     @Test
-    void whoeverWaitsForABatchOfALeaderThatIsDeposedGoesToTheNext() {
+    void waitingProposalsAreForwardedWhenTheLeaderIsDeposed() {
         rig.propose("a", LONG);
         rig.node.advance();
         rig.propose("b", LONG);
@@ -97,7 +97,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void afterALargeBatchTheNextWaitsForThoseWhoWereAnswered() {
+    void afterALargeBatchTheLeaderWaitsForAsManyNewProposals() {
         proposals(8);
         rig.node.advance();
         rig.clock.pass(Duration.ofMillis(1));
@@ -110,9 +110,9 @@ class BatchesOfProposalsTest {
         assertThat(lastIndex()).isEqualTo(17);
     }
 
-    /** Messages and reads are no proposals. */
+    /** Batching delays only proposals, not messages or reads. */
     @Test
-    void nothingElseWaits() {
+    void readsDoNotWaitForABatch() {
         rig.propose("a", LONG);
         rig.node.advance();
         rig.propose("b", LONG);
@@ -123,7 +123,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void thoseThatWaitForABatchCountAsWaiting() {
+    void proposalsWaitingForABatchCountTowardsTheInboxLimit() {
         var inbox = new Inbox(settings(Rig.LIMITS), rig.clock, new Counters(), Inbox.Waiting.NEVER, IoThread.NONE);
         inbox.batchBegan();
         for (int i = 0; i < Rig.LIMITS.inboxInputsMax(); i++) {
@@ -133,9 +133,9 @@ class BatchesOfProposalsTest {
         assertThat(inbox.offer(clock -> Optional.empty())).isFalse();
     }
 
-    /** A loop that sleeps wakes by itself when the time is up, long before its tick. */
+    /** The sleeping loop must wake when the timeout expires, long before its next tick. */
     @Test
-    void aLoopThatWaitsForThoseWhoDoNotComeGoesOnWithoutThem() throws Exception {
+    void loopWakesItselfWhenTheBatchTimeoutExpires() throws Exception {
         var clock = Clock.system();
         var inbox = sleeper(clock, Duration.ofSeconds(2));
         inbox.batchBegan();
@@ -144,7 +144,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void oneThatComesAfterThatTimeWakesTheLoop() throws Exception {
+    void proposalAfterTheBatchTimeoutWakesTheLoop() throws Exception {
         var clock = new ManualClock();
         var inbox = sleeper(clock, Duration.ofHours(1));
         inbox.batchBegan();
@@ -155,7 +155,7 @@ class BatchesOfProposalsTest {
     }
 
     @Test
-    void theLastOfThoseItWaitsForWakesTheLoop() throws Exception {
+    void lastExpectedProposalWakesTheLoop() throws Exception {
         var clock = new ManualClock();
         var inbox = sleeper(clock, Duration.ofHours(1));
         inbox.offer(proposal(clock));
@@ -187,7 +187,11 @@ class BatchesOfProposalsTest {
         return new NodeSettings(raft, Duration.ofHours(1), limits);
     }
 
-    /** Whose tick is due in two hours. @param gather how long it waits, for a batch and after it */
+    /**
+     * Returns an inbox whose next tick is two hours away.
+     *
+     * @param gather the maximum wait, both during a batch and after it
+     */
     private static Inbox sleeper(Clock clock, Duration gather) {
         var settings = new NodeSettings(
                 settings(WIDE).raft(),

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
-/** A disk that breaks, or holds a write until it is told to go on. */
+/** A log store that can fail its writes, or block them until the test releases them. */
 final class BreakableLog implements LogStore {
 
     private final MemoryLogStore log = new MemoryLogStore();

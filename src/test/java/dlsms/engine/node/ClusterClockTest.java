@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A leader stamps with what a majority's clocks say, or takes nothing that needs a stamp. */
+/** Checks that a leader timestamps entries with the time of a majority of clocks, or refuses them if there is none. */
 class ClusterClockTest {
 
     private static final Duration LONG = Duration.ofMinutes(10);
@@ -20,7 +20,7 @@ class ClusterClockTest {
     private final Rig rig = new Rig(N1, N2, N3);
 
     @Test
-    void aLeaderWhoseClockIsWrongStampsAsTheOthersClocksSay() {
+    void leaderWithAWrongClockUsesTheMajoritysTime() {
         othersAreAhead(HOUR, HOUR);
         rig.elected();
         assertThat(stampAhead()).isEqualTo(HOUR);
@@ -29,21 +29,21 @@ class ClusterClockTest {
     }
 
     @Test
-    void oneOtherWrongClockChangesNothing() {
+    void oneFollowerWithAWrongClockChangesNothing() {
         othersAreAhead(HOUR, Duration.ZERO);
         rig.elected();
         assertThat(stampAhead()).isZero();
     }
 
     @Test
-    void membersOfTheFirstReleaseTellNothingAndTheLeadersClockCounts() {
+    void leadersClockIsUsedWhenPeersReportNoClock() {
         rig.elected();
         assertThat(stampAhead()).isZero();
         assertThat(rig.node.view().clock().agreed()).isEqualTo("yes");
     }
 
     @Test
-    void aNodeAloneGoesByItsOwnClock() {
+    void singleNodeUsesItsOwnClock() {
         var alone = new Rig(N1);
         alone.ticks(3);
         var done = alone.propose("a", LONG);
@@ -52,7 +52,7 @@ class ClusterClockTest {
     }
 
     @Test
-    void whereNoMajorityAgreesNothingIsTakenUntilItDoes() {
+    void proposalsAreRefusedUntilAMajorityOfClocksAgrees() {
         othersAreAhead(HOUR, HOUR.negated());
         rig.elected();
         assertThat(rig.propose("a", LONG).join()).isEqualTo(new ProposalOutcome.Busy("clocksApartMax", 1_000));
@@ -64,9 +64,9 @@ class ClusterClockTest {
         assertThat(stampAhead()).isBetween(Duration.ofMillis(-1), Duration.ofSeconds(2));
     }
 
-    /** It is the way to get rid of a node whose clock nobody can set. */
+    /** This lets operators remove a node whose clock cannot be corrected. */
     @Test
-    void membersCanBeChangedWithoutAgreement() {
+    void membersCanBeChangedWithoutClockAgreement() {
         othersAreAhead(HOUR, HOUR.negated());
         rig.elected();
         rig.appendedAtN2(1);
@@ -76,7 +76,7 @@ class ClusterClockTest {
     }
 
     @Test
-    void aNewLeaderThatHasHeardNoClocksLetsItsCallersWaitAndThoseOfOthersComeAgain() {
+    void leaderWithoutClockReadingsDelaysLocalProposalsAndRefusesForwardedOnes() {
         rig.clocksUnheard = true;
         rig.elected();
         var own = rig.propose("a", LONG);
@@ -92,7 +92,7 @@ class ClusterClockTest {
     }
 
     @Test
-    void aLeaderWithoutAgreementHandsOverToWhoHasOne() {
+    void leaderWithoutClockAgreementTransfersToANodeThatHasIt() {
         othersAreAhead(HOUR, HOUR.negated());
         rig.elected();
         leadFor(60);
@@ -103,9 +103,9 @@ class ClusterClockTest {
         assertThat(transfers()).isPositive();
     }
 
-    /** What moves a little is followed slowly, and stamps never go back. */
+    /** Small changes of the agreed time are applied gradually, and timestamps never go back. */
     @Test
-    void aStampNeverJumpsWhereTheAgreementMovesALittle() {
+    void smallClockCorrectionDoesNotMakeTimestampsJump() {
         othersAreAhead(Duration.ofSeconds(20), Duration.ofSeconds(20));
         rig.elected();
         long last = stamp();
@@ -118,7 +118,7 @@ class ClusterClockTest {
         }
     }
 
-    /** So many ticks, while n2 answers. */
+    /** Runs the given number of ticks, with n2 acknowledging each. */
     private void leadFor(int ticks) {
         for (int i = 0; i < ticks; i++) {
             rig.appendedAtN2(rig.node.status().last().index());
@@ -141,7 +141,7 @@ class ClusterClockTest {
         return Duration.ofNanos((stamp() - rig.clock.wallMicros()) * 1_000);
     }
 
-    /** Of a command that is proposed now. */
+    /** Proposes a command and returns the timestamp of its log entry. */
     private long stamp() {
         rig.sent.clear();
         rig.appendedAtN2(rig.node.status().last().index());

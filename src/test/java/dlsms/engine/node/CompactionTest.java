@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The log is bounded by entries and by bytes, keeps a margin, and loses nothing that is still needed. */
+/**
+ * Checks that compaction bounds the log by entries and bytes, leaves a margin, and keeps entries that are still needed.
+ */
 class CompactionTest {
 
     private static final long MEBIBYTE = 1 << 20;
@@ -32,7 +34,7 @@ class CompactionTest {
     private final FakeLog log = new FakeLog();
     private final Counters counters = new Counters();
 
-    /** Has as many bytes as it is told. */
+    /** A log store whose size the test sets, and which records compactions. */
     private static final class FakeLog implements LogStore {
 
         private final List<Long> compacted = new ArrayList<>();
@@ -95,35 +97,35 @@ class CompactionTest {
     }
 
     @Test
-    void untilALimitIsPassedNothingGoes() {
+    void nothingIsCompactedWithinTheLimits() {
         var compaction = compaction(1_000, MEBIBYTE);
         log.bytes = MEBIBYTE;
         assertThat(advance(compaction, status(0, 1_000), 1_000)).isZero();
     }
 
     @Test
-    void beyondTheEntriesAQuarterIsLeft() {
+    void exceedingTheEntryLimitCompactsToAQuarterOfIt() {
         assertThat(advance(compaction(1_000, MEBIBYTE), status(0, 1_001), 1_001))
                 .isEqualTo(751);
         assertThat(counters.snapshot(0, 0).upkeep().entriesCompacted()).isEqualTo(751);
     }
 
     @Test
-    void beyondTheBytesAQuarterOfThemIsLeft() {
+    void exceedingTheByteLimitCompactsToAQuarterOfIt() {
         var compaction = compaction(1_000_000, MEBIBYTE);
         log.bytes = 2 * MEBIBYTE;
         assertThat(advance(compaction, status(0, 2_048), 2_048)).isEqualTo(2_048 - 256);
     }
 
     @Test
-    void whatIsNotAppliedDurablyStays() {
+    void entriesNotDurablyAppliedAreKept() {
         assertThat(advance(compaction(1_000, MEBIBYTE), status(0, 2_000), 400)).isEqualTo(400);
         assertThat(advance(compaction(1_000, MEBIBYTE), status(400, 2_000), 400))
                 .isEqualTo(400);
     }
 
     @Test
-    void aFollowerInReachKeepsWhatItLacksUpToTwiceTheLimit() {
+    void entriesForAnActiveFollowerAreKeptUpToTwiceTheLimit() {
         var compaction = compaction(1_000, MEBIBYTE);
         assertThat(advance(compaction, status(0, 1_500, peer("n2", 1_500, true), peer("n3", 300, true)), 1_500))
                 .isEqualTo(300);
@@ -132,7 +134,7 @@ class CompactionTest {
     }
 
     @Test
-    void aFollowerThatIsSilentOrLostAlreadyKeepsNothing() {
+    void noEntriesAreKeptForASilentFollowerOrOneThatNeedsASnapshot() {
         assertThat(advance(compaction(1_000, MEBIBYTE), status(0, 1_500, peer("n3", 300, false)), 1_500))
                 .isEqualTo(1_250);
         assertThat(advance(compaction(1_000, MEBIBYTE), status(400, 1_500, peer("n3", 300, true)), 1_500))
@@ -140,7 +142,7 @@ class CompactionTest {
     }
 
     @Test
-    void aSnapshotUnderWayKeepsWhatFollowsIt() {
+    void entriesAfterASnapshotInTransferAreKept() {
         var compaction = compaction(1_000, MEBIBYTE);
         compaction.snapshotAsked(N3, 400);
         compaction.snapshotAsked(N3, 900);
@@ -153,7 +155,7 @@ class CompactionTest {
     }
 
     @Test
-    void oneThatBrokeOffIsForgottenAfterAWhile() {
+    void failedSnapshotStopsDelayingCompactionAfterATimeout() {
         var compaction = compaction(1_000, MEBIBYTE);
         compaction.snapshotAsked(N3, 400);
         compaction.snapshotSent(N3, false);
@@ -164,7 +166,7 @@ class CompactionTest {
     }
 
     @Test
-    void muchGoesAtSeveralTicks() {
+    void largeCompactionIsSpreadOverSeveralTicks() {
         var compaction = compaction(1_000, 64 * MEBIBYTE);
         long base = 0;
         int ticks = 0;
@@ -178,23 +180,25 @@ class CompactionTest {
     }
 
     @Test
-    void aFewAreNotWorthIt() {
+    void verySmallCompactionIsSkipped() {
         var compaction = compaction(1_000, MEBIBYTE);
         assertThat(advance(compaction, status(1_000, 2_200, peer("n3", 1_010, true)), 2_200))
                 .isEqualTo(1_000);
     }
 
     @Test
-    void limitsThatLeaveNothingAreRefused() {
+    void tooSmallLimitsAreRefused() {
         assertThatThrownBy(() -> new NodeSettings.Upkeep(3, MEBIBYTE, SECOND)).hasMessageContaining("logEntriesMax");
         assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_023, SECOND)).hasMessageContaining("logBytesMax");
         assertThatThrownBy(() -> new NodeSettings.Upkeep(4, 1_024, Duration.ZERO))
                 .hasMessageContaining("diskSlowMax");
     }
 
-    /** In the loop: what is taken away is applied, and Raft knows it. */
+    /**
+     * Runs the real main loop, and checks that only applied entries are compacted and that Raft learns the new base.
+     */
     @Test
-    void theLoopCompactsAtItsTicks() {
+    void mainLoopCompactsOnTicks() {
         var rig = new Rig(
                 new NodeSettings.Limits(100, 100_000, 100, 100, 100_000, 100, 200),
                 new NodeSettings.Upkeep(8, MEBIBYTE, SECOND),

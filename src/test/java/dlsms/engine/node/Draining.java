@@ -6,14 +6,14 @@ import dlsms.engine.raft.Input;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** A loop's thread that sleeps until an inbox has something for it. */
+/** Drains an inbox on a separate thread, which sleeps like the main loop until there is input. */
 final class Draining {
 
     private static final int INPUTS_MAX = 10;
 
     private Draining() {}
 
-    /** Returns when the thread that drains waits, or is through. */
+    /** Starts draining the inbox, and returns once the thread is asleep or finished. */
     static CompletableFuture<List<Input>> of(Inbox inbox) {
         var drained = new CompletableFuture<List<Input>>();
         Thread loop = Thread.ofPlatform().daemon().start(() -> {

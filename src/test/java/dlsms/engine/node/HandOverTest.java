@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What goes from the loop to the I/O thread, or back, goes as one list. */
+/** Checks that the main loop and the I/O thread pass work to each other in batches. */
 class HandOverTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -26,7 +26,7 @@ class HandOverTest {
     private final HeldIo io = new HeldIo();
 
     @Test
-    void theAnswersOfATurnLeaveTogetherAndNoneBefore() {
+    void answersOfATurnAreDeliveredInOneIoTask() {
         var rig = leader();
         var first = rig.propose("a", LONG);
         var second = rig.propose("b", LONG);
@@ -44,14 +44,14 @@ class HandOverTest {
     }
 
     @Test
-    void aTurnWithoutAnswersHandsOverNothing() {
+    void turnWithoutAnswersSchedulesNoIoTask() {
         var rig = leader();
         rig.ticks(10);
         assertThat(io.waiting()).isZero();
     }
 
     @Test
-    void whoWaitsForAnotherLeaderIsToldWhenThereIsOne() {
+    void nextLeaderFutureCompletesOnTheIoThread() {
         var rig = new Rig(Rig.LIMITS, NodeSettings.Upkeep.DEFAULT, io, N1);
         CompletableFuture<Void> next = rig.node.nextLeader();
         rig.elected();
@@ -63,7 +63,7 @@ class HandOverTest {
     }
 
     @Test
-    void aQuestionThatFailsFailsItsCaller() {
+    void failingQueryCompletesTheReadExceptionally() {
         var rig = leader();
         CompletableFuture<ReadResult<String>> read = rig.node.read(
                 new ReadLevel.AtLeast(0),
@@ -79,9 +79,9 @@ class HandOverTest {
                 .isNotInstanceOf(CompletionException.class);
     }
 
-    /** What was decided is decided: a deadline that passes before it is told changes nothing. */
+    /** Once the outcome is decided, a deadline that passes before its delivery changes nothing. */
     @Test
-    void anAnswerOnItsWayIsNotGivenUp() {
+    void answerAwaitingDeliveryDoesNotTimeOut() {
         var rig = leader();
         var applied = rig.propose("a", Duration.ofMillis(60));
         rig.node.advance();
@@ -92,9 +92,9 @@ class HandOverTest {
         assertThat(applied.join()).isInstanceOf(AppliedProposal.class);
     }
 
-    /** Told that it has no effect, it must have none, also where it hears of that late. */
+    /** A refused proposal must have no effect, even if the refusal is delivered late. */
     @Test
-    void oneThatIsRefusedIsNotProposedWhileItsAnswerIsOnItsWay() {
+    void refusedProposalIsNotAppendedWhileItsAnswerAwaitsDelivery() {
         var rig = new Rig(Rig.LIMITS, NodeSettings.Upkeep.DEFAULT, io, N1, N2, N3).elected();
         rig.appendedAtN2(1);
         rig.node.transfer(N2);
@@ -109,7 +109,7 @@ class HandOverTest {
     }
 
     @Test
-    void theIoThreadWakesTheLoopOnceWhenItIsThroughWithAllThatCame() throws Exception {
+    void ioThreadWakesTheLoopOnceForAllItsInputs() throws Exception {
         var inbox = inbox();
         io.begin();
         var drained = Draining.of(inbox);
@@ -124,7 +124,7 @@ class HandOverTest {
     }
 
     @Test
-    void anotherThreadWakesTheLoopAtOnce() throws Exception {
+    void inputFromANonIoThreadWakesTheLoopImmediately() throws Exception {
         var inbox = inbox();
         io.begin();
         var drained = Draining.of(inbox);
@@ -135,7 +135,7 @@ class HandOverTest {
     }
 
     @Test
-    void aLoopThatIsAtWorkNeedsNoWaking() {
+    void busyLoopIsNotWoken() {
         var inbox = inbox();
         io.begin();
         inbox.offer(N2, VOTE);
@@ -149,7 +149,7 @@ class HandOverTest {
         return rig;
     }
 
-    /** Whose tick is never due. */
+    /** Returns an inbox whose tick is never due. */
     private Inbox inbox() {
         var raft = new RaftSettings(N1, new TreeSet<>(List.of(N1, N2)), 10, 2, RaftSettings.Limits.DEFAULT);
         var settings = new NodeSettings(raft, Duration.ofHours(1), Rig.LIMITS);

@@ -2,7 +2,7 @@ package dlsms.engine.node;
 
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** An I/O thread that is whichever thread the test says, and begins with what it was handed when the test says so. */
+/** A fake I/O thread. The test chooses which thread plays it and when its queued tasks run. */
 public final class HeldIo implements IoThread {
 
     private final ConcurrentLinkedQueue<Runnable> handedOver = new ConcurrentLinkedQueue<>();
@@ -18,17 +18,17 @@ public final class HeldIo implements IoThread {
         return Thread.currentThread() == thread;
     }
 
-    /** From now on the caller's thread is it. */
+    /** Makes the calling thread the I/O thread. */
     public void begin() {
         thread = Thread.currentThread();
     }
 
-    /** How many tasks wait. */
+    /** Returns the number of queued tasks. */
     public int waiting() {
         return handedOver.size();
     }
 
-    /** Does all that waits, on the caller's thread. */
+    /** Runs all queued tasks on the calling thread. */
     public void run() {
         for (Runnable task = handedOver.poll(); task != null; task = handedOver.poll()) {
             task.run();

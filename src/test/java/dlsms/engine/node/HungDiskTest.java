@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Three nodes with their threads and the real clock, whose links are calls. The disk of one hangs. */
+/** Tests a hanging disk on three nodes with real threads and clocks, connected by direct method calls. */
 class HungDiskTest {
 
     private static final List<NodeId> MEMBERS = List.of(new NodeId("n1"), new NodeId("n2"), new NodeId("n3"));
@@ -51,9 +51,10 @@ class HungDiskTest {
         places.values().forEach(place -> place.node().close());
     }
 
-    // Put back by heartbeats that go on from NodeLoop.turn while another thread writes: red, no other leads.
+    // Verified to fail (red) if NodeLoop.turn keeps sending heartbeats while another thread writes: no other node then
+    // becomes leader.
     @Test
-    void bug14ALeaderWhoseDiskHangsIsReplacedAndFollowsWhenItGoesOn() {
+    void bug14LeaderWithAHungDiskIsReplacedAndLaterCatchesUp() {
         TestNode old = hungLeader();
 
         await().atMost(PATIENCE)
@@ -65,7 +66,7 @@ class HungDiskTest {
         await().atMost(PATIENCE).until(() -> old.machine().commands().contains("without it"));
     }
 
-    /** A node that led as its disk began to hang. */
+    /** Makes the current leader's disk hang, and returns that node. */
     private TestNode hungLeader() {
         TestNode leader = await().atMost(PATIENCE)
                 .until(() -> any(place -> applies(place, "before")), Optional::isPresent)

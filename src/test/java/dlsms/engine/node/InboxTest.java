@@ -31,9 +31,11 @@ class InboxTest {
             Inbox.Waiting.NEVER,
             IoThread.NONE);
 
-    /** What comes once and matters is never dropped, and is bounded all the same: the latest about each node counts. */
+    /**
+     * One-time status events are never dropped. They stay bounded because only the latest per kind and node is kept.
+     */
     @Test
-    void newsIsKeptWhereAllElseIsFull() throws InterruptedException {
+    void fullInboxKeepsTheLatestStatusEventPerNode() throws InterruptedException {
         for (int i = 0; i < 10; i++) {
             inbox.offer(N2, VOTE);
             inbox.tell(new Input.PeerLost(N2), Optional.of(N2));
@@ -47,7 +49,7 @@ class InboxTest {
     }
 
     @Test
-    void ownPromisesComeFirstThenMessagesThenRequestsThenTheTick() throws InterruptedException {
+    void drainOrderIsOwnPromisesThenMessagesThenRequestsThenTick() throws InterruptedException {
         inbox.offer(at -> Optional.of(new Input.Propose(7, at.wallMicros(), new byte[0])));
         inbox.offer(N2, VOTE);
         inbox.addOwn(new Input.Received(N1, VOTE));
@@ -63,7 +65,7 @@ class InboxTest {
     }
 
     @Test
-    void aProposalIsStampedWhenItIsTaken() throws InterruptedException {
+    void proposalIsTimestampedWhenItIsDrained() throws InterruptedException {
         inbox.offer(at -> Optional.of(new Input.Propose(7, at.wallMicros(), new byte[0])));
         clock.pass(Duration.ofSeconds(3));
 
@@ -73,7 +75,7 @@ class InboxTest {
     }
 
     @Test
-    void afterAPauseThereIsOneTick() throws InterruptedException {
+    void longPauseProducesASingleTick() throws InterruptedException {
         clock.pass(Duration.ofHours(1));
         assertThat(inbox.drain(10)).containsExactly(new Input.Tick());
         assertThat(inbox.drain(10)).isEmpty();
@@ -82,7 +84,7 @@ class InboxTest {
     }
 
     @Test
-    void ticksKeepTheirPaceWhenATurnIsALittleLate() throws InterruptedException {
+    void lateTurnDoesNotShiftTheTickSchedule() throws InterruptedException {
         clock.pass(Rig.TICK.plusMillis(10));
         assertThat(inbox.drain(10)).hasSize(1);
         clock.pass(Rig.TICK.minusMillis(10));
@@ -90,7 +92,7 @@ class InboxTest {
     }
 
     @Test
-    void oneMessageTooManyIsDroppedAndCountedButNeverAnOwnPromise() throws InterruptedException {
+    void fullInboxDropsPeerMessagesButNeverOwnPromises() throws InterruptedException {
         for (int i = 0; i < Rig.LIMITS.inboxInputsMax(); i++) {
             assertThat(inbox.offer(N2, VOTE)).isTrue();
             inbox.addOwn(new Input.Received(N1, VOTE));
@@ -104,7 +106,7 @@ class InboxTest {
     }
 
     @Test
-    void messagesAreBoundedInBytesAndOneAlwaysFits() throws InterruptedException {
+    void messageBytesAreLimitedButOneMessageAlwaysFits() throws InterruptedException {
         assertThat(inbox.offer(N2, append(5_000))).isTrue();
         assertThat(inbox.offer(N2, append(10))).isFalse();
         assertThat(inbox.offer(N2, VOTE)).as("has no entries").isTrue();
@@ -113,7 +115,7 @@ class InboxTest {
     }
 
     @Test
-    void oneRequestTooManyIsNotTaken() {
+    void requestOverTheLimitIsRefused() {
         for (int i = 0; i < Rig.LIMITS.inboxInputsMax(); i++) {
             assertThat(inbox.offer(stamp -> Optional.empty())).isTrue();
         }
@@ -124,7 +126,7 @@ class InboxTest {
     }
 
     @Test
-    void aClosedInboxTakesNothing() {
+    void closedInboxRefusesAllInput() {
         inbox.close();
         assertThat(inbox.offer(stamp -> Optional.empty())).isFalse();
         assertThat(inbox.offer(N2, VOTE)).isFalse();

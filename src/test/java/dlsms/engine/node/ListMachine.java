@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A state that is the list of all commands, and answers each with its own bytes. */
+/** A state machine that records all commands in a list and echoes each as its answer. */
 public final class ListMachine implements StateMachine {
 
     private final List<LogEntry> applied = new CopyOnWriteArrayList<>();
@@ -26,7 +26,7 @@ public final class ListMachine implements StateMachine {
         return applied.isEmpty() ? installedIndex : applied.getLast().index();
     }
 
-    /** As after a snapshot of what the entries up to {@code index} made. */
+    /** Simulates installing a snapshot that covers the entries up to {@code index}. */
     public void install(long index) {
         applied.clear();
         installedIndex = index;
@@ -36,7 +36,7 @@ public final class ListMachine implements StateMachine {
         return List.copyOf(applied);
     }
 
-    /** Of the entries that are commands, in order. */
+    /** Returns the text of the applied commands, in order. */
     public List<String> commands() {
         return applied.stream()
                 .filter(entry -> entry.kind() == LogEntry.Kind.COMMAND)

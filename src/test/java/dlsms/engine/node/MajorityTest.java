@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nobody waits for a decision that can't come, and what is known about it stays apart from what isn't. */
+/** Checks that requests fail quickly without a majority, and that refusals are distinguished from unknown outcomes. */
 class MajorityTest {
 
     private static final int ELECTION_TICKS = 10;
@@ -16,7 +16,7 @@ class MajorityTest {
     private final Rig rig = new Rig(Rig.N1, Rig.N2, Rig.N3);
 
     @Test
-    void itIsLostWhenTooFewAnswerForLongAndBackWithTheFirstConnection() {
+    void majorityIsLostAfterATimeoutAndRegainedOnReconnect() {
         rig.away.addAll(List.of(Rig.N2, Rig.N3));
 
         rig.ticks(PATIENCE_TICKS - 1);
@@ -31,7 +31,7 @@ class MajorityTest {
     }
 
     @Test
-    void anElectionIsNoLossHoweverLongItTakes() {
+    void longElectionDoesNotCountAsALostMajority() {
         var waits = rig.propose("a", LONG);
         rig.away.add(Rig.N3);
 
@@ -43,7 +43,7 @@ class MajorityTest {
     }
 
     @Test
-    void connectionsThatBreakForAMomentFailNobody() {
+    void briefDisconnectionsFailNoRequests() {
         var waits = rig.propose("a", LONG);
         for (int i = 0; i < 5; i++) {
             rig.away.addAll(List.of(Rig.N2, Rig.N3));
@@ -55,7 +55,7 @@ class MajorityTest {
     }
 
     @Test
-    void whatWaitsForALeaderIsRefusedAndWhatComesLaterAtTheNextTick() {
+    void lostMajorityFailsWaitingAndNewRequestsExceptStaleReads() {
         rig.away.addAll(List.of(Rig.N2, Rig.N3));
         var waits = rig.propose("a", LONG);
         var read = rig.node.read(new ReadLevel.Linearizable(), () -> 1, Deadline.in(LONG, rig.clock));
@@ -77,13 +77,13 @@ class MajorityTest {
     }
 
     @Test
-    void whatALeaderHasAppendedHasNoCertainEnd() {
+    void appendedProposalHasAnUnknownOutcomeWhenTheMajorityIsLost() {
         rig.elected();
         var appended = rig.propose("a", LONG);
         rig.tick();
         rig.away.addAll(List.of(Rig.N2, Rig.N3));
 
-        // A new leader waits a little longer for those that may be coming back.
+        // A new leader waits a little longer for peers that may be reconnecting.
         for (int i = 0; i < 10 * ELECTION_TICKS && rig.node.leads(); i++) {
             rig.tick();
         }
@@ -95,7 +95,7 @@ class MajorityTest {
     }
 
     @Test
-    void aNodeAloneAlwaysHasItsMajority() {
+    void singleNodeAlwaysHasAMajority() {
         var alone = new Rig(Rig.N1);
         alone.ticks(2 * PATIENCE_TICKS);
         assertThat(alone.node.majority()).isEqualTo(new Majority(1, 1, 1, List.of(), false));

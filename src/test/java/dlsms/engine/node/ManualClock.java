@@ -2,7 +2,7 @@ package dlsms.engine.node;
 
 import java.time.Duration;
 
-/** Stands still until a test moves it. */
+/** A clock that advances only when a test moves it. */
 public final class ManualClock implements Clock {
 
     private volatile long nanos = 1_000_000_000L;
@@ -13,7 +13,7 @@ public final class ManualClock implements Clock {
         wallMicros += time.toNanos() / 1_000;
     }
 
-    /** The wall clock only. */
+    /** Moves only the wall clock, not the monotonic clock. */
     public void jump(Duration by) {
         wallMicros += by.toNanos() / 1_000;
     }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Members change by entries of the log; the peers and the operators hear of it. */
+/** Checks that membership changes go through the log and are reported to the transport and to operators. */
 class MembersTest {
 
     private static final NodeId N4 = new NodeId("n4");
@@ -26,7 +26,7 @@ class MembersTest {
     }
 
     @Test
-    void thePeersAreToldAtTheStartAndAtEachChange() {
+    void transportIsNotifiedOfMembersAtStartAndOnEachChange() {
         rig.elected();
         assertThat(rig.memberships)
                 .singleElement()
@@ -39,7 +39,7 @@ class MembersTest {
     }
 
     @Test
-    void aChangeIsAnsweredWhenItIsApplied() {
+    void memberChangeIsAnsweredWhenItIsApplied() {
         rig.elected();
         rig.appendedAtN2(1);
         var added = rig.node.addMember("n4", "host:1", soon());
@@ -63,7 +63,7 @@ class MembersTest {
     }
 
     @Test
-    void raftSaysWhyItRefuses() {
+    void refusedMemberChangeIncludesTheReason() {
         rig.elected();
         var early = rig.node.addMember("n4", "host:1", soon());
         rig.node.advance();
@@ -79,7 +79,7 @@ class MembersTest {
     }
 
     @Test
-    void whoDoesNotLeadNamesTheLeader() {
+    void followerRefusesAMemberChangeAndNamesTheLeader() {
         assertThat(rig.node.removeMember("n2", soon()).join())
                 .isEqualTo(new ProposalOutcome.Refused("this node does not lead"));
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
@@ -89,7 +89,7 @@ class MembersTest {
     }
 
     @Test
-    void aChangeThatAnotherLeaderUndoesIsRefused() {
+    void memberChangeOverwrittenByANewLeaderIsRefused() {
         rig.elected();
         rig.appendedAtN2(1);
         var lost = rig.node.addMember("n4", "host:1", soon());
@@ -107,13 +107,13 @@ class MembersTest {
     }
 
     @Test
-    void aNameThatNoNodeCanHaveIsRefusedAtOnce() {
+    void invalidNodeNameIsRefusedImmediately() {
         assertThatThrownBy(() -> rig.node.addMember("no name", "host:1", soon()))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void leadershipIsHandedToVotersOnly() {
+    void leadershipIsTransferredOnlyToVoters() {
         rig.elected();
         rig.appendedAtN2(1);
         rig.node.addMember("n4", "host:1", soon());

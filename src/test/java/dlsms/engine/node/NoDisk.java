@@ -2,7 +2,7 @@ package dlsms.engine.node;
 
 import dlsms.engine.raft.SnapshotMeta;
 
-/** A disk that never fails and that nobody puts a snapshot on. */
+/** A fake disk that never fails and does not support installing snapshots. */
 public final class NoDisk implements Disk {
 
     @Override

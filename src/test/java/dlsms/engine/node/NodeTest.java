@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A cluster of one with its thread and the real clock. */
+/** Tests a single-node cluster with a real thread and clock. */
 class NodeTest {
 
     /** A deadline that passes during a test, but not before the loop has taken the request. */
@@ -43,7 +43,7 @@ class NodeTest {
     }
 
     @Test
-    void proposalsOfManyThreadsAreAppliedOnceEach() throws InterruptedException {
+    void concurrentProposalsAreEachAppliedOnce() throws InterruptedException {
         node.start();
         var answers = new ArrayList<CompletableFuture<ProposalOutcome>>();
         var callers = new ArrayList<Thread>();
@@ -68,7 +68,7 @@ class NodeTest {
     }
 
     @Test
-    void aReadSeesWhatWasAnsweredBefore() {
+    void linearizableReadSeesEarlierWrites() {
         node.start();
         propose("a").join();
         var read = node.read(new ReadLevel.Linearizable(), machine::commands, soon());
@@ -77,7 +77,7 @@ class NodeTest {
     }
 
     @Test
-    void anErrorOfTheDiskStopsTheNodeAndAnswersAllThatWait() {
+    void fatalDiskErrorStopsTheNodeAndAnswersAllCallers() {
         node.start();
         propose("a").join();
         log.broken = true;
@@ -92,9 +92,9 @@ class NodeTest {
         assertThat(machine.commands()).containsExactly("a");
     }
 
-    /** A sync may take half a minute on a disk that dies. */
+    /** On a failing disk, a sync may take half a minute. */
     @Test
-    void whileTheLoopHangsItIsSeenAndCallersAreAnsweredAllTheSame() {
+    void hungLoopIsDetectedAndCallersStillTimeOut() {
         node.start();
         propose("a").join();
         assertThat(node.hangs()).isFalse();
@@ -124,7 +124,7 @@ class NodeTest {
     }
 
     @Test
-    void closingEndsTheLoopAfterTheTurnThatRuns() {
+    void closeWaitsForTheCurrentTurn() {
         node.start();
         propose("a").join();
         log.hold = true;

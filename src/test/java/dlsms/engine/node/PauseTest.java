@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node that slept answers nothing stale and does nothing that was due; wall clocks that jump change nothing. */
+/**
+ * Checks that a node serves no stale reads and runs no overdue work after a process pause, and that wall clock jumps
+ * are harmless.
+ */
 class PauseTest {
 
     private static final Duration HOUR = Duration.ofHours(1);
@@ -32,10 +35,10 @@ class PauseTest {
         return Deadline.in(DAY, rig.clock);
     }
 
-    // The proposal of whoever expires things was made before anybody knew that another leads.
-    // Put back by taking requests before messages, in Inbox.drain: red.
+    // The expiry proposal was made before this node knew of the new leader.
+    // Verified to fail (red) if Inbox.drain takes requests before messages.
     @Test
-    void bug13ALeaderThatSleptHearsOfTheNextOneBeforeItTakesAProposal() {
+    void bug13PausedLeaderLearnsOfItsSuccessorBeforeTakingAProposal() {
         lead();
         var expiry = rig.node.proposeHere(Rig.bytes("expire"), tomorrow());
         rig.clock.pass(HOUR);
@@ -46,7 +49,7 @@ class PauseTest {
     }
 
     @Test
-    void whatALeaderThatSleptAppendsIsNotAppliedWhereAnotherLeads() {
+    void entryAppendedByAPausedLeaderIsNotAppliedAfterALeaderChange() {
         lead();
         var expiry = rig.node.proposeHere(Rig.bytes("expire"), tomorrow());
         rig.clock.pass(HOUR);
@@ -62,7 +65,7 @@ class PauseTest {
     }
 
     @Test
-    void aReadAtALeaderThatSleptWaitsUntilAMajoritySaysThatItLeads() {
+    void readAtAPausedLeaderWaitsForAMajorityToConfirmLeadership() {
         lead();
         var read = rig.node.read(new ReadLevel.Linearizable(), rig.state::commands, tomorrow());
         rig.clock.pass(HOUR);
@@ -74,9 +77,9 @@ class PauseTest {
         assertThat(read).as("now the next leader is to say").isNotDone();
     }
 
-    /** The silence of others while one slept oneself is none. */
+    /** Time that the follower itself spent paused does not count as silence from the leader. */
     @Test
-    void aFollowerThatSleptDoesNotCampaignForThat() {
+    void followerDoesNotCampaignBecauseOfItsOwnPause() {
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         rig.forget();
         rig.clock.pass(HOUR);
@@ -87,7 +90,7 @@ class PauseTest {
     }
 
     @Test
-    void aWallClockThatJumpsEitherWayChangesNothingButTheStamps() {
+    void wallClockJumpsAffectOnlyTimestamps() {
         lead();
         for (Duration jump : List.of(HOUR, HOUR.negated().multipliedBy(2), DAY)) {
             rig.clock.jump(jump);

@@ -17,14 +17,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Each proposal is answered once, truly, and by its deadline. */
+/** Checks that each proposal gets exactly one correct answer by its deadline. */
 class ProposalsTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
     private static final LogPosition FIRST = new LogPosition(1, 1);
 
     @Test
-    void aCommittedOneIsAnsweredWithItsPosition() {
+    void committedProposalIsAnsweredWithItsPosition() {
         var rig = new Rig(N1, N2, N3).elected();
         var answer = rig.propose("a", LONG);
         rig.node.advance();
@@ -38,7 +38,7 @@ class ProposalsTest {
     }
 
     @Test
-    void oneThatFoundNoLeaderIsRefusedAtItsDeadline() {
+    void proposalWithoutALeaderIsRefusedAtItsDeadline() {
         var rig = new Rig(N1, N2, N3);
         var answer = rig.propose("a", Duration.ofMillis(60));
         rig.tick();
@@ -48,9 +48,9 @@ class ProposalsTest {
         assertThat(answer.join()).isInstanceOf(ProposalOutcome.Refused.class);
     }
 
-    /** Where there is no leader for hours, callers come and go. */
+    /** Expired proposals must not accumulate in memory during hours without a leader. */
     @Test
-    void oneThatFoundNoLeaderIsForgotten() {
+    void expiredProposalIsGarbageCollected() {
         var rig = new Rig(N1, N2, N3);
         WeakReference<byte[]> forgotten = proposedInVain(rig);
         rig.ticks(3);
@@ -68,7 +68,7 @@ class ProposalsTest {
     }
 
     @Test
-    void thoseThatWaitedForALeaderGoToItInTheirOrder() {
+    void waitingProposalsAreForwardedInOrder() {
         var rig = new Rig(new NodeSettings.Limits(100, 10_000, 100, 100, 10_000, 3, 200), N1, N2, N3);
         for (int i = 0; i < 50; i++) {
             rig.propose("" + i, LONG);
@@ -81,7 +81,7 @@ class ProposalsTest {
     }
 
     @Test
-    void oneThatWaitedForALeaderGoesToItAsSoonAsThereIsOne() {
+    void waitingProposalIsForwardedAsSoonAsThereIsALeader() {
         var rig = new Rig(N1, N2, N3);
         var answer = rig.propose("a", LONG);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
@@ -93,7 +93,7 @@ class ProposalsTest {
     }
 
     @Test
-    void oneThatIsAppendedButNotCommittedIsUnknownAtItsDeadline() {
+    void uncommittedProposalHasAnUnknownOutcomeAtItsDeadline() {
         var rig = new Rig(N1, N2, N3).elected();
         var answer = rig.propose("a", Duration.ofMillis(60));
         for (int i = 0; i < 3; i++) {
@@ -102,9 +102,9 @@ class ProposalsTest {
         assertThat(answer.join()).isInstanceOf(ProposalOutcome.Unknown.class);
     }
 
-    /** Told that it has no effect, it must have none. */
+    /** A proposal that was reported as refused must never take effect. */
     @Test
-    void oneWhoseDeadlinePassedInTheInboxIsNotAppendedLater() {
+    void proposalThatExpiredInTheInboxIsNeverAppended() {
         var limits = new NodeSettings.Limits(100, 1_000, 1, 100, 500, 3, 200);
         var rig = new Rig(limits, N1, N2, N3).elected();
         rig.propose("first", LONG);
@@ -119,9 +119,9 @@ class ProposalsTest {
         assertThat(rig.node.status().last().index()).as("NOOP, first, second").isEqualTo(3);
     }
 
-    /** A turn may take longer than a tick, and so does the way to the one that answers those who are late. */
+    /** A turn may take longer than a tick, which delays the check for expired deadlines. */
     @Test
-    void oneWhoseDeadlinePassedWhileATurnLastedIsNotAppendedByTheNext() {
+    void proposalThatExpiredDuringALongTurnIsNeverAppended() {
         var rig = new Rig(N1).elected();
         var late = rig.propose("late", Duration.ofMillis(10));
         rig.clock.pass(Duration.ofMillis(20));
@@ -134,7 +134,7 @@ class ProposalsTest {
     }
 
     @Test
-    void oneWhoseCallerHasGoneIsNotAppended() {
+    void abandonedProposalIsNotAppended() {
         var rig = new Rig(N1).elected();
         var gone = new AtomicBoolean();
         var abandoned = rig.node.propose(Rig.bytes("abandoned"), Deadline.in(LONG, rig.clock, gone::get));
@@ -148,9 +148,9 @@ class ProposalsTest {
         assertThat(rig.node.counters().proposalsWaiting()).isZero();
     }
 
-    /** What was proposed may be done, whether its caller waits for that or not. */
+    /** An appended proposal may be applied whether or not its caller is still waiting. */
     @Test
-    void oneWhoseCallerGoesAfterItWasAppendedIsDone() {
+    void proposalAbandonedAfterBeingAppendedIsStillApplied() {
         var rig = new Rig(N1, N2, N3).elected();
         var gone = new AtomicBoolean();
         rig.node.propose(Rig.bytes("abandoned"), Deadline.in(LONG, rig.clock, gone::get));
@@ -162,9 +162,9 @@ class ProposalsTest {
         assertThat(rig.state.commands()).containsExactly("abandoned");
     }
 
-    /** Whose command comes from another node has been let in there; here the leader has its say. */
+    /** A forwarded proposal has passed admission at another node, but the leader may still refuse it. */
     @Test
-    void whereTooManyWaitThoseThatAreForwardedAreRefusedAndOwnCallersAtTheDoor() {
+    void overloadedLeaderRefusesForwardedProposalsAndNewCallers() {
         var limits = new NodeSettings.Limits(100_000, 1_000, 10, 100_000, 1_000_000, 3, 200);
         var rig = new Rig(limits, N1, N2, N3).elected();
         for (int i = 0; i < NodeSettings.Waiting.DEFAULT.waitingFirst(); i++) {
@@ -184,14 +184,14 @@ class ProposalsTest {
     }
 
     @Test
-    void oneWhoseDeadlineHasPassedIsNotTaken() {
+    void alreadyExpiredProposalIsRefused() {
         var rig = new Rig(N1).elected();
         assertThat(rig.propose("a", Duration.ZERO).join()).isInstanceOf(ProposalOutcome.Refused.class);
     }
 
-    /** A forwarded one is refused, one of the node's own callers goes to the new leader. */
+    /** A proposal forwarded by another node is refused. A local caller's proposal is forwarded to the new leader. */
     @Test
-    void oneWhosePlaceAnotherEntryTookHasNoEffect() {
+    void overwrittenProposalIsRefusedIfForwardedAndRetriedIfLocal() {
         var rig = new Rig(N1, N2, N3).elected();
         var forwardedHere = rig.proposeHere("theirs", LONG);
         var own = rig.propose("own", LONG);
@@ -218,7 +218,7 @@ class ProposalsTest {
     }
 
     @Test
-    void aLeadersFullDiskIsNoSignThatTooManyAsk() {
+    void leadersFullDiskDoesNotCountAsOverload() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var own = rig.propose("own", LONG);
@@ -231,7 +231,7 @@ class ProposalsTest {
     }
 
     @Test
-    void oneThatTheLeaderRefusedIsSentAgainAndOneThatIsUnknownIsNot() {
+    void forwardedProposalIsRetriedAfterARefusalButNotAfterAnUnknownOutcome() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var answer = rig.propose("a", LONG);
@@ -246,9 +246,9 @@ class ProposalsTest {
         assertThat(rig.forwards).hasSize(2);
     }
 
-    /** The old leader may hang: its callers must not wait for it until their deadlines. */
+    /** The old leader may hang, so its callers must not be kept waiting until their deadlines. */
     @Test
-    void oneThatWasSentToAnEarlierLeaderIsUnknownSoonAfterTheChange() {
+    void proposalSentToAFormerLeaderSoonGetsAnUnknownOutcome() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var answer = rig.propose("a", LONG);
@@ -263,13 +263,13 @@ class ProposalsTest {
     }
 
     @Test
-    void aForwardedOneIsRefusedWhereNobodyLeads() {
+    void forwardedProposalIsRefusedByANonLeader() {
         var rig = new Rig(N1, N2, N3);
         assertThat(rig.proposeHere("a", LONG).join()).isInstanceOf(ProposalOutcome.Refused.class);
     }
 
     @Test
-    void oneThatComesWhileLeadershipIsHandedOverWaitsForTheNextLeader() {
+    void proposalDuringALeadershipTransferWaitsForTheNextLeader() {
         var rig = new Rig(N1, N2, N3).elected();
         rig.appendedAtN2(1);
         rig.node.transfer(N2);
@@ -286,7 +286,7 @@ class ProposalsTest {
     }
 
     @Test
-    void everyLimitIsAnAnswerThatNamesIt() {
+    void busyAnswerNamesTheExceededLimit() {
         var rig = new Rig(N1, N2, N3);
         assertThat(rig.propose("x".repeat(201), LONG).join()).isEqualTo(new ProposalOutcome.Busy("commandBytesMax"));
         rig.propose("x".repeat(200), LONG);
@@ -303,7 +303,7 @@ class ProposalsTest {
     }
 
     @Test
-    void aFullInboxIsAnAnswer() {
+    void fullInboxAnswersBusy() {
         var limits = new NodeSettings.Limits(2, 1_000, 3, 100, 500, 3, 200);
         var rig = new Rig(limits, N1).elected();
         rig.propose("a", LONG);
@@ -314,7 +314,7 @@ class ProposalsTest {
     }
 
     @Test
-    void closingAnswersAllThatWaitEachAsFarAsItIsKnown() {
+    void closingAnswersAppendedProposalsAsUnknownAndRefusesTheRest() {
         var rig = new Rig(new NodeSettings.Limits(10, 1_000, 1, 10, 500, 3, 200), N1, N2, N3).elected();
         var appended = rig.propose("appended", LONG);
         rig.node.advance();

@@ -36,7 +36,7 @@ class ReadsTest {
     }
 
     @Test
-    void theReadsOfOneTurnAskTogether() {
+    void readsOfOneTurnShareOneReadRequest() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         rig.forget();
@@ -67,12 +67,12 @@ class ReadsTest {
     }
 
     @Test
-    void aFailedReadIsAskedAgainUntilItsDeadline() {
+    void failedReadIsRetriedUntilItsDeadline() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var read = read(rig, new ReadLevel.Linearizable(), LONG);
         rig.node.advance();
-        // Another leader, another term: whatever the first one still says does not count.
+        // A new term begins, so any answer from the previous term no longer counts.
         rig.appendFromN2(2, LogPosition.NONE, List.of(), 0);
         assertThat(read).isNotDone();
         rig.forget();
@@ -85,7 +85,7 @@ class ReadsTest {
     }
 
     @Test
-    void aReadThatNobodyConfirmsEndsAtItsDeadline() {
+    void unconfirmedReadFailsAtItsDeadline() {
         var rig = new Rig(N1, N2, N3);
         var read = read(rig, new ReadLevel.Linearizable(), Duration.ofMillis(60));
         var behind = read(rig, new ReadLevel.AtLeast(9), Duration.ofMillis(60));
@@ -98,7 +98,7 @@ class ReadsTest {
     }
 
     @Test
-    void aReadWhoseCallerHasGoneAsksNobody() {
+    void abandonedReadSendsNoRequest() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         rig.forget();
@@ -111,9 +111,9 @@ class ReadsTest {
         assertThat(rig.node.counters().readsWaiting()).isZero();
     }
 
-    /** An index that somebody made up never comes. */
+    /** A caller may wait for a made-up index that is never reached. */
     @Test
-    void whatWaitedForAnIndexInVainIsForgotten() {
+    void expiredReadIsGarbageCollected() {
         var rig = new Rig(N1, N2, N3);
         WeakReference<?> forgotten = readOfNoIndex(rig);
         rig.ticks(3);
@@ -135,7 +135,7 @@ class ReadsTest {
     }
 
     @Test
-    void oneReadTooManyIsBusyAndClosingAnswersTheRest() {
+    void readOverTheLimitIsBusyAndClosingFailsWaitingReads() {
         var rig = new Rig(N1, N2, N3);
         var waiting = List.of(
                 read(rig, new ReadLevel.Linearizable(), LONG),
@@ -151,7 +151,7 @@ class ReadsTest {
     }
 
     @Test
-    void whatTheQueryThrowsIsItsCallersAffair() {
+    void exceptionInAQueryFailsOnlyThatRead() {
         var rig = new Rig(N1).elected();
         var read = rig.node.read(new ReadLevel.AtLeast(0), () -> List.of().getFirst(), Deadline.in(LONG, rig.clock));
         rig.node.advance();
@@ -165,7 +165,7 @@ class ReadsTest {
         return rig.node.read(level, rig.state::commands, Deadline.in(timeout, rig.clock));
     }
 
-    /** As n2 would answer the newest question. */
+    /** Simulates n2 granting the latest read request at the given index. */
     private static void grant(Rig rig, long index) {
         var request = rig.sent.stream()
                 .map(Envelope::message)

@@ -12,7 +12,7 @@ class RefusalLogTest {
     private final RefusalLog log = new RefusalLog("n1", counters, clock);
 
     @Test
-    void whatIsRefusedIsSaidAtOnceAndThenOnceInTenSecondsAllTogether() {
+    void refusalsAreLoggedImmediatelyAndThenSummarizedEveryTenSeconds() {
         assertThat(log.news()).isEmpty();
         counters.refused("readsMax");
         assertThat(log.news()).contains("readsMax=1");

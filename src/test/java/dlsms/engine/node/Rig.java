@@ -27,8 +27,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A node n1 without a thread, whose test is its clock, its disk and its two peers; writes down what the node does to
- * its ports, in order.
+ * A test harness for a node n1 that has no thread. The test controls its clock, disk and two peers, and the harness
+ * records the node's calls to its ports in order.
  */
 final class Rig {
 
@@ -47,19 +47,19 @@ final class Rig {
     final List<Envelope> sent = new ArrayList<>();
     final List<Membership> memberships = new ArrayList<>();
     final List<NodeId> snapshots = new ArrayList<>();
-    /** Those to whom there is no connection. */
+    /** The peers that are disconnected. */
     final Set<NodeId> away = new HashSet<>();
     /** How long each write takes. */
     Duration writing = Duration.ZERO;
-    /** Whether writes fail, and opening it anew too. */
+    /** Whether writing to the disk and reopening it fail. */
     boolean broken;
-    /** Whether what is on it is found to be wrong. */
+    /** Whether writes fail with a fatal corruption error. */
     boolean corrupt;
-    /** How far the others' clocks are ahead of this node's; who isn't here tells nothing, as the first release. */
+    /** How far each peer's clock is ahead of this node's. Absent peers report no clock, like the first release. */
     final SortedMap<NodeId, Duration> clocksAhead = new TreeMap<>();
-    /** Whether the others say that a majority's clocks agree. */
+    /** Whether the peers report that a majority of clocks agree. */
     boolean othersAgree;
-    /** Whether nobody hears questions about clocks. */
+    /** Whether clock requests to peers remain unanswered. */
     boolean clocksUnheard;
 
     private final MemoryLogStore log = new MemoryLogStore();
@@ -85,13 +85,13 @@ final class Rig {
         node = Node.simulated(new NodeSettings(raft, TICK, limits, upkeep), ports, new SplittableRandom(1));
     }
 
-    /** One turn with a tick at its end. */
+    /** Advances the clock by one tick and runs one turn. */
     void tick() {
         clock.pass(TICK);
         node.advance();
     }
 
-    /** Makes n1 the leader of term 1 with its NOOP at index 1 in its own log only. */
+    /** Makes n1 the leader of term 1. Its NOOP at index 1 is not yet replicated. */
     Rig elected() {
         for (int i = 0; i < 40 && sent.isEmpty(); i++) {
             tick();
@@ -106,20 +106,19 @@ final class Rig {
         return this;
     }
 
-    /** So many of them. */
     void ticks(int count) {
         for (int i = 0; i < count; i++) {
             tick();
         }
     }
 
-    /** As n2 would say after it made everything up to {@code index} durable. */
+    /** Simulates n2 acknowledging all entries up to {@code index}. */
     void appendedAtN2(long index) {
         node.received(N2, new Message.Appended(node.status().term(), index, 0));
         node.advance();
     }
 
-    /** As a leader n2 of {@code term} would send. */
+    /** Simulates an AppendEntries request from n2 as the leader of {@code term}. */
     void appendFromN2(long term, LogPosition previous, List<LogEntry> entries, long commit) {
         node.received(N2, new Message.Append(term, previous, 0, entries, commit, 0));
         node.advance();
@@ -133,7 +132,7 @@ final class Rig {
         return node.proposeHere(bytes(command), Deadline.in(timeout, clock));
     }
 
-    /** Forgets what was written down so far. */
+    /** Clears the recorded effects and messages. */
     void forget() {
         effects.clear();
         sent.clear();

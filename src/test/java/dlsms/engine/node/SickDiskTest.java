@@ -15,11 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node whose disk hangs, fails or is full gives way, and goes on without a restart. */
+/** Checks that a node whose disk hangs, fails or is full gives up leadership and recovers without a restart. */
 class SickDiskTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
-    private static final int SECOND = 40; // ticks
+    private static final int SECOND = 40; // in ticks
 
     private final Rig rig = new Rig(N1, N2, N3);
 
@@ -33,9 +33,10 @@ class SickDiskTest {
         return rig.sent.stream().anyMatch(each -> each.message() instanceof Message.TimeoutNow);
     }
 
-    // Put back by writing without timed(), in NodeLoop.turn: red, it leads on and its followers stay quiet.
+    // Verified to fail (red) if NodeLoop.turn writes without timed(): the node then stays leader and no follower
+    // campaigns.
     @Test
-    void bug14ALeaderWhoseWriteTakesTooLongHandsOver() {
+    void bug14LeaderWithASlowWriteTransfersLeadership() {
         lead();
         rig.writing = Duration.ofMillis(1_001);
         rig.propose("a", LONG);
@@ -49,7 +50,7 @@ class SickDiskTest {
     }
 
     @Test
-    void aWriteOfASecondIsNotTooLong() {
+    void oneSecondWriteDoesNotMarkTheDiskSick() {
         lead();
         rig.writing = Duration.ofMillis(1_000);
         rig.propose("a", LONG);
@@ -60,7 +61,7 @@ class SickDiskTest {
     }
 
     @Test
-    void aSlowDiskIsTriedOnceASecondUntilItIsQuick() {
+    void slowDiskIsProbedEverySecondUntilItRecovers() {
         lead();
         rig.writing = Duration.ofMillis(2_000);
         rig.propose("a", LONG);
@@ -76,7 +77,7 @@ class SickDiskTest {
     }
 
     @Test
-    void nobodySickCampaigns() {
+    void nodeWithASickDiskDoesNotCampaign() {
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         rig.node.diskHealth(DiskHealth.SICK);
         rig.forget();
@@ -88,7 +89,7 @@ class SickDiskTest {
     }
 
     @Test
-    void afterAFailedWriteNothingIsPromisedAndTheOthersAreAsked() {
+    void failedWriteTransfersLeadershipAndStopsAllPromises() {
         lead();
         var lost = rig.propose("lost", LONG);
         rig.broken = true;
@@ -104,7 +105,7 @@ class SickDiskTest {
     }
 
     @Test
-    void whileTheDiskIsBrokenProposalsAreRefusedAndStaleReadsGoOn() {
+    void brokenDiskRefusesProposalsButServesStaleReads() {
         lead();
         var before = rig.propose("before", LONG);
         rig.node.advance();
@@ -126,7 +127,7 @@ class SickDiskTest {
     }
 
     @Test
-    void oncePerSecondAllIsOpenedAnewUntilThatWorksAndTheNodeFollows() {
+    void brokenDiskIsReopenedEverySecondAndTheNodeRejoinsAsAFollower() {
         lead();
         rig.broken = true;
         rig.propose("lost", LONG);
@@ -153,9 +154,9 @@ class SickDiskTest {
         assertThat(forwarded).isNotDone();
     }
 
-    /** What another node has in hand is its to answer. */
+    /** The leader already has the proposal and will still answer it. */
     @Test
-    void whatWasForwardedIsWaitedFor() {
+    void forwardedProposalKeepsWaitingAfterALocalDiskFailure() {
         rig.appendFromN2(1, LogPosition.NONE, List.of(), 0);
         var forwarded = rig.propose("forwarded", LONG);
         rig.broken = true;
@@ -169,7 +170,7 @@ class SickDiskTest {
     }
 
     @Test
-    void aReadThatRaftHadInHandIsAskedAgain() {
+    void pendingReadIsRetriedAfterADiskFailure() {
         lead();
         var read = rig.node.read(new ReadLevel.Linearizable(), rig.state::commands, Deadline.in(LONG, rig.clock));
         rig.node.advance();
@@ -195,7 +196,7 @@ class SickDiskTest {
     }
 
     @Test
-    void corruptionIsNoSicknessButTheEnd() {
+    void corruptionStopsTheNode() {
         lead();
         rig.corrupt = true;
         rig.propose("a", LONG);
@@ -203,7 +204,7 @@ class SickDiskTest {
     }
 
     @Test
-    void aFullDiskIsAnAnswer() {
+    void fullDiskAnswersProposalsAsBusyAndServesReads() {
         lead();
         rig.node.diskHealth(DiskHealth.FULL);
         var refused = rig.propose("a", LONG);
@@ -216,16 +217,16 @@ class SickDiskTest {
     }
 
     @Test
-    void whereNobodyLeadsAFullDiskIsTheAnswerToo() {
+    void fullDiskAnswersBusyEvenWithoutALeader() {
         rig.node.diskHealth(DiskHealth.FULL);
         assertThat(rig.propose("a", LONG).join()).isEqualTo(new ProposalOutcome.Busy("disk-reserve", 1_000));
         rig.node.diskHealth(DiskHealth.GOOD);
         assertThat(rig.propose("a", LONG)).isNotDone();
     }
 
-    /** The one who watches the space does not know that writes fail, and the other way round. */
+    /** The free-space monitor and the write monitor report independently of each other. */
     @Test
-    void theWorseOfTwoWordsCounts() {
+    void worseOfTwoDiskHealthReportsWins() {
         lead();
         rig.writing = Duration.ofMillis(2_000);
         rig.propose("a", LONG);

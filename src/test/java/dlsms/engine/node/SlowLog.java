@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
-/** A disk that takes its time for each entry: what a node on it can do does not depend on the machine. */
+/** A log store with a fixed delay per entry, so that a node's throughput does not depend on the machine. */
 public record SlowLog(LogStore log, Pace pace) implements LogStore {
 
-    /** In one turn: below the time after which a disk counts as sick. */
+    /** The maximum entries per turn, chosen so that a write stays below the threshold for a sick disk. */
     public static final int ENTRIES_MAX = 50;
 
-    /** How long one entry takes; may be changed while the node runs. */
+    /** The delay per entry, which a test may change while the node runs. */
     public static final class Pace {
 
         public volatile Duration eachEntry = Duration.ZERO;

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** A state that is too far ahead for the log comes as a whole, and goes as a whole. */
+/** Tests how a node sends and installs snapshots when a follower is too far behind for the log. */
 class SnapshotsTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
@@ -34,7 +34,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void aStagedOneIsInstalledBeforeItIsPromised() {
+    void stagedSnapshotIsInstalledBeforeItIsAcknowledged() {
         rig.appendFromN2(3, LogPosition.NONE, List.of(), 0);
         rig.forget();
         rig.node.snapshotReceived(snapshot(2, 50));
@@ -47,7 +47,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void oneThatIsNotAheadChangesNothing() {
+    void snapshotThatIsNotAheadIsIgnored() {
         rig.elected();
         rig.appendedAtN2(1);
         rig.forget();
@@ -57,7 +57,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void proposalsInItsPlaceAreUnknownAndReadsThatWaitedForItAreServed() {
+    void installingASnapshotAnswersCoveredProposalsAsUnknownAndServesWaitingReads() {
         rig.elected();
         var swallowed = rig.propose("swallowed", LONG);
         rig.node.advance();
@@ -70,7 +70,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void aCrashOfTheDiskInTheMiddleIsASickDisk() {
+    void diskFailureDuringInstallMarksTheDiskSick() {
         rig.appendFromN2(3, LogPosition.NONE, List.of(), 0);
         rig.forget();
         rig.broken = true;
@@ -94,7 +94,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void whoIsBehindTheLogIsSentOneAndIsCountedWhenItArrived() {
+    void laggingFollowerIsSentASnapshotThatIsCountedOnArrival() {
         compactedBeyondN3();
         rejectedByN3();
         assertThat(rig.snapshots).containsExactly(N3);
@@ -109,7 +109,7 @@ class SnapshotsTest {
     }
 
     @Test
-    void whatCameOfOneIsCountedAlsoWhileTheDiskIsBroken() {
+    void sentSnapshotIsCountedEvenWhileTheDiskIsBroken() {
         compactedBeyondN3();
         rejectedByN3();
         rig.broken = true;

@@ -13,13 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a node does to the world, it does in the turn's order. */
+/** Checks the order of a node's effects within a turn. */
 class TurnTest {
 
     private static final Duration LONG = Duration.ofMinutes(1);
 
     @Test
-    void aLeaderSendsBeforeItsDiskAndAppliesLast() {
+    void leaderSendsEntriesBeforeWritingThemAndAppliesLast() {
         var rig = new Rig(N1, N2, N3).elected();
         rig.appendedAtN2(1);
         rig.forget();
@@ -34,7 +34,7 @@ class TurnTest {
     }
 
     @Test
-    void aFollowerAcknowledgesOnlyAfterItsDisk() {
+    void followerAcknowledgesOnlyAfterWriting() {
         var rig = new Rig(N1, N2, N3);
         var entry = LogEntry.chained(0, new LogPosition(1, 1), LogEntry.Kind.NOOP, 0, new byte[0]);
         rig.appendFromN2(1, LogPosition.NONE, List.of(entry), 1);
@@ -71,7 +71,7 @@ class TurnTest {
         assertThat(read).isCompletedWithValue(new ReadResult.Value<>("seen", 3));
     }
 
-    /** The follower has three entries, and knows that two of them are committed. */
+    /** Returns a follower that has three entries and knows that two are committed, but has applied none. */
     private static Rig followerWithDelayedEntries() {
         var rig = new Rig(N1, N2, N3);
         rig.appendFromN2(1, LogPosition.NONE, List.of(noop(1)), 0);
@@ -87,9 +87,9 @@ class TurnTest {
         return LogEntry.chained(chain, new LogPosition(1, index), LogEntry.Kind.NOOP, 0, new byte[0]);
     }
 
-    /** Real bug 2: a candidate that asks for votes before its own is durable may vote twice after a crash. */
+    /** Known bug 2: a candidate that requests votes before its own vote is durable may vote twice after a crash. */
     @Test
-    void aCandidateAsksForVotesOnlyAfterItsOwnIsDurable() {
+    void candidateRequestsVotesOnlyAfterItsOwnVoteIsDurable() {
         var rig = new Rig(N1, N2, N3);
         for (int i = 0; i < 40 && rig.sent.isEmpty(); i++) {
             rig.tick();
@@ -113,7 +113,7 @@ class TurnTest {
     }
 
     @Test
-    void nothingForTheNodeItselfGoesThroughThePort() {
+    void messagesToSelfBypassTheTransport() {
         var rig = new Rig(N1);
         for (int i = 0; i < 60; i++) {
             rig.tick();
@@ -127,7 +127,7 @@ class TurnTest {
     }
 
     @Test
-    void countersTellWhatWasDone() {
+    void countersTrackTurnsWritesAndEntries() {
         var rig = new Rig(N1).elected();
         rig.node.advance();
         NodeCounters before = rig.node.counters();

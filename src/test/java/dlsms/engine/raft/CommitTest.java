@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** §5.3 and §5.4.2: when an entry is committed. */
+/** Tests when an entry is committed (§5.3 and §5.4.2). */
 class CommitTest {
 
     private final Wired wired = Wired.of("a", "b", "c", "d", "e");
@@ -18,10 +18,10 @@ class CommitTest {
     }
 
     @Test
-    void theLeadersOwnDiskIsOneOfTheMajorityOnlyWhenItHasWritten() {
+    void leaderCountsItselfOnlyAfterWritingTheEntry() {
         wired.run("elect a");
 
-        // b, c and the leader are three of five, but the leader hasn't written yet when this turn counts.
+        // b, c and the leader would be three of five, but the leader has not written the entry yet.
         assertThat(wired.run("a crash-writing propose x & receive b Appended term=1 match=2 "
                         + "& receive c Appended term=1 match=2"))
                 .isNotEmpty()
@@ -38,7 +38,7 @@ class CommitTest {
     }
 
     @Test
-    void theSameAcknowledgementTwiceIsOneOfTheMajority() {
+    void duplicateAcknowledgementCountsOnce() {
         wired.run("elect a", "a propose x", "drop");
 
         wired.run("a receive b Appended term=1 match=2", "a receive b Appended term=1 match=2");
@@ -46,9 +46,9 @@ class CommitTest {
         assertThat(wired.machine("a").status().commitIndex()).isEqualTo(1);
     }
 
-    /** Bug 10 is to commit them before that. */
+    /** Committing such entries earlier is known bug 10. */
     @Test
-    void entriesOfEarlierTermsCommitAlongWithOneOfTheOwnTerm() {
+    void earlierTermEntriesCommitOnlyWithAnEntryOfTheCurrentTerm() {
         wired.run("node a of a,b,c term=2 log=1,2,2", "node b of a,b,c term=2 log=1", "a tick 10");
         wired.run("a receive b Vote term=3 pre granted");
         wired.run("a receive b Vote term=3 granted");
@@ -60,7 +60,7 @@ class CommitTest {
     }
 
     @Test
-    void followersHearOfACommitWithTheNextEntries() {
+    void followersLearnOfACommitWithTheNextEntries() {
         wired.run("elect a", "settle 2", "a propose x");
         assertThat(wired.run("deliver", "deliver")).contains("a applies 1.2:x").noneMatch(line -> line.contains("->"));
 
@@ -68,14 +68,14 @@ class CommitTest {
     }
 
     @Test
-    void orWithTheNextTick() {
+    void idleFollowersLearnOfACommitAtTheNextTick() {
         wired.run("elect a", "settle 2", "a propose x", "settle");
 
         assertThat(wired.run("a tick")).contains("a -> b Append term=1 prev=1.2 commit=2");
     }
 
     @Test
-    void afterARestartWhatWasAppliedIsNotAppliedAgain() {
+    void appliedEntriesAreNotReappliedAfterARestart() {
         wired.run("elect a", "a propose x", "settle", "restart a");
 
         assertThat(wired.machine("a").status().commitIndex()).isEqualTo(2);

@@ -7,23 +7,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A leader whose disk fails gives way. Whole stories are told in {@code sick-leader.txt}, {@code full-leader.txt} and
- * {@code full-disk.txt}.
+ * Tests nodes whose disk is sick or full. The transcripts {@code sick-leader.txt}, {@code full-leader.txt} and {@code
+ * full-disk.txt} have complete scenarios.
  */
 class DiskHealthTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
-    /** Bug 14, as soon as the leader knows. */
+    /** Covers known bug 14 from the moment the leader learns that its disk is sick. */
     @Test
-    void aSickLeaderAsksTheOneThatHasMostToTakeOverAndStepsDown() {
+    void leaderWithASickDiskTransfersToTheMostUpToDateFollower() {
         wired.run("elect a", "cut a b", "a propose x", "settle", "heal");
 
         assertThat(wired.run("a disk SICK")).containsExactly("a is FOLLOWER in 1", "a -> c TimeoutNow term=1");
     }
 
     @Test
-    void itStepsDownAlsoWhereNobodyAnswers() {
+    void leaderWithASickDiskStepsDownEvenWithoutASuccessor() {
         wired.run("elect a", "cut a b", "cut a c", "a tick 9");
         wired.run("a receive b Appended term=1 match=1", "a tick 9", "drop");
         wired.run("nodes b c", "node a of a", "a tick");
@@ -39,7 +39,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void whoseDiskIsSickStandsForNoElectionNotEvenWhenAsked() {
+    void nodeWithASickDiskNeverCampaignsEvenWhenAsked() {
         wired.run("a disk SICK");
 
         assertThat(wired.run("a tick 400")).isEmpty();
@@ -49,7 +49,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void whoseDiskIsFullStandsOnlyWhereAWholeTimeoutBroughtNobodyElse() {
+    void nodeWithAFullDiskCampaignsOnlyAfterAnExtraTimeout() {
         wired.run("a disk FULL");
 
         assertThat(wired.run("a receive b TimeoutNow term=0")).isEmpty();
@@ -60,15 +60,15 @@ class DiskHealthTest {
     }
 
     @Test
-    void whoseDiskIsFullDoesNotHurryWhenItsLeaderDied() {
+    void nodeWithAFullDiskDoesNotCampaignEarlyAfterLosingItsLeader() {
         wired.run("elect a", "b disk FULL", "b lost a");
 
         assertThat(wired.run("b tick 12").toString()).doesNotContain("CANDIDATE");
     }
 
-    /** Reads go on where a majority has no space, also without the leader that it had. */
+    /** Reads continue when a majority has no disk space, even after the old leader is lost. */
     @Test
-    void whereAllAreFullOneIsElectedAllTheSameAndServesReads() {
+    void leaderIsElectedAndServesReadsWhenAllDisksAreFull() {
         wired.run(
                 "elect a",
                 "a propose x",
@@ -87,14 +87,14 @@ class DiskHealthTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"SICK", "FULL"})
-    void whoStandsAlreadyGivesUpWhenItsTimeIsOver(String health) {
+    void candidateWithAnUnhealthyDiskGivesUpAtItsTimeout(String health) {
         wired.run("a tick 10", "a disk " + health);
 
         assertThat(wired.run("a tick 10")).containsExactly("a is FOLLOWER in 0");
     }
 
     @Test
-    void itVotesAllTheSame() {
+    void nodeWithAFullDiskStillVotes() {
         wired.run("a disk FULL");
 
         assertThat(wired.run("a receive b RequestVote term=1 last=0.0 ELECTION"))
@@ -102,7 +102,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void aFullLeaderLeadsOnWhereNobodyTakesOverAndServesReads() {
+    void leaderWithAFullDiskKeepsServingReadsIfNobodyTakesOver() {
         wired.run("elect a", "b disk FULL", "c disk FULL", "a disk FULL", "settle 30", "a read 1");
 
         assertThat(wired.run("settle")).contains("a read 1 at 1");
@@ -110,21 +110,21 @@ class DiskHealthTest {
     }
 
     @Test
-    void itTakesProposalsAgainWhenThereIsSpace() {
+    void leaderAcceptsProposalsAgainWhenSpaceIsFreed() {
         wired.run("elect a", "b disk FULL", "c disk FULL", "a disk FULL", "settle 30", "a disk GOOD", "settle 11");
 
         assertThat(wired.run("a propose x")).contains("a proposal 1 appended at 1.2");
     }
 
     @Test
-    void itDoesNotHandOverToAnotherFullOneThatItKnowsOf() {
+    void leaderDoesNotTransferToAFollowerWithAFullDisk() {
         wired.run("elect a", "b disk FULL", "a propose x", "settle");
 
         assertThat(wired.run("a disk FULL")).containsExactly("a -> c TimeoutNow term=1");
     }
 
     @Test
-    void aFullFollowerAcknowledgesWhatItHasAndTakesNoMore() {
+    void followerWithAFullDiskAcknowledgesOnlyEntriesItAlreadyHas() {
         wired.run("node b of a,b,c log=1,1,1", "b disk FULL");
 
         assertThat(wired.run("b receive a Append term=1 prev=1.1 entries=1.2,1.3,1.4:x commit=4"))
@@ -135,7 +135,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void itCutsNothingEither() {
+    void followerWithAFullDiskDoesNotTruncateForACommand() {
         wired.run("node b of a,b,c log=1,1,1", "b disk FULL");
 
         assertThat(wired.run("b receive a Append term=2 prev=1.1 entries=2.2:x"))
@@ -144,7 +144,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void itTakesANoopAndWhatIsInItsWayGoes() {
+    void followerWithAFullDiskAcceptsANoopAndTruncatesConflicts() {
         wired.run("node b of a,b,c log=1,1,1", "b disk FULL");
 
         assertThat(wired.run("b receive a Append term=2 prev=1.1 entries=2.2,2.3:x"))
@@ -153,7 +153,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void itsRefusalConfirmsAReadAndKeepsTheLeader() {
+    void rejectionByAFullFollowerConfirmsReadsAndLeadership() {
         wired.run("elect a", "b disk FULL", "cut a c", "a propose x", "settle", "a read 1");
 
         assertThat(wired.run("settle")).contains("a read 1 at 1");
@@ -161,7 +161,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void itIsBroughtEntriesOnceAHeartbeatHoweverMuchIsProposed() {
+    void leaderRetriesAFullFollowerOnlyOncePerHeartbeat() {
         wired.run("limits append=100 messages=4", "nodes a b c", "elect a", "b disk FULL", "a propose x", "settle");
 
         long appends = 0;
@@ -179,7 +179,7 @@ class DiskHealthTest {
     }
 
     @Test
-    void itCatchesUpAlsoWithWhatIsNoLongerInMemory() {
+    void followerCatchesUpFromTheLeadersDiskWhenSpaceIsFreed() {
         wired.run("limits append=100 messages=4 suffix=0", "nodes a b c", "elect a", "b disk FULL");
         for (int i = 0; i < 10; i++) {
             wired.run("a propose x" + i, "settle 1");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** §5.2 and §5.4.1: who is elected. */
+/** Tests leader election (§5.2 and §5.4.1). */
 class ElectionTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
@@ -26,13 +26,13 @@ class ElectionTest {
     }
 
     @Test
-    void aFollowerThatHearsNobodyForAnElectionTimeoutCampaigns() {
+    void followerCampaignsAfterAnElectionTimeout() {
         assertThat(wired.run("a tick 9")).isEmpty();
         assertThat(wired.run("a tick 1")).contains("a is PRE_CANDIDATE in 0");
     }
 
     @Test
-    void aCandidateBeginsATermAndVotesForItselfBeforeItAsks() {
+    void candidateWritesItsTermAndVoteBeforeRequestingVotes() {
         wired.run("a tick 10");
 
         assertThat(wired.run("a receive b Vote term=1 pre granted"))
@@ -44,7 +44,7 @@ class ElectionTest {
     }
 
     @Test
-    void aMajorityOfVotesElects() {
+    void majorityOfVotesElectsALeader() {
         wired.run("nodes a b c d e", "a tick 10");
         wired.run("a receive b Vote term=1 pre granted", "a receive c Vote term=1 pre granted");
 
@@ -56,7 +56,7 @@ class ElectionTest {
     }
 
     @Test
-    void oneVoterCountsOnce() {
+    void duplicateVoteCountsOnce() {
         wired.run("nodes a b c d e", "a tick 10");
         wired.run("a receive b Vote term=1 pre granted", "a receive c Vote term=1 pre granted");
 
@@ -74,7 +74,7 @@ class ElectionTest {
     }
 
     @Test
-    void aVoteThatWasLostIsGivenAgain() {
+    void repeatedVoteRequestIsGrantedAgain() {
         wired.run("a receive b RequestVote term=1 last=0.0 ELECTION");
 
         assertThat(wired.run("a receive b RequestVote term=1 last=0.0 ELECTION"))
@@ -99,7 +99,7 @@ class ElectionTest {
     }
 
     @Test
-    void aCandidateKeepsOnWhenALeaderOfAnEarlierTermSpeaks() {
+    void candidateIgnoresALeaderOfAnEarlierTerm() {
         wired.run("a tick 10", "a receive b Vote term=1 pre granted");
 
         wired.run("a receive c Append term=0 prev=0.0");
@@ -150,7 +150,7 @@ class ElectionTest {
 
     @ParameterizedTest
     @CsvSource({
-        // the candidate's last, the voter's log, granted: later term first, then the longer log (§5.4.1)
+        // Columns: candidate's last position, voter's log, answer. The later term wins, then the longer log (§5.4.1).
         "2.1, '1,1,1', granted",
         "1.3, '1,1,2', refused",
         "2.3, '1,1,2', granted",
@@ -159,7 +159,7 @@ class ElectionTest {
         "0.0, '', granted",
         "0.0, '1', refused"
     })
-    void aVoteIsOnlyForALogThatIsAtLeastAsUpToDate(String last, String log, String answer) {
+    void voteIsGrantedOnlyForALogThatIsAtLeastAsUpToDate(String last, String log, String answer) {
         wired.run("node a of a,b,c term=2 log=" + log);
 
         assertThat(wired.run("a receive b RequestVote term=3 last=" + last + " ELECTION"))
@@ -169,7 +169,7 @@ class ElectionTest {
     }
 
     @Test
-    void aRefusalDoesNotPutOffTheVotersOwnCampaign() {
+    void refusingAVoteDoesNotResetTheElectionTimer() {
         wired.run("node a of a,b,c term=1 log=1", "a tick 9");
         wired.run("a receive b RequestVote term=2 last=0.0 ELECTION");
 
@@ -177,14 +177,14 @@ class ElectionTest {
     }
 
     @Test
-    void aVoteGivenPutsOffTheVotersOwnCampaign() {
+    void grantingAVoteResetsTheElectionTimer() {
         wired.run("a tick 9", "a receive b RequestVote term=1 last=0.0 ELECTION");
 
         assertThat(wired.run("a tick 9")).isEmpty();
     }
 
     @Test
-    void aNodeAloneElectsItselfAtItsFirstTickAndCommits() {
+    void singleNodeElectsItselfAtItsFirstTickAndCommits() {
         wired.run("nodes a");
 
         assertThat(wired.run("a tick 1"))

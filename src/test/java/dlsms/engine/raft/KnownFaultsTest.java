@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Each fault that other implementations had has its test. */
+/** Checks that each known bug of other Raft implementations has a test, with a comment on how it was seen to fail. */
 class KnownFaultsTest {
 
     private static final Pattern SCENARIO = Pattern.compile("void (bug\\d+\\w+)\\(");
@@ -20,7 +20,7 @@ class KnownFaultsTest {
             Pattern.compile("//[^\n]*\\bred\\b[^\n]*\n(?: *//[^\n]*\n)* *@Test\n *void (bug\\d+\\w+)\\(");
 
     @Test
-    void eachFaultHasAScenarioOfItsNumberThatWasSeenRed() throws IOException {
+    void eachKnownFaultHasATestThatWasVerifiedToFail() throws IOException {
         String tests = tests();
         SortedSet<String> scenarios = found(SCENARIO, tests);
 

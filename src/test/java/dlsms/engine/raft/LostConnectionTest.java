@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** A broken connection ends the wait for a dead leader. A whole story is told in {@code lost-connection.txt}. */
+/**
+ * Checks that a broken connection to the leader triggers an early election. {@code lost-connection.txt} has a complete
+ * scenario.
+ */
 class LostConnectionTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
     @Test
-    void aFollowerThatLosesItsLeaderStandsSoon() {
+    void followerCampaignsEarlyAfterLosingTheLeadersConnection() {
         wired.run("elect a");
 
         assertThat(wired.run("b lost a")).containsExactly("b is FOLLOWER in 1");
@@ -20,22 +23,22 @@ class LostConnectionTest {
     }
 
     @Test
-    void thoseAfterTheLostOneStandInTurn() {
-        assertThat(ticksUntilItStands("b", "a")).isEqualTo(1);
-        assertThat(ticksUntilItStands("c", "a")).isEqualTo(3);
-        assertThat(ticksUntilItStands("c", "b")).isEqualTo(1);
-        assertThat(ticksUntilItStands("a", "b")).isEqualTo(3);
-        assertThat(ticksUntilItStands("a", "c")).isEqualTo(1);
-        assertThat(ticksUntilItStands("b", "c")).isEqualTo(3);
+    void followersCampaignInIdOrderStartingAfterTheLostLeader() {
+        assertThat(ticksUntilCampaign("b", "a")).isEqualTo(1);
+        assertThat(ticksUntilCampaign("c", "a")).isEqualTo(3);
+        assertThat(ticksUntilCampaign("c", "b")).isEqualTo(1);
+        assertThat(ticksUntilCampaign("a", "b")).isEqualTo(3);
+        assertThat(ticksUntilCampaign("a", "c")).isEqualTo(1);
+        assertThat(ticksUntilCampaign("b", "c")).isEqualTo(3);
     }
 
     @Test
-    void afterALeaderThatIsNoVoterAnyMoreTheyStandInTurnToo() {
-        assertThat(ticksUntilItStands("a", "zz")).isEqualTo(1);
-        assertThat(ticksUntilItStands("b", "zz")).isEqualTo(3);
+    void campaignsAreStaggeredEvenIfTheLostLeaderIsNotAVoter() {
+        assertThat(ticksUntilCampaign("a", "zz")).isEqualTo(1);
+        assertThat(ticksUntilCampaign("b", "zz")).isEqualTo(3);
     }
 
-    private int ticksUntilItStands(String self, String lost) {
+    private int ticksUntilCampaign(String self, String lost) {
         var raft = new Raft(wired.machine(self).settings(), RecoveredState.EMPTY, new Random(1));
         var leader = new NodeId(lost);
         raft.step(List.of(new Input.Received(leader, Text.message("Append term=1 prev=0.0"))));
@@ -49,7 +52,7 @@ class LostConnectionTest {
     }
 
     @Test
-    void anotherPeersConnectionChangesNothing() {
+    void losingANonLeadersConnectionChangesNothing() {
         wired.run("elect a");
 
         assertThat(wired.run("b lost c & lost zz")).isEmpty();
@@ -58,7 +61,7 @@ class LostConnectionTest {
     }
 
     @Test
-    void whoStillHasItsConnectionStaysLoyal() {
+    void followerStillConnectedToTheLeaderIgnoresCandidates() {
         wired.run("elect a", "b lost a", "b tick");
 
         assertThat(wired.run("deliver b c")).isEmpty();
@@ -66,7 +69,7 @@ class LostConnectionTest {
     }
 
     @Test
-    void whoLostItVotesAtOnce() {
+    void followerThatLostTheLeaderGrantsAPreVoteImmediately() {
         wired.run("elect a", "b lost a");
 
         assertThat(wired.run("b receive c RequestVote term=2 last=1.1 PRE_VOTE"))
@@ -74,7 +77,7 @@ class LostConnectionTest {
     }
 
     @Test
-    void aLeaderThatSpeaksAgainIsFollowedAndWaitedForAsBefore() {
+    void normalTimeoutResumesWhenTheLeaderReturns() {
         wired.run("elect a", "b lost a", "b receive a Append term=1 prev=1.1 commit=1");
 
         assertThat(wired.run("b tick 9")).isEmpty();
@@ -82,18 +85,18 @@ class LostConnectionTest {
     }
 
     @Test
-    void itAsksAgainSoonForAnElectionTimeout() {
+    void preVotesAreRetriedQuicklyForOneElectionTimeout() {
         wired.run("elect a", "b lost a");
 
         long asked = wired.run("b tick 30").stream()
                 .filter(line -> line.contains("-> c RequestVote"))
                 .count();
 
-        assertThat(asked).isEqualTo(12); // 9 of them, one a tick, within the first timeout of 10 ticks
+        assertThat(asked).isEqualTo(12); // 9 of these, one per tick, are sent within the first timeout of 10 ticks
     }
 
     @Test
-    void aCandidateAndWhoVotedWaitALittleLonger() {
+    void candidateAndVotersWaitLongerBeforeRetrying() {
         wired.run("elect a", "b lost a", "c lost a", "b tick", "deliver b c", "deliver c b");
         assertThat(wired.machine("b").role()).isEqualTo("CANDIDATE in 2");
         wired.run("deliver b c");
@@ -104,7 +107,7 @@ class LostConnectionTest {
     }
 
     @Test
-    void whoMayNotStandLetsGoTooAndWaits() {
+    void ineligibleFollowerForgetsTheLostLeaderButDoesNotCampaign() {
         wired.run("elect a", "b disk SICK", "b lost a");
 
         assertThat(wired.run("b tick 40")).isEmpty();

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A member is its name and its disk. The whole story is told in {@code lost-disk.txt}. */
+/** Checks that a member is identified by both its name and its disk. {@code lost-disk.txt} has a complete scenario. */
 class LostDiskTest {
 
     private static final String OF = " of a/1,b/2,c/3 ";
@@ -13,7 +13,7 @@ class LostDiskTest {
     private int questions;
 
     @BeforeEach
-    void threeOnTheirDisks() {
+    void createThreeNodesWithDisks() {
         wired.run("node a" + OF + "disk=1", "node b" + OF + "disk=2", "node c" + OF + "disk=3");
     }
 
@@ -22,7 +22,7 @@ class LostDiskTest {
     }
 
     @Test
-    void aCandidateNamesTheDiskThatItAsks() {
+    void voteRequestNamesTheVotersExpectedDisk() {
         assertThat(wired.run("a tick 10"))
                 .contains(
                         "a -> b RequestVote term=1 last=0.0 disk=2 PRE_VOTE",
@@ -30,7 +30,7 @@ class LostDiskTest {
     }
 
     @Test
-    void anotherDiskDoesNotAnswer() {
+    void nodeIgnoresVoteRequestsForAnotherDisk() {
         wired.run("node c" + OF + "disk=33");
 
         for (String reason : new String[] {"PRE_VOTE", "ELECTION", "TRANSFER"}) {
@@ -42,16 +42,16 @@ class LostDiskTest {
     }
 
     @Test
-    void itStandsForNoElectionNotEvenWhenAsked() {
+    void nodeOnANewDiskNeverCampaignsEvenWhenAsked() {
         wired.run("node c" + OF + "disk=33");
 
         assertThat(wired.run("c tick 40")).isEmpty();
         assertThat(wired.run("c receive a TimeoutNow term=0")).isEmpty();
     }
 
-    /** It would be counted as the voter on the old one, for its members name no other. */
+    /** Nodes whose membership still names the old disk would count this node as that voter. */
     @Test
-    void notEvenWhereItsVoteIsWantedAndItsLogForbidsIt() {
+    void nodeOnTheWrongDiskDoesNotCampaignEvenIfItsLogBlocksAnElection() {
         wired.run("node c of a/1,b/2,c/33 disk=3 log=1");
         wired.run("c receive a RequestVote term=2 last=0.0 disk=3 PRE_VOTE");
 
@@ -59,7 +59,7 @@ class LostDiskTest {
     }
 
     @Test
-    void oneThatComesBackStandsThere() {
+    void returningMemberCampaignsIfItsLogBlocksAnElection() {
         wired.run("node c of a/1,b/2,~c/33 disk=33 log=1");
         wired.run("c receive a RequestVote term=2 last=0.0 disk=33 PRE_VOTE");
 
@@ -67,7 +67,7 @@ class LostDiskTest {
     }
 
     @Test
-    void butNotOnAThirdDisk() {
+    void returningMemberOnAnUnrecordedDiskDoesNotCampaign() {
         wired.run("node c of a/1,b/2,~c/33 disk=34 log=1");
         wired.run("c receive a RequestVote term=2 last=0.0 disk=34 PRE_VOTE");
 
@@ -75,7 +75,7 @@ class LostDiskTest {
     }
 
     @Test
-    void whatItAcknowledgesCommitsNothing() {
+    void acknowledgementFromANewDiskDoesNotCommit() {
         leaderAndEmptyC();
         wired.run("cut a b", "a propose x");
 
@@ -83,7 +83,7 @@ class LostDiskTest {
     }
 
     @Test
-    void whatItAnswersKeepsNoLeader() {
+    void answerFromANewDiskDoesNotCountForCheckQuorum() {
         leaderAndEmptyC();
         wired.run("cut a b");
 
@@ -91,7 +91,7 @@ class LostDiskTest {
     }
 
     @Test
-    void whatItAnswersConfirmsNoRead() {
+    void answerFromANewDiskDoesNotConfirmARead() {
         leaderAndEmptyC();
         wired.run("cut a b", "a read 1");
 
@@ -101,7 +101,7 @@ class LostDiskTest {
     }
 
     @Test
-    void fromItsOwnDiskTheSameConfirmsTheRead() {
+    void answerFromTheRecordedDiskConfirmsARead() {
         wired.run("elect a", "cut a b", "a read 1");
 
         assertThat(wired.run("a receive c Appended term=1 match=1 round=1 disk=3"))
@@ -109,7 +109,7 @@ class LostDiskTest {
     }
 
     @Test
-    void whatItsFormerDiskAcknowledgedIsNotTakenForTheNewOnes() {
+    void matchIndexIsResetWhenTheDiskChanges() {
         wired.run("elect a", "a propose x", "settle");
 
         aHearsC("rejected=2 hint=0.0 disk=33");
@@ -117,7 +117,7 @@ class LostDiskTest {
         assertThat(wired.run("status a")).anyMatch(line -> line.startsWith("c ") && line.contains("match=0"));
     }
 
-    /** It speaks, is asked whether that is its disk, and says so. */
+    /** Simulates c reporting a disk number to the leader a, and then confirming it when asked. */
     private void aHearsC(String rejection) {
         wired.run("a receive c AppendRejected term=1 " + rejection);
         questions++;
@@ -125,7 +125,7 @@ class LostDiskTest {
     }
 
     @Test
-    void itIsReturningUntilItHasAllAndThenAVoterAgain() {
+    void memberOnANewDiskBecomesAVoterAgainAfterCatchingUp() {
         leaderAndEmptyC();
 
         assertThat(wired.run("settle 2").toString()).contains("[a/1;b/2;~c/33]", "[a/1;b/2;c/33]");
@@ -133,17 +133,16 @@ class LostDiskTest {
     }
 
     @Test
-    void whoWasRemovedAndIsAddedAgainMayComeWithItsDisk() {
+    void removedMemberCanBeAddedAgainWithItsOldDisk() {
         wired.run("elect a", "a remove c", "settle 20", "a add c", "settle 40");
 
         assertThat(wired.run("status a")).anyMatch(line -> line.startsWith("c ") && line.contains("replicating"));
         assertThat(wired.run("members a").toString()).contains("c/3");
     }
 
-    // Found by the simulator: the leader took the voter for one that had lost its disk again, and two of four were
-    // left.
+    // Found by the simulator: the leader concluded that the voter had lost its disk again, leaving two of four voters.
     @Test
-    void whatItsFormerDiskSaysLateChangesNothing() {
+    void delayedMessageFromTheOldDiskChangesNothing() {
         leaderAndEmptyC();
         wired.run("settle 2");
 
@@ -153,10 +152,10 @@ class LostDiskTest {
         assertThat(wired.run("members a")).containsExactly("a [a/1;b/2;c/33] from 3");
     }
 
-    // Found by the simulator: a leader that heard nobody any more took it for news, another voter's disk was lost, and
-    // two of four were left.
+    // Found by the simulator: an isolated leader treated the delayed message as a new disk change. Another voter then
+    // lost its disk, leaving two of four voters.
     @Test
-    void norDoesItAfterALongSilence() {
+    void delayedMessageFromTheOldDiskChangesNothingAfterALongSilence() {
         leaderAndEmptyC();
         wired.run("settle 2", "cut a c", "settle 40");
 
@@ -167,7 +166,7 @@ class LostDiskTest {
     }
 
     @Test
-    void whereTheQuestionIsLostTheNextWordAsksIt() {
+    void lostDiskConfirmationRequestIsRepeatedWithTheNextHeartbeat() {
         wired.run("elect a", "a receive c AppendRejected term=1 rejected=1 hint=0.0 disk=33", "drop a c");
 
         assertThat(wired.run("a tick 2"))
@@ -175,7 +174,7 @@ class LostDiskTest {
     }
 
     @Test
-    void whatItsKnownDiskSaysMeanwhileTakesTheQuestionBack() {
+    void messageFromTheRecordedDiskCancelsAPendingDiskChange() {
         wired.run("elect a", "a receive c AppendRejected term=1 rejected=1 hint=0.0 disk=33");
         wired.run("a receive c Appended term=1 match=1 disk=3");
 
@@ -186,7 +185,7 @@ class LostDiskTest {
     }
 
     @Test
-    void anOperatorCanNotHurryThat() {
+    void returningMemberCannotBePromotedManually() {
         leaderAndEmptyC();
         aHearsC("rejected=1 hint=0.0 disk=33");
         wired.run("cut a c", "settle");
@@ -196,7 +195,7 @@ class LostDiskTest {
     }
 
     @Test
-    void aDiskThatIsLostAgainMeanwhileIsWrittenDown() {
+    void secondDiskLossWhileReturningIsRecorded() {
         leaderAndEmptyC();
         aHearsC("rejected=1 hint=0.0 disk=33");
         wired.run("deliver a b", "deliver b a");
@@ -208,7 +207,7 @@ class LostDiskTest {
     }
 
     @Test
-    void nothingIsChangedBeforeAnEntryOfTheOwnTermIsCommitted() {
+    void diskChangeWaitsForACommitInTheCurrentTerm() {
         wired.run("node a" + OF + "disk=1 log=1", "a tick 10", "a receive b Vote term=2 pre granted");
         wired.run("a receive b Vote term=2 granted");
 
@@ -218,7 +217,7 @@ class LostDiskTest {
     }
 
     @Test
-    void aLearnersDiskIsWrittenDownWhenItFirstAnswersAndWhenItIsAnother() {
+    void learnersDiskIsRecordedAtFirstContactAndWhenItChanges() {
         wired.run("elect a", "a add d", "settle", "node d" + OF + "disk=4", "settle 4");
         assertThat(wired.run("members a")).containsExactly("a [a/1;b/2;c/3;+d/4] from 3");
 
@@ -229,7 +228,7 @@ class LostDiskTest {
     }
 
     @Test
-    void aLearnerIsPromotedOnTheDiskThatIsWrittenDownOnly() {
+    void learnerIsPromotedOnlyAfterItsDiskIsCommitted() {
         wired.run("elect a", "a add d", "settle", "node d" + OF + "disk=4", "cut a b", "cut a c");
         wired.run("settle 2");
 
@@ -239,7 +238,7 @@ class LostDiskTest {
     }
 
     @Test
-    void aNodeWithoutANumberIsNotTakenForTheOneThatHasOne() {
+    void answerWithoutADiskNumberDoesNotCountForAMemberWithADisk() {
         wired.run("elect a", "cut a b", "a propose x");
 
         assertThat(wired.run("a receive c Appended term=1 match=2")).noneMatch(line -> line.contains("applies"));

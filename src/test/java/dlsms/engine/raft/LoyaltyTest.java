@@ -6,14 +6,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** T§4.2.3: nobody helps to depose a leader that is heard. T§6.2 (CheckQuorum): a leader that isn't heard gives up. */
+/**
+ * Checks that nodes ignore candidates while they hear from a leader (T§4.2.3), and that a leader without a majority
+ * steps down (CheckQuorum, T§6.2).
+ */
 class LoyaltyTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
     @ParameterizedTest
     @ValueSource(strings = {"ELECTION", "PRE_VOTE"})
-    void aFollowerThatHeardItsLeaderIgnoresACandidateOfALaterTerm(String reason) {
+    void followerWithALiveLeaderIgnoresACandidateOfALaterTerm(String reason) {
         wired.run("elect a", "b tick 9");
 
         assertThat(wired.run("b receive c RequestVote term=2 last=1.1 " + reason))
@@ -22,7 +25,7 @@ class LoyaltyTest {
     }
 
     @Test
-    void afterTheShortestElectionTimeoutItVotes() {
+    void followerVotesAfterTheMinimumElectionTimeout() {
         wired.run("elect a", "b tick 10");
 
         assertThat(wired.run("b receive c RequestVote term=2 last=1.1 ELECTION"))
@@ -40,7 +43,7 @@ class LoyaltyTest {
     }
 
     @Test
-    void aCandidateWhomTheLeaderItselfAskedIsNotIgnored() {
+    void voteRequestForALeadershipTransferIsNotIgnored() {
         wired.run("elect a");
 
         assertThat(wired.run("b receive c RequestVote term=2 last=1.1 TRANSFER"))
@@ -50,7 +53,7 @@ class LoyaltyTest {
     }
 
     @Test
-    void aNodeThatJustStartedIsLoyalToNobody() {
+    void restartedNodeVotesImmediately() {
         wired.run("elect a", "restart b");
 
         assertThat(wired.run("b receive c RequestVote term=2 last=1.1 ELECTION"))
@@ -58,7 +61,7 @@ class LoyaltyTest {
     }
 
     @Test
-    void aLeaderThatNoMajorityAnswersStepsDownInItsTerm() {
+    void leaderWithoutAMajorityStepsDownAndKeepsItsTerm() {
         wired.run("elect a", "cut a b", "cut a c");
 
         assertThat(wired.run("a tick 9")).noneMatch(line -> line.contains(" is "));
@@ -66,9 +69,9 @@ class LoyaltyTest {
         assertThat(wired.machine("a").hardState().term()).isEqualTo(1);
     }
 
-    /** Elected by b, which dies; c has just started and is still to be connected to. */
+    /** Node a is elected by b, which then dies. Node c has just started and is not connected yet. */
     @Test
-    void aNewLeaderWaitsLongerForWhoHasNotAnsweredItYet() {
+    void newLeaderWaitsLongerForPeersThatHaveNotAnsweredYet() {
         wired.run("cut a c", "a tick 10", "settle");
         assertThat(wired.machine("a").role()).isEqualTo("LEADER in 1");
         wired.run("cut a b", "a tick 15");
@@ -90,7 +93,7 @@ class LoyaltyTest {
     }
 
     @Test
-    void aLeaderThatAMajorityAnswersStays() {
+    void leaderWithAMajorityStaysLeader() {
         wired.run("elect a", "cut a b");
 
         wired.run("settle 40");
@@ -99,7 +102,7 @@ class LoyaltyTest {
     }
 
     @Test
-    void anyAnswerOfItsTermCountsEvenARejection() {
+    void rejectionCountsAsAnAnswerForCheckQuorum() {
         wired.run("elect a", "cut a b", "cut a c", "a tick 9");
         wired.run("a receive b AppendRejected term=1 rejected=1 hint=0.0");
 
@@ -109,8 +112,8 @@ class LoyaltyTest {
     }
 
     @Test
-    void aNodeThatIsAheadInTermIsBroughtBackByAnElection() {
-        // c began term 2 and was cut off before anybody heard of it; everyone else is loyal to a in term 1.
+    void nodeWithAHigherTermRejoinsThroughAnElection() {
+        // c starts term 2, but its requests are lost. The other nodes still follow a in term 1.
         wired.run("elect a", "c receive b TimeoutNow term=1", "drop");
         assertThat(wired.machine("c").role()).isEqualTo("CANDIDATE in 2");
 

@@ -7,16 +7,19 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** One node for tests: a Raft, a disk that survives {@link #restart}, and the turn, told as lines of text. */
+/**
+ * A test node: a Raft instance and a simulated disk that survives {@link #restart}. Each turn returns its effects as
+ * lines of text.
+ */
 final class Machine {
 
-    /** A message on its way. */
+    /** A message in transit. */
     record Posted(NodeId from, NodeId to, Message message) {}
 
-    /** Every timeout is electionTicks, the first read round is 1. */
+    /** A random source that always returns 0, so every timeout is electionTicks and the first read round is 1. */
     static final RandomGenerator NO_CHANCE = () -> 0;
 
-    /** What a snapshot is of, and the state in it: for these tests, what was applied. */
+    /** A snapshot's metadata and state. In these tests, the state is the list of applied entries. */
     record Snapshot(SnapshotMeta meta, List<LogEntry> applied) {}
 
     private final RaftSettings settings;
@@ -25,17 +28,22 @@ final class Machine {
     private final List<String> lines = new ArrayList<>();
     private HardState hardState;
     private LogBase base;
-    private final List<LogEntry> disk; // after the base
-    private final List<MembershipAt> members; // of the disk, in order
+    private final List<LogEntry> disk; // the entries after the base
+    private final List<MembershipAt> members; // the memberships on disk, in log order
     private long appliedIndex;
     private Snapshot staged;
     private final List<LogEntry> applied = new ArrayList<>();
     private final List<LogEntry> appliedInTurn = new ArrayList<>();
-    private final ArrayDeque<Input> own = new ArrayDeque<>(); // own promises and loaded entries: first of the next turn
+    // own promises and loaded entries, which start the next turn
+    private final ArrayDeque<Input> own = new ArrayDeque<>();
     private Raft raft;
     private String lastRole = "";
 
-    /** @param past its suffix is the whole log */
+    /**
+     * Creates a node from its durable state.
+     *
+     * @param past the initial state, whose suffix must be the whole log
+     */
     Machine(RaftSettings settings, RecoveredState past, Consumer<Posted> network, RandomGenerator dice) {
         this.settings = settings;
         this.hardState = past.hardState();
@@ -56,7 +64,7 @@ final class Machine {
         return settings;
     }
 
-    /** A new Raft with what the disk has: of the entries, those from the last applied one on. */
+    /** Restarts Raft from the simulated disk, loading the entries from the last applied one on. */
     void restart() {
         own.clear();
         List<LogEntry> suffix =
@@ -77,7 +85,7 @@ final class Machine {
     }
 
     /**
-     * One turn with these inputs, then more as long as its own promises come back. Returns what it did, a line each.
+     * Runs a turn with the inputs, then more turns until the node has no input for itself. Returns one line per effect.
      */
     List<String> turn(List<Input> inputs) {
         lines.clear();
@@ -90,7 +98,7 @@ final class Machine {
         return List.copyOf(lines);
     }
 
-    /** One turn that ends in a crash before anything is written: only what promises nothing has left the node. */
+    /** Runs a turn that crashes before writing, so only messages that need no durability are sent. */
     List<String> turnThatCrashes(List<Input> inputs) {
         lines.clear();
         post(step(inputs).messages(), "->");
@@ -106,16 +114,16 @@ final class Machine {
     }
 
     private void complete(Ready ready) {
-        tellRole();
+        reportRole();
         post(ready.messages(), "->");
         ready.install().ifPresent(this::install);
         write(ready);
         post(ready.promises(), "=>");
         apply(ready.committed());
-        ready.proposalResults().forEach(result -> tell("proposal " + of(result)));
-        ready.reads().forEach(answer -> tell("read " + of(answer)));
+        ready.proposalResults().forEach(result -> report("proposal " + of(result)));
+        ready.reads().forEach(answer -> report("read " + of(answer)));
         ready.wanted().ifPresent(this::load);
-        ready.snapshots().forEach(to -> tell("sends a snapshot to " + to));
+        ready.snapshots().forEach(to -> report("sends a snapshot to " + to));
     }
 
     private void install(SnapshotMeta meta) {
@@ -129,10 +137,10 @@ final class Machine {
         applied.clear();
         applied.addAll(staged.applied());
         appliedIndex = base.index();
-        tell("installs " + Text.of(base.position()));
+        report("installs " + Text.of(base.position()));
     }
 
-    /** Of this machine's state, as it is now. */
+    /** Returns a snapshot of this node's current state. */
     Snapshot snapshot() {
         MembershipAt inForce = new MembershipAt(0, settings.founders());
         for (MembershipAt each : members) {
@@ -141,13 +149,13 @@ final class Machine {
         return new Snapshot(new SnapshotMeta(appliedIndex, baseAt(appliedIndex), inForce), List.copyOf(applied));
     }
 
-    /** A turn that begins with a snapshot that arrived as a whole. */
+    /** Runs a turn that begins with a completely received snapshot. */
     List<String> receive(Snapshot snapshot) {
         staged = snapshot;
         return turn(List.of(new Input.SnapshotReceived(snapshot.meta())));
     }
 
-    /** Drops from the disk what is at {@code through} and before it, as far as it is applied. */
+    /** Compacts the log up to and including {@code through}, but no further than the applied index. */
     List<String> compact(long through) {
         LogBase newer = baseAt(Math.min(through, appliedIndex));
         if (newer.index() <= base.index()) {
@@ -169,10 +177,10 @@ final class Machine {
         return new LogBase(last.position(), last.chain());
     }
 
-    private void tellRole() {
+    private void reportRole() {
         if (!role().equals(lastRole)) {
             lastRole = role();
-            tell("is " + lastRole);
+            report("is " + lastRole);
         }
     }
 
@@ -187,7 +195,7 @@ final class Machine {
             if (envelope.to().equals(id())) {
                 own.add(new Input.Received(id(), envelope.message()));
             } else {
-                tell(arrow + " " + envelope.to() + " " + Text.of(envelope.message()));
+                report(arrow + " " + envelope.to() + " " + Text.of(envelope.message()));
                 network.accept(new Posted(id(), envelope.to(), envelope.message()));
             }
         }
@@ -196,7 +204,7 @@ final class Machine {
     private void write(Ready ready) {
         ready.hardState().ifPresent(it -> {
             hardState = it;
-            tell("writes term=" + it.term() + " vote="
+            report("writes term=" + it.term() + " vote="
                     + it.vote().map(NodeId::value).orElse("-"));
         });
         if (!ready.entries().isEmpty()) {
@@ -209,7 +217,7 @@ final class Machine {
                     members.add(new MembershipAt(entry.index(), Membership.decode(entry.command())));
                 }
             }
-            tell("writes " + Text.of(ready.entries()));
+            report("writes " + Text.of(ready.entries()));
         }
     }
 
@@ -218,7 +226,7 @@ final class Machine {
             applied.addAll(committed);
             appliedInTurn.addAll(committed);
             appliedIndex = committed.getLast().index();
-            tell("applies " + Text.of(committed));
+            report("applies " + Text.of(committed));
         }
     }
 
@@ -252,11 +260,11 @@ final class Machine {
             }
             loaded.add(entry);
         }
-        tell("loads " + Text.of(loaded));
+        report("loads " + Text.of(loaded));
         own.add(new Input.Loaded(loaded));
     }
 
-    private void tell(String what) {
+    private void report(String what) {
         lines.add(id() + " " + what);
     }
 
@@ -276,22 +284,22 @@ final class Machine {
         return List.copyOf(disk);
     }
 
-    /** Before the first entry of {@link #disk}. */
+    /** Returns the log base, which precedes the first entry of {@link #disk}. */
     LogBase base() {
         return base;
     }
 
-    /** What was applied since the machine was made; a crash takes nothing of it back. */
+    /** Returns all entries applied since this node was created, including those from before a crash. */
     List<LogEntry> applied() {
         return applied;
     }
 
-    /** What the last {@link #turn} applied. */
+    /** Returns the entries that the last {@link #turn} applied. */
     List<LogEntry> appliedInTurn() {
         return appliedInTurn;
     }
 
-    /** Commands applied since the machine was made, NOOPs left out. */
+    /** Returns the commands applied since this node was created, without NOOPs. */
     List<String> appliedCommands() {
         return applied.stream()
                 .filter(entry -> entry.kind() == LogEntry.Kind.COMMAND)

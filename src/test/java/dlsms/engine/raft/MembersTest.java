@@ -9,26 +9,26 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * T§4: members change one at a time. Stories are told in {@code member-added.txt}, {@code leader-removed.txt} and
- * {@code learner-needed.txt}.
+ * Tests membership changes, one member at a time (T§4). The transcripts {@code member-added.txt}, {@code
+ * leader-removed.txt} and {@code learner-needed.txt} have complete scenarios.
  */
 class MembersTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
-    private void learnerThatHasAll() {
+    private void addUpToDateLearner() {
         wired.run("elect a", "a add d", "node d of a,b,c", "settle 4");
     }
 
     @Test
-    void onlyALeaderChangesThem() {
+    void onlyTheLeaderChangesMembers() {
         wired.run("elect a");
 
         assertThat(wired.run("b add d")).containsExactly("b proposal 1 not led here, but by a");
     }
 
     @Test
-    void notBeforeAnEntryOfTheOwnTermIsCommitted() {
+    void changeIsRefusedBeforeACommitInTheCurrentTerm() {
         wired.run("node a of a,b,c term=1 log=1", "a tick 10", "a receive b Vote term=2 pre granted");
 
         assertThat(wired.run("a receive b Vote term=2 granted & add d"))
@@ -36,7 +36,7 @@ class MembersTest {
     }
 
     @Test
-    void notWhileAnotherChangeIsUncommitted() {
+    void changeIsRefusedWhileAnotherIsUncommitted() {
         wired.run("elect a", "a add d");
 
         assertThat(wired.run("a add e"))
@@ -47,7 +47,7 @@ class MembersTest {
     }
 
     @Test
-    void notWhileLeadershipIsHandedOverOrTheDiskFails() {
+    void changeIsRefusedDuringATransferOrWithAFullDisk() {
         wired.run("elect a", "cut a b", "a transfer b");
         assertThat(wired.run("a add d"))
                 .containsExactly("a proposal 1 refused: leadership is being handed over; try again");
@@ -57,7 +57,7 @@ class MembersTest {
     }
 
     @Test
-    void namesThatDoNotFitAreRefused() {
+    void changeThatContradictsTheMembershipIsRefused() {
         wired.run("elect a");
 
         assertThat(wired.run("a add b")).containsExactly("a proposal 1 refused: b is a member already");
@@ -67,14 +67,14 @@ class MembersTest {
     }
 
     @Test
-    void anAddressThatIsTakenOrNoneIsRefused() {
+    void duplicateOrInvalidAddressIsRefused() {
         assertThat(added("n2:1")).isEqualTo(new ProposalResult.Refused(1, "n2 is at n2:1 already"));
         assertThat(added("with blank")).isEqualTo(new ProposalResult.Refused(1, "no address: with blank"));
         assertThat(added("n3:1")).isInstanceOf(ProposalResult.Appended.class);
     }
 
     @Test
-    void aMemberMovesAndStaysWhatItIs() {
+    void addressChangeKeepsTheMembersRoleAndDisk() {
         assertThat(changed(new MemberChange.Move(new NodeId("n2"), "other:1")))
                 .isInstanceOf(ProposalResult.Appended.class);
         assertThat(changed(new MemberChange.Move(new NodeId("n2"), "n1:1")))
@@ -104,7 +104,7 @@ class MembersTest {
     }
 
     @Test
-    void thereAreNoMoreThanTheMost() {
+    void numberOfMembersIsLimited() {
         SortedSet<NodeId> ids = new TreeSet<>();
         for (int i = 10; i < 10 + Membership.MEMBERS_MAX - 1; i++) {
             ids.add(new NodeId("n" + i));
@@ -124,7 +124,7 @@ class MembersTest {
     }
 
     @Test
-    void aLearnerThatLacksTooMuchIsNotPromoted() {
+    void learnerThatLagsTooFarIsNotPromoted() {
         wired.run("limits append=100 messages=1", "nodes a b c", "elect a");
         for (int i = 0; i < 4; i++) {
             wired.run("a propose x" + i, "settle");
@@ -137,16 +137,16 @@ class MembersTest {
     }
 
     @Test
-    void aLearnerMayLackAFewEntries() {
-        learnerThatHasAll();
+    void learnerAtTheLagLimitIsPromoted() {
+        addUpToDateLearner();
         wired.run("cut a d");
         propose((int) MemberChanges.LAG_ENTRIES_MAX);
         assertThat(wired.run("a promote d")).contains("a proposal 1002 appended at 1.1003");
     }
 
     @Test
-    void notMany() {
-        learnerThatHasAll();
+    void learnerJustOverTheLagLimitIsNotPromoted() {
+        addUpToDateLearner();
         wired.run("cut a d");
         propose((int) MemberChanges.LAG_ENTRIES_MAX + 1);
         assertThat(wired.run("a promote d").toString()).contains("it lacks 1001 entries");
@@ -157,14 +157,14 @@ class MembersTest {
     }
 
     @Test
-    void theLastVoterStays() {
+    void lastVoterCannotBeRemoved() {
         wired.run("node a of a", "a tick");
 
         assertThat(wired.run("a remove a")).containsExactly("a proposal 1 refused: a is the last voter");
     }
 
     @Test
-    void aVoterWithoutWhomTheRestThatAnswersIsNoMajorityStays() {
+    void removalIsRefusedIfItWouldLeaveNoActiveMajority() {
         wired.run("elect a", "cut a c", "settle 12");
 
         assertThat(wired.run("a remove b"))
@@ -184,8 +184,8 @@ class MembersTest {
     }
 
     @Test
-    void aLearnersAnswerDoesNotKeepALeaderNorConfirmAReadNorCommit() {
-        learnerThatHasAll();
+    void learnerDoesNotCountForCheckQuorumReadsOrCommits() {
+        addUpToDateLearner();
         wired.run("cut a b", "cut a c", "a propose x", "a read 1");
 
         assertThat(wired.run("settle 9")).noneMatch(line -> line.startsWith("a applies") || line.startsWith("a read"));
@@ -193,8 +193,8 @@ class MembersTest {
     }
 
     @Test
-    void aLearnerStandsForNoElectionAndVotesByTheCandidatesMembers() {
-        learnerThatHasAll();
+    void learnerDoesNotCampaignButVotesWhenAsked() {
+        addUpToDateLearner();
 
         assertThat(wired.run("d tick 40")).containsExactly("d is FOLLOWER in 1");
         assertThat(wired.run("d receive a TimeoutNow term=1")).isEmpty();
@@ -203,32 +203,32 @@ class MembersTest {
     }
 
     @Test
-    void aLearnerStandsWhereAVoteIsWantedOfItThatItMustRefuseForItsLog() {
-        learnerThatHasAll();
+    void learnerCampaignsIfItsLogBlocksAnElection() {
+        addUpToDateLearner();
         wired.run("d tick 40", "d receive b RequestVote term=2 last=1.1 PRE_VOTE");
 
         assertThat(wired.run("d tick 20")).contains("d is PRE_CANDIDATE in 1");
     }
 
     @Test
-    void notWhereItsLogIsNoObstacle() {
-        learnerThatHasAll();
+    void learnerDoesNotCampaignIfItsLogBlocksNoElection() {
+        addUpToDateLearner();
         wired.run("d tick 40", "d receive b RequestVote term=1 last=1.2 PRE_VOTE");
 
         assertThat(wired.run("d tick 40")).isEmpty();
     }
 
     @Test
-    void norWhereItHearsALeader() {
-        learnerThatHasAll();
+    void learnerDoesNotCampaignOnceItHearsALeader() {
+        addUpToDateLearner();
         wired.run("d tick 40", "d receive b RequestVote term=2 last=1.1 PRE_VOTE", "settle 4");
 
         assertThat(wired.run("d tick 40")).containsExactly("d is FOLLOWER in 1");
     }
 
-    /** d knows itself a member by an entry of which it never heard that it is committed. */
+    /** d has the entry that makes it a member, but never learned that this entry is committed. */
     @Test
-    void alsoWhereItsOwnMembershipIsNotKnownToBeCommitted() {
+    void blockingLearnerCampaignsEvenIfItsMembershipIsUncommitted() {
         wired.run("elect a", "node d of a,b,c", "cut a b", "cut a c", "a add d", "settle 4", "cut a d", "d tick 40");
         wired.run("d receive b RequestVote term=2 last=1.1 PRE_VOTE");
 
@@ -238,41 +238,41 @@ class MembersTest {
     }
 
     @Test
-    void onceItHasLedItIsNeededNoMore() {
-        learnerThatHasAll();
+    void learnerThatHasLedDoesNotCampaignAgain() {
+        addUpToDateLearner();
         wired.run("cut a b", "cut a c", "cut a d", "b tick 20", "c tick 20", "d tick 20", "drop");
         wired.run("d receive b RequestVote term=2 last=1.1 PRE_VOTE", "d tick 20", "deliver", "deliver", "deliver");
-        wired.run("deliver", "deliver", "deliver", "drop d"); // the word to take over is lost
+        wired.run("deliver", "deliver", "deliver", "drop d"); // the TimeoutNow message is lost
 
         assertThat(wired.machine("d").role()).isEqualTo("FOLLOWER in 2");
         assertThat(wired.run("d tick 40")).isEmpty();
     }
 
     @Test
-    void norOneThatKnowsThatItWasRemoved() {
-        learnerThatHasAll();
+    void removedLearnerDoesNotCampaign() {
+        addUpToDateLearner();
         wired.run("a remove d", "settle 4", "d tick 40", "d receive b RequestVote term=2 last=1.1 PRE_VOTE");
 
         assertThat(wired.run("d tick 40")).isEmpty();
     }
 
     @Test
-    void aLearnerMayReadToo() {
-        learnerThatHasAll();
+    void learnerCanServeReads() {
+        addUpToDateLearner();
         wired.run("d read 1");
 
         assertThat(wired.run("settle")).contains("d read 1 at 2");
     }
 
     @Test
-    void whoIsNoMemberIsGrantedNoRead() {
+    void readRequestFromANonMemberIsIgnored() {
         wired.run("elect a", "a receive zz ReadRequest term=1 round=1");
 
         assertThat(wired.run("settle")).isEmpty();
     }
 
     @Test
-    void whoIsRemovedIsSentToUntilItKnows() {
+    void leaderReplicatesToARemovedMemberUntilItKnowsOfTheRemoval() {
         wired.run("elect a", "a remove c", "settle 1");
         assertThat(wired.machine("c").status().membership().membership().contains(new NodeId("c")))
                 .isFalse();
@@ -282,7 +282,7 @@ class MembersTest {
     }
 
     @Test
-    void orForAnElectionTimeoutAfterTheRemovalWasCommitted() {
+    void leaderGivesUpOnASilentRemovedMemberAfterAnElectionTimeout() {
         wired.run("elect a", "cut a c", "a remove c", "settle");
 
         assertThat(wired.run("a tick 10").toString()).contains("a -> c Append");
@@ -290,7 +290,7 @@ class MembersTest {
     }
 
     @Test
-    void aRemovedNodeThatAnswersInALaterTermDeposesNobody() {
+    void removedNodeWithAHigherTermDoesNotDeposeTheLeader() {
         wired.run("elect a", "cut a c", "a remove c", "settle");
 
         wired.run("a receive c AppendRejected term=9 rejected=1 hint=0.0");
@@ -299,7 +299,7 @@ class MembersTest {
     }
 
     @Test
-    void aRemovedNodeThatDoesNotKnowItIsNotHeardByWhoHearsALeader() {
+    void nodeUnawareOfItsRemovalDoesNotDisruptTheCluster() {
         wired.run("elect a", "cut a c", "cut b c", "a remove c", "settle 20", "heal", "c tick 40");
 
         wired.run("settle 20");
@@ -309,10 +309,10 @@ class MembersTest {
     }
 
     @Test
-    void whoseRemovalIsNotCommittedMayBeTheOnlyOneThatCanLead() {
+    void nodeWithAnUncommittedRemovalCanStillBeElected() {
         wired.run("nodes a b c d", "elect a", "settle 2", "cut d a", "cut d b", "cut d c");
         wired.run("a remove a", "drop", "a tick 10", "b tick 10", "c tick 10", "drop");
-        wired.run("b tick 10", "settle"); // b's log is shorter than a's, and without a there are no three of four
+        wired.run("b tick 10", "settle"); // b's log is shorter than a's, and b cannot get three of four votes without a
 
         assertThat(wired.machine("b").role()).isEqualTo("PRE_CANDIDATE in 1");
         wired.run("a tick 10", "settle");
@@ -322,7 +322,7 @@ class MembersTest {
     }
 
     @Test
-    void whoComesBackIsALearnerLikeAnyOther() {
+    void removedMemberCanRejoinAsALearner() {
         wired.run("elect a", "a remove c", "settle 20", "a add c");
 
         wired.run("settle 4", "a promote c", "settle");
@@ -338,7 +338,7 @@ class MembersTest {
     }
 
     @Test
-    void theyAreToldInAFewWords() {
+    void membersHaveACompactTextForm() {
         var member = new Member(new NodeId("n1"), "10.0.0.1:9191", Member.Role.VOTER, 255);
 
         assertThat(member).hasToString("n1@10.0.0.1:9191 voter ff");
@@ -347,7 +347,7 @@ class MembersTest {
     }
 
     @Test
-    void whatIsRestoredMustFit() {
+    void inconsistentRestoredMembershipIsRejected() {
         var late = List.of(new MembershipAt(7, Membership.NONE));
         var restored = new RecoveredState(HardState.INITIAL, LogBase.NONE, List.of(), late, List.of(), 0);
 

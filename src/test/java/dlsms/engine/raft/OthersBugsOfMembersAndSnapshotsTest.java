@@ -7,14 +7,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * As {@link OthersBugsTest}: the faults that came with snapshots, members and large messages. 21 and 22 are told as
- * scenes too, in {@code members-undone.txt} and {@code two-leaders-change-members.txt}.
+ * Continues {@link OthersBugsTest} with the bugs that involve snapshots, membership and large messages. Bugs 21 and 22
+ * also have transcripts: {@code members-undone.txt} and {@code two-leaders-change-members.txt}.
  */
 class OthersBugsOfMembersAndSnapshotsTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
-    // Put back by installing whatever comes, in Following.onSnapshot: red.
+    // Verified to fail (red) if AppendHandler.onSnapshot installs every snapshot that it receives.
     @Test
     void bug18ASnapshotOlderThanTheLogDeletesNothing() {
         wired.run("elect a", "a propose x", "settle");
@@ -25,9 +25,10 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,1.2:x,1.3:y,1.4:z");
     }
 
-    // Put back by installing what is ahead of the commit index though the log has it, in Following.onSnapshot: red.
+    // Verified to fail (red) if AppendHandler.onSnapshot installs a snapshot ahead of the commit index even though the
+    // log covers it.
     @Test
-    void bug18ASnapshotThatTheLogReachesBeyondDeletesNoTailThatWasAcknowledged() {
+    void bug18SnapshotCoveredByTheLogKeepsTheAcknowledgedTail() {
         wired.run("b receive a Append term=1 prev=0.0 entries=1.1,1.2:x,1.3:y commit=1");
         LogEntry x = wired.machine("b").disk().get(1);
         var founders = new MembershipAt(0, wired.machine("b").settings().founders());
@@ -39,30 +40,30 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,1.2:x,1.3:y");
     }
 
-    // Put back by keeping a log that only reaches as far as the snapshot, in Following.onSnapshot: red.
+    // Verified to fail (red) if AppendHandler.onSnapshot keeps any log that reaches the snapshot's index.
     @Test
-    void bug19AnEntryThatConflictsAtTheSnapshotsEndGoesWithTheWholeLog() {
+    void bug19ConflictAtTheSnapshotsLastEntryDiscardsTheWholeLog() {
         wired.run("node a of a,b,c log=1,1,3 applied=3", "a compact 3");
-        wired.run("node c of a,b,c log=1,2,2,2 term=3"); // as long, and of another history from 2 on
+        wired.run("node c of a,b,c log=1,2,2,2 term=3"); // as long as a's log, but diverges at index 2
 
         assertThat(wired.run("snapshot a c")).containsExactly("c installs 3.3");
         assertThat(wired.run("status c")).containsExactly("c FOLLOWER term=3 last=3.3 commit=3");
 
-        // And so the leader's next Append fits, and no second snapshot is asked for.
+        // The leader's next Append now matches, so no second snapshot is needed.
         wired.run("cut a b", "a tick 10", "settle");
         assertThat(wired.machine("a").role()).isEqualTo("LEADER in 4");
         assertThat(wired.run("settle 30")).noneMatch(line -> line.contains("snapshot"));
     }
 
-    // Put back by leaving handedOutIndex where it was, in RaftLog.install: red.
+    // Verified to fail (red) if RaftLog.install leaves handedOutIndex unchanged.
     @Test
-    void bug20WhatASnapshotContainsIsNotGivenOutOnceMore() {
+    void bug20EntriesCoveredByASnapshotAreNotAppliedAgain() {
         wired.run("elect a", "a propose x", "settle", "a propose y", "settle");
         var machine = wired.machine("c");
         var raft = new Raft(machine.settings(), RecoveredState.EMPTY, Machine.NO_CHANCE);
         var two = Text.message("Append term=1 prev=0.0 entries=1.1,1.2:x commit=2");
 
-        // In one turn entries are committed, which wait to be given out, and a snapshot that has them comes.
+        // In the same turn, entries are committed but not yet applied, and a snapshot that contains them arrives.
         var meta = wired.machine("a").snapshot().meta();
         Ready ready = raft.step(List.of(new Input.Received(new NodeId("a"), two), new Input.SnapshotReceived(meta)));
 
@@ -75,9 +76,9 @@ class OthersBugsOfMembersAndSnapshotsTest {
                 .isEqualTo("1.4:z");
     }
 
-    // Put back by leaving Memberships.cutFrom empty: red.
+    // Verified to fail (red) if Memberships.cutFrom does nothing.
     @Test
-    void bug21MembersThatAreCutOffAreNoMoreInForce() {
+    void bug21TruncatedMembershipChangeIsReverted() {
         wired.run("b receive a Append term=1 prev=0.0 entries=1.1,1.2:[a;b],1.3:[a;b;+d]");
         assertThat(wired.run("members b")).containsExactly("b [a;b;+d] from 3");
 
@@ -88,10 +89,10 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(wired.run("members b")).containsExactly("b [a;b;c] from 0");
     }
 
-    // Put back by not asking for an entry of the own term, in MemberChanges.obstacle: red, and in the scene b removes
-    // d and commits that with c.
+    // Verified to fail (red) if MemberChanges.checkCanChangeNow does not require an entry of the current term. In the
+    // transcript, b then removes d and commits that with c.
     @Test
-    void bug22NoChangeOfMembersBeforeAnEntryOfTheOwnTermIsCommitted() {
+    void bug22MembersCannotChangeBeforeACommitInTheCurrentTerm() {
         wired.run("nodes a b c d", "a tick 10", "a receive b Vote term=1 pre granted");
         wired.run("a receive c Vote term=1 pre granted", "a receive b Vote term=1 granted");
         wired.run("a receive c Vote term=1 granted", "a receive b Appended term=1 match=1");
@@ -103,12 +104,12 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(wired.run("a remove d")).contains("a proposal 2 appended at 1.2");
     }
 
-    // Put back by counting the leader whether it is a voter or not, in Leader.lead: red.
+    // Verified to fail (red) if Leader.lead counts the leader even when it is not a voter.
     @Test
-    void bug23ALeaderThatIsRemovedDoesNotCountItself() {
+    void bug23RemovedLeaderDoesNotCountItself() {
         wired.run("elect a", "a remove a", "a propose x", "drop");
 
-        // Of b and c, both are a majority; b and the leader are none.
+        // The new majority needs both b and c. The removed leader does not count.
         wired.run("a receive b Appended term=1 match=3");
         assertThat(wired.machine("a").status().commitIndex()).isEqualTo(1);
 
@@ -118,9 +119,9 @@ class OthersBugsOfMembersAndSnapshotsTest {
         assertThat(wired.run("a receive c Appended term=1 match=2")).contains("a applies 1.2:[b;c]");
     }
 
-    // Put back by a RaftLog.slice without a limit: red.
+    // Verified to fail (red) if RaftLog.slice has no size limit.
     @Test
-    void bug25NoMessageIsLargerThanTheLimitWhateverAFollowerLacks() {
+    void bug25MessagesToALaggingFollowerStayWithinTheSizeLimit() {
         for (String suffix : new String[] {"suffix=0", "suffix=100000"}) {
             wired.run("limits append=200 messages=3 " + suffix, "nodes a b c", "heal", "elect a", "cut a c");
             for (int i = 0; i < 30; i++) {
@@ -143,9 +144,9 @@ class OthersBugsOfMembersAndSnapshotsTest {
         return Text.entries(text).stream().mapToLong(LogEntry::size).sum();
     }
 
-    // Put back by sending all that was loaded, in Replication.onLoaded: red.
+    // Verified to fail (red) if Replication.onLoaded sends all loaded entries at once.
     @Test
-    void bug25NorWhatTheLogReadBeyondWhatItWasAskedFor() {
+    void bug25OversizedLogReadIsSplitIntoSeveralMessages() {
         wired.run("limits append=100 suffix=0", "nodes a b c", "elect a", "cut a c");
         wired.run("a propose x", "settle", "a propose y", "settle", "a propose z", "settle", "cut a b");
         var machine = wired.machine("a");

@@ -8,28 +8,28 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /**
- * Faults that other implementations of Raft had. There are 28, and the name of each test begins with the fault's number
- * and says what must happen instead. Faults of other parts are tested beside them ({@code OthersBugsOf...}); 10, 12, 15
- * and 16 also have scenes in {@code src/test/resources/raft}.
+ * Tests for bugs known from other Raft implementations. There are 28, and each test name begins with the bug's number
+ * and states the correct behaviour. Bugs in other components are tested next to them ({@code OthersBugsOf...}). Bugs
+ * 10, 12, 15 and 16 also have transcripts in {@code src/test/resources/raft}.
  */
 class OthersBugsTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
-    // Put back by sending the vote at once, in Election.answer: red.
+    // Verified to fail (red) if Election.answer sends the vote before writing it.
     @Test
     void bug1AVoteIsNotGivenWhenItsWriteFails() {
         assertThat(wired.run("a crash-writing receive b RequestVote term=1 last=0.0 ELECTION"))
                 .isEmpty();
 
-        // It left no trace: after the crash another candidate may have the vote.
+        // The vote was neither written nor sent, so another candidate may get it after the crash.
         assertThat(wired.run("a receive c RequestVote term=1 last=0.0 ELECTION"))
                 .contains("a => c Vote term=1 granted");
     }
 
-    // Put back by sending the requests at once, in Election.campaign: red.
+    // Verified to fail (red) if Election.campaign sends the requests before the write.
     @Test
-    void bug2ACandidateAsksNobodyBeforeItsTermAndOwnVoteAreWritten() {
+    void bug2CandidateRequestsNoVotesBeforeWritingItsTermAndVote() {
         wired.run("a tick 10");
 
         assertThat(wired.run("a crash-writing receive b Vote term=1 pre granted"))
@@ -37,21 +37,21 @@ class OthersBugsTest {
         assertThat(wired.machine("a").hardState()).isEqualTo(HardState.INITIAL);
     }
 
-    // Put back by counting its own vote as it begins to stand, in RaftState.becomeCandidate: red.
+    // Verified to fail (red) if RaftState.becomeCandidate counts the candidate's own vote immediately.
     @Test
     void bug2ACandidatesOwnVoteCountsOnlyWhenItIsWritten() {
         wired.run("a tick 10");
 
-        // Of three, b's vote and the own one elect; in this turn the own one isn't written yet.
-        // As a leader it would send its first entry.
+        // b's vote and a's own would be two of three, but a's is not written yet in this turn. If a became leader, it
+        // would send its first entry.
         assertThat(wired.run("a crash-writing receive b Vote term=1 pre granted & receive b Vote term=1 granted"))
                 .isEmpty();
         assertThat(wired.machine("a").role()).isEqualTo("FOLLOWER in 0");
     }
 
-    // Put back by sending Appended at once, in Following.onAppend: red.
+    // Verified to fail (red) if AppendHandler.onAppend sends Appended before the write.
     @Test
-    void bug5NothingIsAcknowledgedAheadOfTheDisk() {
+    void bug5NothingIsAcknowledgedBeforeItIsWritten() {
         assertThat(wired.run("b crash-writing receive a Append term=1 prev=0.0 entries=1.1"))
                 .isEmpty();
         assertThat(wired.run("b crash-writing receive a Append term=1 prev=0.0 entries=1.1 "
@@ -62,20 +62,21 @@ class OthersBugsTest {
                 .isEmpty();
     }
 
-    // Put back by acknowledging the log's end, in Following.onAppend: red.
+    // Verified to fail (red) if AppendHandler.onAppend acknowledges the end of the log.
     @Test
-    void bug5AnEmptyAppendAcknowledgesItsOwnPreviousEntryNotTheLogsEnd() {
+    void bug5HeartbeatAcknowledgesItsPreviousEntryInsteadOfTheLogEnd() {
         wired.run("node b of a,b,c term=1 log=1,1,1");
 
         assertThat(wired.run("b receive a Append term=1 prev=1.1")).contains("b => a Appended term=1 match=1");
     }
 
-    // Put back by going on as a candidate where the vote is its own, in the constructor of RaftState: red.
+    // Verified to fail (red) if the RaftState constructor resumes as a candidate when the stored vote is the node's
+    // own.
     @Test
     void bug6ALeaderThatLostEntriesOfItsTermDoesNotLeadInThatTermAgain() {
         wired.run("elect a", "a crash-writing propose x", "deliver a b", "drop");
 
-        // b has the entry that a lost. Now votes of term 1 arrive that were delayed.
+        // b has the entry that a lost in the crash. Now delayed votes of term 1 arrive at a.
         wired.run("a receive b Vote term=1 granted", "a receive c Vote term=1 granted");
         assertThat(wired.machine("a").role()).isEqualTo("FOLLOWER in 1");
 
@@ -84,9 +85,9 @@ class OthersBugsTest {
         assertThat(Text.of(wired.machine("b").disk())).isEqualTo("1.1,2.2");
     }
 
-    // Put back by cutting off what stands behind a request's last entry, in Following.store: red.
+    // Verified to fail (red) if AppendHandler.store truncates the log after a request's last entry.
     @Test
-    void bug8ALateShorterAppendDoesNotCutAnAcknowledgedTail() {
+    void bug8DelayedShorterAppendDoesNotTruncateAcknowledgedEntries() {
         wired.run("b receive a Append term=1 prev=0.0 entries=1.1,1.2:x,1.3:y");
 
         assertThat(wired.run("b receive a Append term=1 prev=0.0 entries=1.1"))
@@ -95,19 +96,19 @@ class OthersBugsTest {
         assertThat(wired.run("status b")).containsExactly("b FOLLOWER term=1 last=1.3 commit=0");
     }
 
-    // Put back by committing up to the log's end, in Following.onAppend: red.
+    // Verified to fail (red) if AppendHandler.onAppend commits up to the end of the log.
     @Test
-    void bug9NothingIsCommittedBeyondWhatTheRequestMatched() {
-        // b's 2 and 3 are of a leader whose entries never were committed; the new leader's heartbeat covers 1 only.
+    void bug9AppendCommitsNothingBeyondTheMatchedEntries() {
+        // b's entries 2 and 3 come from an old leader and were never committed. The heartbeat matches only entry 1.
         wired.run("node b of a,b,c term=2 log=1,2,2");
 
         assertThat(wired.run("b receive a Append term=3 prev=1.1 commit=3")).contains("b applies 1.1");
         assertThat(wired.machine("b").status().commitIndex()).isEqualTo(1);
     }
 
-    // Put back by committing up to the log's end, in Following.learnCommit: red.
+    // Verified to fail (red) if AppendHandler.learnCommit commits up to the end of the log.
     @Test
-    void bug9AReadsAnswerCommitsNothingBeyondWhatMatchedEither() {
+    void bug9ReadGrantCommitsNothingBeyondTheMatchedEntries() {
         wired.run("node b of a,b,c term=2 log=1,2,2", "b receive a Append term=3 prev=1.1", "b read 1");
 
         wired.run("b receive a ReadGranted term=3 round=1 index=3");
@@ -115,9 +116,9 @@ class OthersBugsTest {
         assertThat(wired.machine("b").status().commitIndex()).isEqualTo(1);
     }
 
-    // Put back by committing whatever a majority has, in Replication.commit: red.
+    // Verified to fail (red) if Replication.commit commits every entry that a majority has.
     @Test
-    void bug10AnEntryOfAnEarlierTermIsNotCommittedByCounting() {
+    void bug10EntryOfAnEarlierTermIsNotCommittedByCountingReplicas() {
         wired.run("node a of a,b,c term=3 log=1,2", "a tick 10", "a receive b Vote term=4 pre granted");
         wired.run("a receive b Vote term=4 granted");
 
@@ -128,7 +129,7 @@ class OthersBugsTest {
         assertThat(wired.machine("a").status().commitIndex()).isEqualTo(3);
     }
 
-    // Put back by beginning rounds at once, in ReadIndex.beginRound: red.
+    // Verified to fail (red) if ReadIndex.beginRound starts a round before the first commit.
     @Test
     void bug11ANewLeaderAnswersNoReadBeforeItsFirstCommit() {
         wired.run("node a of a,b,c term=1 log=1,1", "a tick 10");
@@ -138,7 +139,7 @@ class OthersBugsTest {
                 .noneMatch(line -> line.contains("read 1"));
     }
 
-    // Put back by not comparing the rounds' numbers, in ReadIndex.confirm: red.
+    // Verified to fail (red) if ReadIndex.confirm does not compare round numbers.
     @Test
     void bug12AnAnswerToAnOldRoundDoesNotConfirmANewRead() {
         wired.run("elect a", "a read 1", "settle", "a read 2", "drop");
@@ -148,10 +149,10 @@ class OthersBugsTest {
         assertThat(wired.run("a receive b Appended term=1 match=1 round=2")).contains("a read 2 at 1");
     }
 
-    // Put back by beginning with round 1 after each start, in the constructor of ReadIndex: red.
+    // Verified to fail (red) if the ReadIndex constructor always starts with round 1.
     @Test
-    void bug12AnAnswerThatComesAfterARestartDoesNotFitANewQuestion() {
-        // The first number is drawn at each start.
+    void bug12ReadRoundNumbersDifferAfterARestart() {
+        // The first round number is chosen randomly at each start.
         var settings = wired.machine("b").settings();
         var before = new Raft(settings, RecoveredState.EMPTY, new Random(1));
         var after = new Raft(settings, RecoveredState.EMPTY, new Random(2));
@@ -165,10 +166,10 @@ class OthersBugsTest {
         return ((Message.ReadRequest) ready.messages().getFirst().message()).round();
     }
 
-    // Put back by leaving CheckQuorum out, in Replication.onTick: red.
+    // Verified to fail (red) if Replication.onTick omits CheckQuorum.
     @Test
-    void bug15ALeaderWithoutAMajorityReleasesTheOneWhoHearsIt() {
-        // a hears only b, which hears a, and c and d; e is down. Only with b's vote there are three of five.
+    void bug15LeaderWithoutAMajorityStepsDownSoItsFollowerCanVote() {
+        // a reaches only b; b reaches a, c and d; e is down. A new leader needs b's vote to get three of five.
         wired.run("nodes a b c d", "node e of a,b,c,d,e");
         for (String id : new String[] {"a", "b", "c", "d"}) {
             wired.run("node " + id + " of a,b,c,d,e");
@@ -182,18 +183,19 @@ class OthersBugsTest {
         assertThat(wired.machine("c").role()).isEqualTo("LEADER in 2");
     }
 
-    // Put back by answering only with a yes, in Election.answerBeforehand: red.
+    // Verified to fail (red) if Election.answerPreVote answers only the PreVotes that it grants.
     @Test
-    void bug16ARefusedPreVoteTellsTheNewerTerm() {
+    void bug16RefusedPreVoteReportsTheNewerTerm() {
         wired.run("node a of a,b,c term=2 log=1,1,2", "node b of a,b,c term=5 log=1,1", "node c of a,b,c term=2");
         wired.run("cut a c", "cut b c", "settle 60");
 
         assertThat(wired.machine("a").status().role()).isEqualTo(RaftStatus.RoleName.LEADER);
     }
 
-    // Put back by counting a yes to a PreVote, in Election.onVote, and by giving votes to PreVotes: both red.
+    // Verified to fail (red) if Election.onVote counts a granted PreVote, and also if a PreVote request is given a real
+    // vote.
     @Test
-    void bug17AYesToAPreVoteIsNoVoteAndTakesNoneBack() {
+    void bug17GrantedPreVoteNeitherCountsAsAVoteNorReplacesOne() {
         wired.run("a receive b RequestVote term=1 last=0.0 ELECTION");
         wired.run("a tick 10", "a receive c RequestVote term=2 last=0.0 PRE_VOTE");
         assertThat(wired.machine("a").hardState().vote()).contains(new NodeId("b"));
@@ -203,9 +205,9 @@ class OthersBugsTest {
         assertThat(wired.machine("a").role()).isEqualTo("CANDIDATE in 1");
     }
 
-    // Put back by sending entries only when all windows have room, in Replication.flush: red.
+    // Verified to fail (red) if Replication.flush sends entries only when all peers' windows have room.
     @Test
-    void bug24ASilentPeerDoesNotKeepTheOthersFromGettingEntries() {
+    void bug24SilentPeerDoesNotBlockReplicationToOthers() {
         wired.run("limits messages=1", "nodes a b c", "elect a", "cut a c");
 
         for (int i = 0; i < 20; i++) {
@@ -216,19 +218,19 @@ class OthersBugsTest {
         assertThat(wired.machine("b").appliedCommands()).hasSize(20);
     }
 
-    // Put back by probing on after an Append that fitted, in Progress.matched: red.
+    // Verified to fail (red) if Progress.matched keeps probing after a successful Append.
     @Test
-    void bug28ABatchThatEndsShortOfTheConflictMakesProgress() {
-        // An Append has room for two entries; the logs differ from the fourth on.
+    void bug28BatchThatEndsBeforeTheConflictMakesProgress() {
+        // An Append holds two entries, and the logs diverge at the fourth entry.
         wired.run("limits append=100 messages=1", "node a of a,b term=5 log=1,1,1,4,4,4,4,5");
         wired.run("node b of a,b term=3 log=1,1,1,2,2,3,3,3,3,3", "elect a");
 
         assertThat(wired.machine("b").disk()).isEqualTo(wired.machine("a").disk());
     }
 
-    // As above: red.
+    // Verified to fail (red) if Progress.matched keeps probing after a successful Append.
     @Test
-    void bug28NoMatterWhereTheBatchesEnd() {
+    void bug28DivergentLogIsRepairedWithAnyBatchSize() {
         for (int bytes = 48; bytes <= 600; bytes += 48) {
             wired.run("limits append=" + bytes + " messages=2 suffix=96");
             wired.run("node a of a,b,c term=6 log=1,1,1,1,1,1,4,4,5,5,6,6", "node c of a,b,c term=3 log=1,2,2,3,3,3");

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** PreVote (T§9.6): asked beforehand, and nothing changes by asking. */
+/** Tests PreVote (T§9.6): a node first asks whether it could win, and asking changes no state. */
 class PreVoteTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
     @Test
-    void aNodeThatIsCutOffAsksAgainAndAgainInTheSameTerm() {
+    void partitionedNodeDoesNotIncreaseItsTerm() {
         wired.run("elect a", "settle", "cut c a", "cut c b");
 
         wired.run("c tick 100");
@@ -19,7 +19,7 @@ class PreVoteTest {
     }
 
     @Test
-    void aNodeThatWasCutOffDisturbsNobodyWhenItComesBack() {
+    void partitionedNodeDoesNotDisruptTheLeaderWhenItReturns() {
         wired.run("elect a", "cut c a", "cut c b", "c tick 10", "heal");
 
         wired.run("c tick 10", "settle 4");
@@ -29,13 +29,13 @@ class PreVoteTest {
     }
 
     @Test
-    void askingWritesNothing() {
+    void requestingPreVotesWritesNothing() {
         assertThat(wired.run("a tick 10")).noneMatch(line -> line.contains("writes"));
     }
 
-    /** Bug 17 would hold who said yes to it. */
+    /** With known bug 17, a granted PreVote would bind the voter. */
     @Test
-    void aYesWritesNothingAndBindsNobody() {
+    void grantingAPreVoteWritesNothingAndIsNotBinding() {
         assertThat(wired.run("a receive b RequestVote term=1 last=0.0 PRE_VOTE"))
                 .containsExactly("a -> b Vote term=1 pre granted");
         assertThat(wired.run("a receive c RequestVote term=1 last=0.0 PRE_VOTE"))
@@ -45,21 +45,21 @@ class PreVoteTest {
     }
 
     @Test
-    void aYesDoesNotPutOffTheVotersOwnCampaign() {
+    void grantingAPreVoteDoesNotResetTheElectionTimer() {
         wired.run("a tick 9", "a receive b RequestVote term=1 last=0.0 PRE_VOTE");
 
         assertThat(wired.run("a tick 1")).contains("a is PRE_CANDIDATE in 0");
     }
 
     @Test
-    void oneYesTooFewDoesNotBeginATerm() {
+    void minorityOfPreVotesDoesNotStartATerm() {
         wired.run("nodes a b c d e", "a tick 10", "a receive b Vote term=1 pre granted");
 
         assertThat(wired.machine("a").role()).isEqualTo("PRE_CANDIDATE in 0");
     }
 
     @Test
-    void aYesForAnotherTermDoesNotCount() {
+    void preVoteForAnotherTermDoesNotCount() {
         wired.run("node a of a,b,c term=4 log=1", "a tick 10");
 
         wired.run("a receive b Vote term=4 pre granted", "a receive b Vote term=6 pre granted");
@@ -68,7 +68,7 @@ class PreVoteTest {
     }
 
     @Test
-    void aRefusalOfALaterTermIsLearnedFrom() {
+    void preCandidateAdoptsTheHigherTermOfARefusal() {
         wired.run("a tick 10");
 
         assertThat(wired.run("a receive b Vote term=8 pre refused"))
@@ -76,7 +76,7 @@ class PreVoteTest {
     }
 
     @Test
-    void whoAsksBeforehandStillVotes() {
+    void preCandidateStillVotesForOthers() {
         wired.run("a tick 10");
 
         assertThat(wired.run("a receive b RequestVote term=1 last=0.0 ELECTION"))
@@ -84,7 +84,7 @@ class PreVoteTest {
     }
 
     @Test
-    void whoAsksBeforehandFollowsALeaderOfItsTerm() {
+    void preCandidateFollowsALeaderOfItsTerm() {
         wired.run("node a of a,b,c term=1 log=1", "a tick 10");
 
         wired.run("a receive b Append term=1 prev=1.1");

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** §5.2, §5.3: a majority is more than half, of an even number of members too. */
+/** Checks that a majority is more than half, also for an even number of members (§5.2, §5.3). */
 class QuorumTest {
 
     @ParameterizedTest

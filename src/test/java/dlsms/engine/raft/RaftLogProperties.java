@@ -8,13 +8,11 @@ import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/**
- * {@link RaftLog}, with its suffix, its runs of terms and its chain, is a plain list of entries to whoever looks at it.
- */
+/** Checks that {@link RaftLog}, despite its in-memory suffix, term runs and hash chain, behaves like a plain list. */
 class RaftLogProperties {
 
     @Property(tries = 400)
-    void aLogIsAListOfEntries(@ForAll long seed) {
+    void raftLogBehavesLikeAListOfEntries(@ForAll long seed) {
         var twins = new Twins(new Random(seed));
         for (int i = 0; i < 120; i++) {
             twins.doSomething();
@@ -58,7 +56,7 @@ class RaftLogProperties {
             log.append(entry);
         }
 
-        // As a leader of a later term does it: what is cut makes place for another entry.
+        // Truncates the log and appends a replacement entry, as a leader of a later term would cause.
         private void cut() {
             if (list.size() > committed) {
                 int from = committed + 1 + random.nextInt(list.size() - committed);

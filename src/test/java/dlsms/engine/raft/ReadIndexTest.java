@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Reads without an entry (T§6.4, §8). */
+/** Tests linearizable reads that append no log entry (T§6.4, §8). */
 class ReadIndexTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
@@ -21,7 +21,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aReadIsAnsweredAtTheIndexThatWasCommittedWhenItsRoundBegan() {
+    void readUsesTheCommitIndexFromTheStartOfItsRound() {
         wired.run("elect a", "a read 1", "drop", "a propose x", "deliver a b", "deliver b a");
         wired.run("drop");
 
@@ -30,7 +30,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void allThatWaitShareARoundAndTheNextGathersMeanwhile() {
+    void waitingReadsShareARoundAndLaterReadsJoinTheNext() {
         wired.run("elect a", "a read 1 & read 2", "a read 3", "a read 4");
 
         assertThat(wired.run("a receive b Appended term=1 match=1 round=1"))
@@ -43,9 +43,9 @@ class ReadIndexTest {
                 .containsExactly("a read 3 at 1", "a read 4 at 1");
     }
 
-    /** Else the read would wait for the news of the commit, which comes with the next entries or tick. */
+    /** Otherwise the read would wait for the commit index, which arrives only with the next entries or tick. */
     @Test
-    void anEntryThatComesAfterTheAnswerToAReadIsCommittedAsItComes() {
+    void entryCoveredByAReadGrantIsCommittedOnArrival() {
         wired.run("elect a", "b read 1", "drop", "b receive a ReadGranted term=1 round=1 index=2");
         wired.run("b receive a Append term=1 prev=1.1 entries=1.2:x,1.3:y commit=1");
 
@@ -53,7 +53,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void whatALeaderSaidOfItsLogHoldsForNoOthers() {
+    void readGrantDoesNotCommitEntriesOfALaterLeader() {
         wired.run("elect a", "b read 1", "drop", "b receive a ReadGranted term=1 round=1 index=3");
         wired.run("b receive c Append term=2 prev=1.1 entries=2.2,2.3 commit=1");
 
@@ -61,7 +61,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aRoundGoesAlongWithEntries() {
+    void readRoundIsPiggybackedOnEntries() {
         wired.run("elect a");
 
         assertThat(wired.run("a propose x & read 1"))
@@ -69,7 +69,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aRejectionConfirmsARoundAsWell() {
+    void rejectedAppendAlsoConfirmsAReadRound() {
         wired.run("elect a", "a read 1");
 
         assertThat(wired.run("a receive b AppendRejected term=1 rejected=9 hint=1.1 round=1"))
@@ -77,13 +77,13 @@ class ReadIndexTest {
     }
 
     @Test
-    void aRoundThatGetsLostIsRepeatedByTheHeartbeat() {
+    void lostReadRoundIsRepeatedByTheHeartbeat() {
         wired.run("elect a", "a read 1", "drop", "a tick 2");
 
         assertThat(wired.run("deliver a b", "deliver b a")).contains("a read 1 at 1");
     }
 
-    /** Bug 11, from the first vote on. */
+    /** Covers known bug 11, starting from the election. */
     @Test
     void aNewLeaderAnswersNoReadBeforeAnEntryOfItsTermIsCommitted() {
         wired.run("node a of a,b,c term=1 log=1,1", "node b of a,b,c term=1 log=1,1", "a tick 10");
@@ -103,7 +103,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aFollowerAsksItsLeaderForABatchAtATime() {
+    void followerRequestsOneBatchOfReadsAtATime() {
         wired.run("elect a");
 
         assertThat(wired.run("b read 1 & read 2")).containsExactly("b -> a ReadRequest term=1 round=1");
@@ -114,14 +114,14 @@ class ReadIndexTest {
     }
 
     @Test
-    void aFollowerAsksAgainWhenTheAnswerIsLate() {
+    void followerRetriesAnUnansweredReadRequest() {
         wired.run("elect a", "b read 1", "drop");
 
         assertThat(wired.run("b tick 2")).contains("b -> a ReadRequest term=1 round=1");
     }
 
     @Test
-    void aQuestionThatCameTwiceIsAnsweredByTheSameRound() {
+    void duplicateReadRequestIsAnsweredOnce() {
         wired.run("elect a", "a receive b ReadRequest term=1 round=7", "a receive b ReadRequest term=1 round=7");
 
         assertThat(wired.run("a receive b Appended term=1 match=1 round=1"))
@@ -129,28 +129,28 @@ class ReadIndexTest {
     }
 
     @Test
-    void anAnswerToAnOlderBatchIsNotTakenForTheNewerOne() {
+    void grantForAnOlderBatchIsIgnored() {
         wired.run("elect a", "b read 1", "settle", "b read 2", "drop");
 
         assertThat(wired.run("b receive a ReadGranted term=1 round=1 index=1")).isEmpty();
     }
 
     @Test
-    void anAnswerFromSomeoneWhoDoesNotLeadIsNotTaken() {
+    void grantFromANonLeaderIsIgnored() {
         wired.run("elect a", "b read 1", "drop");
 
         assertThat(wired.run("b receive c ReadGranted term=1 round=1 index=1")).isEmpty();
     }
 
     @Test
-    void withoutALeaderReadsWaitForOne() {
+    void readsWaitForALeader() {
         assertThat(wired.run("b read 1")).isEmpty();
 
         assertThat(wired.run("a tick 10", "settle")).contains("b read 1 at 1");
     }
 
     @Test
-    void theyDoNotWaitForEver() {
+    void readsWithoutALeaderTimeOut() {
         wired.run("b read 1");
 
         assertThat(wired.run("b tick 20")).contains("b read 1 failed");
@@ -164,7 +164,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void theAnswersIndexIsCommittedAtTheFollowerAsFarAsItsLogIsTheLeaders() {
+    void readGrantCommitsOnlyEntriesKnownToMatchTheLeaders() {
         wired.run("elect a", "a propose x", "deliver a b", "deliver b a", "drop");
         assertThat(wired.machine("b").status().commitIndex()).isEqualTo(1);
         wired.run("b read 1");
@@ -174,7 +174,7 @@ class ReadIndexTest {
     }
 
     @Test
-    void aQuestionOfAnotherTermIsNotAnswered() {
+    void readRequestOfAnotherTermIsIgnored() {
         wired.run("elect a");
 
         assertThat(wired.run("a receive b ReadRequest term=0 round=1")).isEmpty();

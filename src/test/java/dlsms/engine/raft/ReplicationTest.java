@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** §5.3 from the leader's side, with the limits and the pipeline of T§10.2.1. */
+/** Tests log replication at the leader (§5.3), with flow control and pipelining (T§10.2.1). */
 class ReplicationTest {
 
     private final Wired wired = new Wired();
@@ -32,7 +32,7 @@ class ReplicationTest {
     }
 
     @Test
-    void theLeadersDiskWorksAtTheSameTimeAsTheFollowers() {
+    void leaderSendsEntriesBeforeWritingThem() {
         leader("");
 
         assertThat(wired.run("a propose x"))
@@ -51,7 +51,7 @@ class ReplicationTest {
     }
 
     @Test
-    void anAppendHasAtMostItsBytesAndTheNextOneDoesNotWait() {
+    void appendsAreSplitAtTheByteLimitAndPipelined() {
         leader("append=100");
 
         assertThat(wired.run("a propose x & propose y & propose z"))
@@ -61,7 +61,7 @@ class ReplicationTest {
     }
 
     @Test
-    void anEntryLargerThanAnAppendGoesAlone() {
+    void oversizedEntryIsSentAlone() {
         leader("append=60");
         String large = "x".repeat(200);
 
@@ -70,7 +70,7 @@ class ReplicationTest {
     }
 
     @Test
-    void onlySoManyAppendsAreUnderWay() {
+    void numberOfInFlightAppendsIsLimited() {
         leader("messages=2");
         wired.run("a propose x", "a propose y");
 
@@ -80,7 +80,7 @@ class ReplicationTest {
     }
 
     @Test
-    void onlySoManyBytesAreUnderWay() {
+    void inFlightBytesAreLimited() {
         leader("bytes=60");
         wired.run("a propose 0123456789-0123456789");
 
@@ -100,7 +100,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aPeerThatIsSilentForAnElectionTimeoutIsOnlyAsked() {
+    void peerSilentForAnElectionTimeoutIsOnlyProbed() {
         leader("");
         wired.run("a propose x", "settle 11");
 
@@ -109,7 +109,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aHeartbeatGoesToEachEveryHeartbeatTicks() {
+    void heartbeatsAreSentAtTheConfiguredInterval() {
         leader("");
         wired.run("settle 2");
 
@@ -121,7 +121,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aLeaderRefusesProposalsAboveItsUncommittedBytes() {
+    void leaderRefusesProposalsOverTheUncommittedBytesLimit() {
         leader("uncommitted=100");
         wired.run("cut a b", "a propose one", "a propose two");
 
@@ -131,7 +131,7 @@ class ReplicationTest {
     }
 
     @Test
-    void oneProposalAboveTheLimitIsTakenWhenNothingElseWaits() {
+    void oversizedProposalIsAcceptedWhenNothingIsUncommitted() {
         leader("uncommitted=100");
         String large = "x".repeat(300);
 
@@ -139,7 +139,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aRejectionThatComesTwiceOrLateChangesNothing() {
+    void duplicateOrStaleRejectionChangesNothing() {
         leader("");
         wired.run("a propose x", "settle");
 
@@ -151,7 +151,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aRejectionOfAnotherQuestionThanTheOneThatIsOutIsIgnored() {
+    void rejectionThatDoesNotMatchTheCurrentProbeIsIgnored() {
         wired.run("node a of a,b,c term=3 log=1,1,2,2,3,3", "a tick 10");
         wired.run("a receive b Vote term=4 pre granted", "a receive b Vote term=4 granted");
 
@@ -164,7 +164,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aPeerThatComesBackWithoutItsDataGetsEverythingAgain() {
+    void peerThatLostItsDataReceivesTheWholeLogAgain() {
         leader("");
         wired.run("heal", "a propose x", "settle", "a propose y", "settle");
 
@@ -175,7 +175,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aFollowerKeepsFewEntriesInMemoryAndReadsTheOthersOnceItLeads() {
+    void newLeaderLoadsOldEntriesFromDiskForALaggingFollower() {
         leader("");
         wired.run("heal", "cut a c", "cut b c");
         for (int i = 0; i < 300; i++) {
@@ -189,7 +189,7 @@ class ReplicationTest {
     }
 
     @Test
-    void rejectionsAreAtMostOnePerTermOfTheFollower() {
+    void logRepairNeedsAtMostOneRejectionPerTerm() {
         wired.run("node a of a,b term=9 log=1,1,1,2,2,5,5,8,8,9");
         wired.run("node b of a,b term=7 log=1,1,1,3,3,4,4,6,6,7,7,7", "elect a");
 
@@ -212,7 +212,7 @@ class ReplicationTest {
     }
 
     @Test
-    void aLeaderNeverChangesWhatItHas() {
+    void leaderNeverOverwritesItsOwnLog() {
         leader("");
         wired.run("a propose x", "settle 4");
         var before = wired.machine("a").disk();

@@ -10,13 +10,16 @@ import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Nodes to which anything happens, one event at a time; after each the properties of figure 3 are checked. */
+/**
+ * A cluster that undergoes random events. After each event, the safety properties of the Raft paper's figure 3 are
+ * checked.
+ */
 final class ShuffledCluster {
 
     private record Streaming(NodeId from, Machine to, Machine.Snapshot snapshot) {}
 
     private final Random random;
-    private final boolean lives; // members change, disks get lost and full, logs are compacted, connections break
+    private final boolean lives; // enables member changes, lost and full disks, compaction and broken connections
     private final SortedMap<NodeId, Machine> machines = new TreeMap<>();
     private final List<Machine.Posted> network = new ArrayList<>();
     private final List<Streaming> snapshots = new ArrayList<>();
@@ -48,7 +51,7 @@ final class ShuffledCluster {
         return Optional.ofNullable(machines.get(id)).orElseThrow();
     }
 
-    void somethingHappens() {
+    void runRandomEvent() {
         int dice = random.nextInt(100);
         var machine = any();
         if (dice < 20) {
@@ -63,7 +66,7 @@ final class ShuffledCluster {
         } else if (dice < 35) {
             crash(machine);
         } else if (dice < 40 && lives) {
-            somethingOfLife(machine);
+            runRandomLifecycleEvent(machine);
         } else if (!network.isEmpty()) {
             deliverSome(dice);
         }
@@ -73,7 +76,7 @@ final class ShuffledCluster {
         return List.copyOf(machines.values()).get(random.nextInt(machines.size()));
     }
 
-    private void somethingOfLife(Machine machine) {
+    private void runRandomLifecycleEvent(Machine machine) {
         switch (random.nextInt(10)) {
             case 0, 1, 2 -> changeMembers();
             case 3 -> loseDisk(machine);
@@ -90,16 +93,16 @@ final class ShuffledCluster {
     private void compact(Machine machine) {
         List<String> lines = machine.compact(machine.status().commitIndex() - random.nextInt(4));
         if (!lines.isEmpty()) {
-            see(machine, lines);
+            checkTurn(machine, lines);
         }
     }
 
-    // Asked of all: one of them may lead.
+    // Submits a random membership change to all nodes, because any of them may be the leader.
     private void changeMembers() {
         var id = new NodeId("n" + (1 + random.nextInt(7)));
         MemberChange change = switch (random.nextInt(4)) {
             case 0 -> new MemberChange.Add(id, "");
-            case 1 -> goOnWithout(id) ? new MemberChange.Remove(id) : new MemberChange.Promote(id);
+            case 1 -> canSpare(id) ? new MemberChange.Remove(id) : new MemberChange.Promote(id);
             default -> new MemberChange.Promote(id);
         };
         if (change instanceof MemberChange.Add && !machines.containsKey(id)) {
@@ -108,16 +111,17 @@ final class ShuffledCluster {
         List.copyOf(machines.values()).forEach(it -> turn(it, new Input.ChangeMembers(++ticket, change)));
     }
 
-    // A second one only when the first is forgotten by all: two at once may be a majority, and then all is lost.
+    // Replaces a node's disk, unless an earlier loss is still unresolved. Two lost disks could be a majority and lose
+    // data.
     private void loseDisk(Machine machine) {
-        if (goOnWithout(machine.id())) {
+        if (canSpare(machine.id())) {
             make(machine.id(), ++lastDisk);
         }
     }
 
-    // Whoever is in force for anybody: all voters have their disks, and without this one they are still a majority,
-    // also when it is just being made a voter.
-    private boolean goOnWithout(NodeId id) {
+    // Returns whether the cluster can spare the node. In every node's membership, all voters must have their disks and
+    // the others must form a majority, even if this node is about to be promoted.
+    private boolean canSpare(NodeId id) {
         for (Machine each : machines.values()) {
             Membership members = each.status().membership().membership();
             int others = 0;
@@ -139,7 +143,7 @@ final class ShuffledCluster {
         var streaming = snapshots.remove(random.nextInt(snapshots.size()));
         boolean lives = machines.containsValue(streaming.to());
         if (arrives && lives) {
-            see(streaming.to(), streaming.to().receive(streaming.snapshot()));
+            checkTurn(streaming.to(), streaming.to().receive(streaming.snapshot()));
         }
         turn(machine(streaming.from()), new Input.SnapshotSent(streaming.to().id(), arrives && lives));
     }
@@ -156,7 +160,7 @@ final class ShuffledCluster {
         }
     }
 
-    // One turn takes several messages: mostly the oldest, now and then any; some stay and come again, some are lost.
+    // Delivers several messages in one turn, usually the oldest first. Some are reordered, duplicated or lost.
     private void deliverSome(int dice) {
         var to = network.get(random.nextInt(network.size())).to();
         List<Input> inputs = new ArrayList<>();
@@ -183,10 +187,10 @@ final class ShuffledCluster {
     }
 
     private void turn(Machine machine, Input... inputs) {
-        see(machine, machine.turn(List.of(inputs)));
+        checkTurn(machine, machine.turn(List.of(inputs)));
     }
 
-    private void see(Machine machine, List<String> lines) {
+    private void checkTurn(Machine machine, List<String> lines) {
         for (String line : List.copyOf(lines)) {
             checkRead(line);
             if (line.contains(" sends a snapshot to ")) {
@@ -199,7 +203,7 @@ final class ShuffledCluster {
         checkLeader(machine);
     }
 
-    // "n1 read 7 at 12"
+    // Checks that a read is linearizable, given a line such as "n1 read 7 at 12".
     private void checkRead(String line) {
         String[] words = line.split(" ");
         if (words[1].equals("read") && words[3].equals("at")) {
@@ -248,7 +252,7 @@ final class ShuffledCluster {
                 .isEqualTo(applied.size());
     }
 
-    /** No more faults: a leader comes up and takes a last command. */
+    /** Stops injecting faults, waits for a leader and commits one last command. */
     void calm() {
         machines.values().forEach(it -> turn(it, new Input.DiskHealthIs(DiskHealth.GOOD)));
         for (int round = 0; round < 500; round++) {
@@ -267,7 +271,7 @@ final class ShuffledCluster {
         }
     }
 
-    /** Of the newest term. */
+    /** Returns the leader of the highest term. */
     Machine leader() {
         var leader = machine(leaderOfTerm.get(leaderOfTerm.lastKey()));
         assertThat(leader.status().role()).isEqualTo(RaftStatus.RoleName.LEADER);

@@ -10,26 +10,26 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
 /**
- * A few nodes whose messages are lost, doubled and shuffled, which crash at will, lose their disks, compact their logs,
- * come and go: they keep the properties of figure 3 (see {@link ShuffledCluster}), and come together in the end.
+ * Checks that a small cluster keeps the safety properties of figure 3 and eventually converges, despite lost,
+ * duplicated and reordered messages, crashes, lost disks, compaction and member changes. See {@link ShuffledCluster}.
  */
 class ShuffledClusterProperties {
 
     @Property(tries = 200)
-    void allAgreeOnWhatIsCommittedAndComeTogetherInTheEnd(
+    void clusterStaysSafeAndConvergesUnderNetworkFaultsAndCrashes(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 5) int members) {
         holds(new ShuffledCluster(new Random(seed), members, false));
     }
 
     @Property(tries = 300)
-    void alsoWithMembersThatChangeDisksThatGetLostAndSnapshots(
+    void clusterStaysSafeAndConvergesUnderMemberChangesDiskLossAndSnapshots(
             @ForAll long seed, @ForAll @IntRange(min = 1, max = 5) int members) {
         holds(new ShuffledCluster(new Random(seed), members, true));
     }
 
     private static void holds(ShuffledCluster cluster) {
         for (int event = 0; event < 1_500; event++) {
-            cluster.somethingHappens();
+            cluster.runRandomEvent();
         }
         cluster.calm();
         Machine leader = cluster.leader();

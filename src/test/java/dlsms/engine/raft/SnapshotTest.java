@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** §7: compaction and snapshots. A whole story is told in {@code snapshot.txt}. */
+/** Tests log compaction and snapshots (§7). {@code snapshot.txt} has a complete scenario. */
 class SnapshotTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
-    /** a leads b, has entries 1 to 4 applied and only the last one still in its log; c never heard of it. */
+    /** Makes a the leader, with entries 1 to 4 applied and 1 to 3 compacted, and gives c an empty log. */
     private void cIsBehindTheBase() {
         wired.run("elect a", "cut a c", "a propose x", "a propose y", "a propose z", "settle 12", "a compact 3");
         wired.run("node c of a,b,c", "heal");
@@ -23,7 +23,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anEmptyLogBehindABaseNeedsASnapshotAtOnce() {
+    void emptyFollowerOfACompactedLeaderGetsASnapshotImmediately() {
         cIsBehindTheBase();
 
         assertThat(wired.run("settle 2"))
@@ -34,7 +34,7 @@ class SnapshotTest {
     }
 
     @Test
-    void itIsAskedForOnce() {
+    void snapshotIsSentOnlyOnce() {
         aSnapshotGoesToC();
 
         assertThat(wired.run("settle 30")).noneMatch(line -> line.contains("snapshot"));
@@ -42,7 +42,7 @@ class SnapshotTest {
     }
 
     @Test
-    void orAgainWhereNobodyEverSaysWhatCameOfIt() {
+    void snapshotIsResentIfNoResultIsReported() {
         aSnapshotGoesToC();
 
         assertThat(wired.run("settle 199")).noneMatch(line -> line.contains("snapshot"));
@@ -50,7 +50,7 @@ class SnapshotTest {
     }
 
     @Test
-    void heartbeatsAndReadsGoOnMeanwhile() {
+    void heartbeatsAndReadsContinueDuringASnapshot() {
         aSnapshotGoesToC();
         wired.run("cut a b", "a read 1");
 
@@ -58,9 +58,9 @@ class SnapshotTest {
         assertThat(wired.machine("a").role()).isEqualTo("LEADER in 1");
     }
 
-    /** What it installs it acknowledges in its own term: that must not be one from before the sender's. */
+    /** A peer acknowledges a snapshot in its own term, which must not be older than the sender's. */
     @Test
-    void whoHasNotAnsweredInThisTermIsSentNone() {
+    void noSnapshotIsSentBeforeThePeerAnswersInTheCurrentTerm() {
         wired.run("cut a c", "elect a", "a propose x", "settle 2");
 
         assertThat(wired.run("a compact 2", "a tick 2")).noneMatch(line -> line.contains("snapshot"));
@@ -69,7 +69,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whoDoesNotAnswerIsSentNone() {
+    void noSnapshotIsSentToASilentPeer() {
         cIsBehindTheBase();
         wired.run("cut a c");
 
@@ -79,7 +79,7 @@ class SnapshotTest {
     }
 
     @Test
-    void afterABreakAnotherOneAnElectionTimeoutLater() {
+    void failedSnapshotIsRetriedAfterAnElectionTimeout() {
         aSnapshotGoesToC();
         wired.run("a broke c");
 
@@ -88,7 +88,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatArrivedAndIsNotConfirmedIsSentAgainAfterTwo() {
+    void unacknowledgedSnapshotIsResentAfterTwoElectionTimeouts() {
         aSnapshotGoesToC();
         wired.run("a sent c");
 
@@ -97,7 +97,7 @@ class SnapshotTest {
     }
 
     @Test
-    void theNextHeartbeatConfirmsItWhereItsOwnWordGotLost() {
+    void heartbeatRecoversFromALostSnapshotAcknowledgement() {
         aSnapshotGoesToC();
         wired.run("snapshot a c", "drop c a", "a propose w");
 
@@ -107,7 +107,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aSnapshotOfBeforeTheLeadersNewBaseIsFollowedByAnother() {
+    void secondSnapshotIsSentIfTheLeaderCompactedPastTheFirst() {
         aSnapshotGoesToC();
         wired.run("snapshot a c", "drop c a", "a propose w", "settle", "a propose v", "settle", "a compact 5");
         wired.run("node c of a,b,c base=1.4 term=1", "a sent c");
@@ -116,7 +116,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anEndThatNobodyWaitsForChangesNothing() {
+    void unexpectedSnapshotResultIsIgnored() {
         wired.run("elect a", "settle");
 
         assertThat(wired.run("a sent c & broke b & sent zz")).isEmpty();
@@ -124,7 +124,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anotherDiskGetsAnotherSnapshot() {
+    void peerOnANewDiskGetsANewSnapshot() {
         wired.run("node a of a/1,b/2,c/3 disk=1", "node b of a/1,b/2,c/3 disk=2", "node c of a/1,b/2,c/3 disk=3");
         wired.run("cut a c", "elect a", "a propose x", "settle", "a propose y", "settle", "a compact 3", "heal");
         wired.run("a receive c AppendRejected term=1 rejected=0 hint=0.0 disk=3");
@@ -137,7 +137,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatWasCompactedBetweenAskingAndReadingIsSentAsASnapshot() {
+    void snapshotIsSentIfEntriesAreCompactedWhileBeingLoaded() {
         wired.run("limits suffix=0", "nodes a b c", "elect a", "cut a c", "a propose x", "a propose y", "settle 4");
         var raft = wired.machine("a").raft();
         var base = wired.machine("a").snapshot().meta().base();
@@ -154,7 +154,7 @@ class SnapshotTest {
     }
 
     @Test
-    void installingTakesThePlaceOfTheWholeLogAndAcknowledgesIt() {
+    void installedSnapshotReplacesTheWholeLogAndIsAcknowledged() {
         aSnapshotGoesToC();
 
         assertThat(wired.run("snapshot a c")).containsExactly("c installs 1.4", "c => a Appended term=1 match=4");
@@ -163,7 +163,7 @@ class SnapshotTest {
     }
 
     @Test
-    void membersComeWithIt() {
+    void snapshotIncludesTheMembership() {
         wired.run("elect a", "a add d", "settle", "a propose x", "settle", "a compact 3");
         wired.run("node d of a,b,c", "settle 2", "snapshot a d", "restart d");
 
@@ -171,7 +171,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anAppendThatBeginsBeforeTheBaseFitsAndAddsWhatIsNew() {
+    void appendOverlappingTheCompactedPrefixAddsOnlyNewEntries() {
         wired.run("node b of a,b,c base=1.3");
 
         assertThat(wired.run("b receive a Append term=1 prev=1.1 entries=1.2,1.3,1.4:x"))
@@ -181,7 +181,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aLeaderThatHasAnotherEntryAtTheBaseStopsTheNode() {
+    void conflictAtTheLastCompactedEntryStopsTheNode() {
         wired.run("node b of a,b,c base=1.3");
 
         assertThatThrownBy(() -> wired.run("b receive a Append term=2 prev=1.1 entries=1.2,2.3"))
@@ -191,7 +191,7 @@ class SnapshotTest {
     }
 
     @Test
-    void rejectionsHintsReachDownToTheBase() {
+    void rejectionHintCanPointToTheLastCompactedEntry() {
         wired.run("node b of a,b,c base=2.3 log=4,4 term=4");
 
         assertThat(wired.run("b receive a Append term=5 prev=3.5"))
@@ -201,7 +201,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aLeaderGoesBackToItsBaseAndNoFurther() {
+    void leaderProbesBackOnlyToItsLastCompactedEntry() {
         wired.run("node a of a,b,c log=1,1,2,4 applied=3", "a compact 3", "node b of a,b,c log=1,1,2,3 term=4");
         wired.run("a tick 10", "a receive c Vote term=5 pre granted", "a receive c Vote term=5 granted");
 
@@ -213,7 +213,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aSnapshotOfALaterTermBeginsThatTerm() {
+    void nodeAdoptsTheHigherTermOfASnapshot() {
         wired.run("node a of a,b,c log=1,4 applied=2");
 
         assertThat(wired.run("snapshot a c"))
@@ -221,14 +221,14 @@ class SnapshotTest {
     }
 
     @Test
-    void whoStandsInstallsItAsAFollower() {
+    void preCandidateBecomesAFollowerWhenInstallingASnapshot() {
         wired.run("node a of a,b,c log=1,1 applied=2", "node c of a,b,c term=1", "c tick 10");
 
         assertThat(wired.run("snapshot a c")).contains("c is FOLLOWER in 1", "c installs 1.2");
     }
 
     @Test
-    void aLeaderInstallsNone() {
+    void leaderIgnoresSnapshots() {
         wired.run("node a of a,b,c log=1,1 applied=2", "node b of a,b,c log=1,1", "b tick 10");
         wired.run("b receive c Vote term=2 pre granted", "b receive c Vote term=2 granted");
 
@@ -245,7 +245,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aCrashBetweenInstallingAndWritingTheTermForgetsNothing() {
+    void termIsRecoveredAfterACrashBetweenInstallAndTermWrite() {
         var base = new LogBase(new LogPosition(4, 9), 77);
         var restored = new RecoveredState(HardState.INITIAL, base, List.of(), List.of(), List.of(), 9);
 
@@ -258,7 +258,7 @@ class SnapshotTest {
     }
 
     @Test
-    void whatIsNotAppliedIsNotCompacted() {
+    void compactingUnappliedEntriesIsRejected() {
         wired.run("elect a", "cut a b", "cut a c", "a propose x");
         var raft = wired.machine("a").raft();
         var uncommitted = new LogBase(raft.status().last(), raft.status().lastChain());
@@ -269,7 +269,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anOlderBaseThanTheInstalledOneSaysNothing() {
+    void compactionOlderThanTheInstalledSnapshotIsIgnored() {
         aSnapshotGoesToC();
         wired.run("snapshot a c");
         var raft = wired.machine("c").raft();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** What is applied stays in memory within bytes and within entries; the rest is on the disk only. */
+/** Checks that the applied entries kept in memory are limited by size and count. Older entries are only on disk. */
 class SuffixTest {
 
     private static final int ENTRIES_MAX = 8;
@@ -31,7 +31,7 @@ class SuffixTest {
     }
 
     @Test
-    void smallEntriesAreBoundedByTheirNumber() {
+    void smallEntriesInMemoryAreLimitedByCount() {
         apply(ENTRIES_MAX, 0);
         assertThat(oldestHeld()).isEqualTo(1);
         apply(1, 0);
@@ -39,13 +39,13 @@ class SuffixTest {
     }
 
     @Test
-    void largeOnesByTheirBytes() {
+    void largeEntriesInMemoryAreLimitedByBytes() {
         apply(3, 400);
         assertThat(oldestHeld()).isEqualTo(3);
     }
 
     @Test
-    void whatIsNotAppliedStays() {
+    void unappliedEntriesStayInMemory() {
         for (int i = 0; i < 20; i++) {
             log.append(new LogEntry(new LogPosition(1, i + 1), LogEntry.Kind.COMMAND, 0, new byte[400], 0));
         }

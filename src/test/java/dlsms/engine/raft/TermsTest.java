@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** §5.1 and the first rules of figure 2: terms are a clock that only goes forward. */
+/** Checks that terms act as a logical clock that never goes back (§5.1 and figure 2). */
 class TermsTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
@@ -31,7 +31,7 @@ class TermsTest {
                 "ReadGranted term=7 round=1 index=0",
                 "TimeoutNow term=7"
             })
-    void aNodeThatSeesALaterTermTakesItUpAndFollows(String message) {
+    void leaderAdoptsAHigherTermAndStepsDown(String message) {
         wired.run("elect a");
 
         wired.run("a receive b " + message);
@@ -41,7 +41,7 @@ class TermsTest {
     }
 
     @Test
-    void aLaterTermComesWithoutAVote() {
+    void higherTermClearsTheVote() {
         wired.run("elect a");
 
         assertThat(wired.run("b receive c Append term=5 prev=0.0")).contains("b writes term=5 vote=-");
@@ -83,14 +83,14 @@ class TermsTest {
     }
 
     @Test
-    void theTermOfThePreVoteThatIsAskedForIsNotTakenUp() {
+    void preVoteRequestDoesNotChangeTheTerm() {
         wired.run("a receive b RequestVote term=9 last=0.0 PRE_VOTE");
 
         assertThat(wired.machine("a").hardState().term()).isZero();
     }
 
     @Test
-    void aStrangersAnswerIsNotHeardNorItsTerm() {
+    void answersFromNonMembersAreIgnoredDespiteAHigherTerm() {
         wired.run("elect a");
 
         for (String answer : new String[] {
@@ -103,7 +103,7 @@ class TermsTest {
     }
 
     @Test
-    void aCandidateOrLeaderThatThisNodesMembersDoNotNameMayBeANewerMember() {
+    void unknownCandidateOrLeaderIsAcceptedAsAPossibleNewMember() {
         assertThat(wired.run("a receive zz RequestVote term=9 last=0.0 ELECTION"))
                 .contains("a => zz Vote term=9 granted");
         assertThat(wired.run("a receive zz Append term=9 prev=0.0 entries=9.1"))
@@ -111,7 +111,7 @@ class TermsTest {
     }
 
     @Test
-    void aLogThatIsLaterThanTheTermIsNotTaken() {
+    void restoredLogWithAHigherTermThanTheHardStateIsRejected() {
         assertThatThrownBy(() -> wired.run("node a of a,b,c term=1 log=1,2"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("later than the restored term 1");

@@ -8,7 +8,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Messages and entries as words and back: {@code Append term=2 prev=1.5 entries=2.6,2.7:x commit=5}. */
+/**
+ * Converts messages and entries to and from text, such as {@code Append term=2 prev=1.5 entries=2.6,2.7:x commit=5}.
+ */
 final class Text {
 
     private Text() {}
@@ -60,7 +62,10 @@ final class Text {
         return of(entry.position()) + (command.isEmpty() ? "" : ":" + command);
     }
 
-    /** {@code [a;b/7;+d;~e/9]}: voters, b's disk is 7, d is a learner, e returning. */
+    /**
+     * Formats a membership. In {@code [a;b/7;+d;~e/9]}, a and b are voters, b has disk 7, d is a learner and e is
+     * returning.
+     */
     static String of(Membership membership) {
         return membership.members().stream().map(Text::of).collect(Collectors.joining(";", "[", "]"));
     }
@@ -74,7 +79,7 @@ final class Text {
         return sign + member.id() + (member.disk() == 0 ? "" : "/" + member.disk());
     }
 
-    /** As {@link #of(Membership)} writes it, with or without brackets; also with commas. */
+    /** Parses the format of {@link #of(Membership)}. Brackets are optional, and commas may replace semicolons. */
     static Membership members(String text) {
         List<Member> members = new ArrayList<>();
         for (String word : text.replaceAll("[\\[\\]]", "").split("[;,]")) {
@@ -137,7 +142,7 @@ final class Text {
         return new LogPosition(Long.parseLong(text.substring(0, dot)), Long.parseLong(text.substring(dot + 1)));
     }
 
-    /** {@code 2.6,2.7:x}: entries with term, index and, after a colon, a command; without one a NOOP. */
+    /** Parses entries of the form {@code term.index[:command]}, such as {@code 2.6,2.7:x}. No command means a NOOP. */
     static List<LogEntry> entries(String text) {
         List<LogEntry> entries = new ArrayList<>();
         for (String word : text.isEmpty() ? new String[0] : text.split(",")) {
@@ -156,12 +161,12 @@ final class Text {
         return new LogEntry(position, colon < 0 ? LogEntry.Kind.NOOP : LogEntry.Kind.COMMAND, 0, bytes, 0);
     }
 
-    /** A log with an entry for each term, chained: {@code 1,1,4,5}. */
+    /** Returns a hash-chained log with one entry for each listed term, such as {@code 1,1,4,5}. */
     static List<LogEntry> log(String terms) {
         return log(terms, 0);
     }
 
-    /** As {@link #log(String)}, after a base at that index, whose chain is 0. */
+    /** Like {@link #log(String)}, but the log starts after {@code baseIndex}, whose chain hash is 0. */
     static List<LogEntry> log(String terms, long baseIndex) {
         List<LogEntry> log = new ArrayList<>();
         long chain = 0;

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Scenes told as text in {@code src/test/resources/raft}: lines for {@link Wired}, each followed, indented, by all that
- * the nodes do. With {@code -Dtranscripts.write=true} the answers are written anew; read the difference before you keep
+ * Replays the transcripts in {@code src/test/resources/raft}. Each has commands for {@link Wired}, followed by their
+ * indented expected output. {@code -Dtranscripts.write=true} regenerates the output; review the diff before committing
  * it.
  */
 class TranscriptTest {
@@ -28,27 +28,27 @@ class TranscriptTest {
 
     @ParameterizedTest
     @MethodSource("scenes")
-    void theNodesDoWhatTheSceneTells(String scene) throws IOException {
-        List<String> told = Files.readAllLines(FOLDER.resolve(scene));
-        List<String> done = play(told);
+    void nodesBehaveAsTheTranscriptRecords(String scene) throws IOException {
+        List<String> expected = Files.readAllLines(FOLDER.resolve(scene));
+        List<String> actual = play(expected);
         if (Boolean.getBoolean("transcripts.write")) {
-            Files.write(FOLDER.resolve(scene), done);
+            Files.write(FOLDER.resolve(scene), actual);
         }
-        assertEquals(String.join("\n", told), String.join("\n", done));
+        assertEquals(String.join("\n", expected), String.join("\n", actual));
     }
 
-    private static List<String> play(List<String> told) {
+    private static List<String> play(List<String> expected) {
         var wired = new Wired();
-        List<String> done = new ArrayList<>();
-        for (String line : told) {
+        List<String> actual = new ArrayList<>();
+        for (String line : expected) {
             if (line.startsWith("  ")) {
                 continue;
             }
-            done.add(line);
+            actual.add(line);
             if (!line.isBlank() && !line.startsWith("#")) {
-                wired.run(line).forEach(it -> done.add("  " + it));
+                wired.run(line).forEach(it -> actual.add("  " + it));
             }
         }
-        return done;
+        return actual;
     }
 }

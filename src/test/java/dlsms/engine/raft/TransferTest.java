@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Leadership transfer (T§3.10). The scene in {@code handover.txt} tells the rest. */
+/** Tests leadership transfer (T§3.10). {@code handover.txt} has a complete scenario. */
 class TransferTest {
 
     private final Wired wired = Wired.of("a", "b", "c");
 
     @Test
-    void aTargetThatHasAllCampaignsAtOnce() {
+    void upToDateTargetCampaignsImmediately() {
         wired.run("elect a");
 
         assertThat(wired.run("a transfer b")).containsExactly("a -> b TimeoutNow term=1");
@@ -27,7 +27,7 @@ class TransferTest {
     }
 
     @Test
-    void proposalsAreRefusedMeanwhileAndReadsGoOn() {
+    void proposalsAreRefusedAndReadsContinueDuringATransfer() {
         wired.run("elect a", "cut a b", "a transfer b");
 
         assertThat(wired.run("a propose x")).containsExactly("a proposal 1 busy");
@@ -36,49 +36,49 @@ class TransferTest {
     }
 
     @Test
-    void itIsGivenUpAfterAnElectionTimeout() {
+    void transferIsAbortedAfterAnElectionTimeout() {
         wired.run("elect a", "cut a b", "a transfer b", "settle 10");
 
         assertThat(wired.run("a propose x")).contains("a proposal 1 appended at 1.2");
     }
 
     @Test
-    void theWordIsRepeatedShouldItGetLost() {
+    void lostTimeoutNowIsResent() {
         wired.run("elect a", "a transfer b", "drop");
 
         assertThat(wired.run("a tick 2")).contains("a -> b TimeoutNow term=1");
     }
 
     @Test
-    void theSameTargetAgainDoesNotMakeItLonger() {
+    void repeatingATransferDoesNotExtendItsTimeout() {
         wired.run("elect a", "cut a b", "a transfer b", "settle 5", "a transfer b", "settle 5");
 
         assertThat(wired.run("a propose x")).contains("a proposal 1 appended at 1.2");
     }
 
     @Test
-    void anotherTargetTakesItsPlace() {
+    void newTransferReplacesThePendingOne() {
         wired.run("elect a", "cut a b", "a transfer b");
 
         assertThat(wired.run("a transfer c")).contains("a -> c TimeoutNow term=1");
     }
 
     @Test
-    void toItselfOrToAStrangerNothingHappens() {
+    void transferToSelfOrANonMemberIsIgnored() {
         wired.run("elect a", "a transfer a", "a transfer zz");
 
         assertThat(wired.run("a propose x")).contains("a proposal 1 appended at 1.2");
     }
 
     @Test
-    void onANodeThatDoesNotLeadNothingHappens() {
+    void transferAtAFollowerIsIgnored() {
         wired.run("elect a");
 
         assertThat(wired.run("b transfer c")).isEmpty();
     }
 
     @Test
-    void aWordOfAnEarlierTermDoesNotCount() {
+    void timeoutNowOfAnEarlierTermIsIgnored() {
         wired.run("node b of a,b,c term=4 log=1");
 
         assertThat(wired.run("b receive a TimeoutNow term=3")).isEmpty();

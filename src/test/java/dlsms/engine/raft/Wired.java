@@ -12,28 +12,28 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Some nodes, wired by hand and moved by one line of text at a time; each line answers what the nodes did. Nothing
- * moves by itself: a message lies on its link until a line delivers or drops it. The lines:
+ * A test cluster driven by text commands, each of which returns the nodes' effects. Nothing happens by itself: a
+ * message stays on its link until a command delivers or drops it. The commands are:
  *
  * <pre>
- * nodes a b c                    new nodes, election after 10 ticks, heartbeat every 2
- * node a of a,b,c term=3 vote=b log=1,1,2 applied=1     one with a past; the log as a term for each entry
- * node a of a/7,b,+d,~e/9 disk=7 base=2.5     a's disk is 7, d a learner, e returning; the log begins after 2.5
- * limits append=100 messages=2 bytes=1000 uncommitted=1000 suffix=1000     for the nodes made after it
- * a tick [N]                     N turns with a tick each; below, inputs of one turn are joined by " & "
+ * nodes a b c                    creates nodes with an election timeout of 10 ticks and a heartbeat every 2
+ * node a of a,b,c term=3 vote=b log=1,1,2 applied=1     creates a node with durable state; log lists each entry's term
+ * node a of a/7,b,+d,~e/9 disk=7 base=2.5     a's disk is 7, d is a learner, e is returning; the log starts after 2.5
+ * limits append=100 messages=2 bytes=1000 uncommitted=1000 suffix=1000     applies to nodes created later
+ * a tick [N]                     runs N turns with one tick each; join the inputs below with " & " to share a turn
  * a propose x | a read 7 | a transfer b | a receive b Appended term=1 match=2
  * a add d | a promote d | a remove d     a lost b     a disk FULL
- * a sent b | a broke b           a snapshot for b arrived there as a whole, or broke off
- * a crash-writing propose x      the turn ends before its write
- * a compact 5                    drops what is applied, up to there
- * snapshot a b                   a's state, as it is now, arrives at b
+ * a sent b | a broke b           reports that a snapshot for b arrived completely, or failed
+ * a crash-writing propose x      crashes before the turn's write
+ * a compact 5                    compacts the applied entries up to index 5
+ * snapshot a b                   delivers a snapshot of a's current state to b
  * restart a
- * deliver [a b | a]              everything on this link, from this node, or from all, once (answers stay)
- * elect a                        a times out, all is delivered until nothing moves, and nothing of it is told
- * settle [TICKS]                 deliver until nothing moves; with ticks in between
- * drop [a b | a]                 as deliver, but lost
- * cut a b | heal a b | heal      a link, both ways: what is sent there is lost
- * status a | members a           role, term, last, commit, and each peer; who is a member and from which entry on
+ * deliver [a b | a]              delivers the queued messages of a link, a sender or all nodes, but not the replies
+ * elect a                        lets a time out and delivers all messages; returns no output
+ * settle [TICKS]                 delivers until no message is left, and repeats that after each tick
+ * drop [a b | a]                 like deliver, but discards the messages
+ * cut a b | heal a b | heal      cuts or restores a link in both directions; a cut link loses all messages
+ * status a | members a           shows role, term, last entry, commit index and peers; or the members and their index
  * </pre>
  */
 final class Wired {
@@ -55,7 +55,7 @@ final class Wired {
                 .orElseThrow(() -> new IllegalArgumentException("no node " + id + " among " + machines.keySet()));
     }
 
-    /** Runs lines and answers what the last one did. */
+    /** Runs the commands and returns the output of the last one. */
     List<String> run(String... lines) {
         List<String> answer = List.of();
         for (String line : lines) {
@@ -262,7 +262,7 @@ final class Wired {
         return new Input.ChangeMembers(++tickets, change);
     }
 
-    /** The words with an equals sign. */
+    /** The {@code key=value} options of a command. */
     private record Options(SortedMap<String, String> values) {
 
         static Options of(List<String> words) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Which clocks count, by example. Seconds ahead of the right time. */
+/** Example-based tests of clock agreement. Each clock is given as its seconds ahead of the correct time. */
 class ClockAgreementTest {
 
     private static final long SECOND = 1_000_000;
@@ -15,14 +15,14 @@ class ClockAgreementTest {
     private static final long APART_MAX = 60 * SECOND;
 
     @Test
-    void aClockThatIsAnHourAheadMovesNothing() {
+    void oneClockAnHourOffDoesNotAffectTheAgreedTime() {
         assertThat(agreed(3, HOUR, 0, 0)).contains(0L);
         assertThat(agreed(3, 0, HOUR, 0)).contains(0L);
         assertThat(agreed(5, -HOUR, 1, 2, 3, HOUR)).contains(2L);
     }
 
     @Test
-    void aMajorityOfAllVotersIsNeededNotOfThoseWhoWereHeard() {
+    void agreementNeedsAMajorityOfAllVoters() {
         assertThat(agreed(5, 0, 0)).isEmpty();
         assertThat(agreed(5, 0, 0, 0)).contains(0L);
         assertThat(agreed(5, 0, 0, HOUR)).isEmpty();
@@ -30,13 +30,13 @@ class ClockAgreementTest {
     }
 
     @Test
-    void aNodeAloneGoesByItsOwnClock() {
+    void singleNodeUsesItsOwnClock() {
         assertThat(agreed(1, HOUR)).contains(HOUR);
     }
 
-    /** As in the released version, as long as no majority says otherwise. */
+    /** If there is no majority, the node's own clock is used, as in the released version that reports no clock. */
     @Test
-    void whoTellsNothingAgreesWithTheMostAndElseWithTheNodeItself() {
+    void silentNodeCountsAsAgreeingWithTheMajority() {
         assertThat(agreedBesideSilent(2, 3, HOUR)).contains(HOUR);
         assertThat(agreedBesideSilent(1, 3, HOUR, 0)).contains(HOUR);
         assertThat(agreedBesideSilent(1, 3, 0, HOUR)).contains(0L);
@@ -44,7 +44,7 @@ class ClockAgreementTest {
     }
 
     @Test
-    void nearClocksAgreeAndTheMedianCounts() {
+    void closeClocksAgreeOnTheirMedian() {
         assertThat(agreed(3, 50, 0, 1)).contains(1L);
         assertThat(agreed(3, -50, 0, 50)).as("the same whoever is asked").contains(0L);
         assertThat(agreed(3, 0, -50, 50)).contains(0L);
@@ -52,7 +52,7 @@ class ClockAgreementTest {
     }
 
     @Test
-    void whatIsNotExactMayAgreeWithMore() {
+    void measurementErrorWidensTheTolerance() {
         var own = new Reading(0, 0, 0);
         var vague = new Reading(0, 90 * SECOND, 40 * SECOND);
         var exact = new Reading(0, 90 * SECOND, 0);
@@ -63,13 +63,17 @@ class ClockAgreementTest {
     }
 
     @Test
-    void whetherEnoughWereHeardIsAnotherQuestionThanWhetherTheyAgree() {
+    void majorityOfReadingsDoesNotRequireAgreement() {
         assertThat(clocks(0, 3, HOUR).isMajority()).isFalse();
         assertThat(clocks(0, 3, HOUR, 0).isMajority()).isTrue();
         assertThat(clocks(1, 3, HOUR).isMajority()).isTrue();
     }
 
-    /** @param seconds the first is the node's own clock */
+    /**
+     * Returns the agreed offset in seconds.
+     *
+     * @param seconds the offset of each clock, starting with the node's own
+     */
     private static Optional<Long> agreed(int voters, long... seconds) {
         return agreedBesideSilent(0, voters, seconds);
     }

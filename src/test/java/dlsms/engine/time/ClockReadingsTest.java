@@ -11,15 +11,15 @@ class ClockReadingsTest {
     private final ClockReadings readings = new ClockReadings(new ClockReadings.Limits(3_600 * SECOND, 500));
 
     @Test
-    void theWayThereAndBackBoundsTheError() {
-        // Asked at 10 s, answered at 10.4 s: the clock said 100 s somewhere between.
+    void roundTripTimeBoundsTheError() {
+        // Sent at 10 s and answered at 10.4 s, so the peer's clock showed 100 s at some point in between.
         Reading reading = Reading.of(10 * SECOND, 10 * SECOND + 400_000, 100 * SECOND);
         assertThat(reading.aheadMicros()).isEqualTo(90 * SECOND - 200_000);
         assertThat(reading.errorMicros()).isEqualTo(200_000);
     }
 
     @Test
-    void theMostExactReadingCounts() {
+    void mostPreciseReadingIsUsed() {
         readings.add(Reading.of(0, 10_000, 50 * SECOND));
         readings.add(Reading.of(SECOND, SECOND + 900_000, 51 * SECOND + 450_000));
         assertThat(readings.best(2 * SECOND))
@@ -27,7 +27,7 @@ class ClockReadingsTest {
     }
 
     @Test
-    void whatTheNewestContradictsWasBeforeTheClockWasSet() {
+    void readingsContradictedByTheNewestAreDiscarded() {
         readings.add(Reading.of(0, 1_000, 3_600 * SECOND));
         readings.add(Reading.of(SECOND, SECOND + 500_000, SECOND));
         assertThat(readings.best(2 * SECOND))
@@ -35,7 +35,7 @@ class ClockReadingsTest {
     }
 
     @Test
-    void anOldReadingIsLessExactAndThenSaysNothing() {
+    void readingLosesPrecisionWithAgeAndExpires() {
         readings.add(Reading.of(0, 0, 0));
         assertThat(readings.best(1_000 * SECOND))
                 .hasValueSatisfying(best -> assertThat(best.errorMicros()).isEqualTo(SECOND / 2));

@@ -19,9 +19,12 @@ class TimeProperties {
     private static final long DAY = 86_400 * SECOND;
     private static final long APART_MAX = 60 * SECOND;
 
-    /** Whatever fewer than half of the clocks say, and whoever can't be reached: the time is what right clocks say. */
+    /**
+     * If fewer than half of the clocks are wrong, any agreed time follows the correct ones, even with unreachable
+     * nodes.
+     */
     @Property
-    void aMinorityOfWrongClocksMovesNothing(
+    void minorityOfWrongClocksDoesNotAffectTheAgreedTime(
             @ForAll @IntRange(min = 1, max = 9) int voters,
             @ForAll @Size(9) List<@LongRange(min = -400 * DAY, max = 400 * DAY) Long> wrong,
             @ForAll long seed) {
@@ -38,7 +41,7 @@ class TimeProperties {
 
         Optional<ClockAgreement> agreed = ClockAgreement.of(asked, APART_MAX);
 
-        // A wrong clock that is near enough to agree with the right ones may move it by as much as that.
+        // A wrong clock that is close enough to agree with the correct ones may shift the time by up to APART_MAX.
         agreed.ifPresent(found -> assertThat(found.aheadMicros()).isBetween(-APART_MAX, SECOND + APART_MAX));
         if (heard.size() == voters) {
             assertThat(agreed)
@@ -46,9 +49,9 @@ class TimeProperties {
         }
     }
 
-    /** All see the same clocks from where they stand, and come to the same time. */
+    /** Every node sees the same clocks, with a different one as its own. */
     @Property
-    void itDoesNotMatterWhoIsAsked(
+    void allNodesComputeTheSameAgreedTime(
             @ForAll @Size(min = 1, max = 9) List<@LongRange(min = -100, max = 100) Long> seconds) {
         List<Reading> all =
                 seconds.stream().map(each -> new Reading(0, each * SECOND, 0)).toList();
@@ -63,9 +66,9 @@ class TimeProperties {
                 .containsOnly(answers.getFirst().map(ClockAgreement::aheadMicros));
     }
 
-    /** Wherever the agreement goes, as long as it doesn't jump, the time goes on and never back. */
+    /** As long as each correction is too small to cause a jump, the time keeps advancing. */
     @Property
-    void theTimeNeverGoesBackWhereTheAgreementMovesALittle(
+    void timeNeverGoesBackDuringSmallCorrections(
             @ForAll @Size(min = 2, max = 50)
                     List<@LongRange(min = -59 * SECOND / 2, max = 59 * SECOND / 2) Long> agreed,
             @ForAll @LongRange(min = 0, max = 5 * SECOND) long between) {
@@ -85,7 +88,7 @@ class TimeProperties {
     }
 
     @Property
-    void theTimeComesToWhatIsAgreedOn(@ForAll @LongRange(min = -400 * DAY, max = 400 * DAY) long agreed) {
+    void slewedTimeConvergesToTheAgreedTime(@ForAll @LongRange(min = -400 * DAY, max = 400 * DAY) long agreed) {
         ClockSlew slew = ClockSlew.at(0, 0).toward(agreed, SECOND, APART_MAX);
         assertThat(slew.aheadMicros(SECOND + 20 * APART_MAX)).isEqualTo(agreed);
     }

@@ -17,13 +17,13 @@ class AppendRequestsTest {
             LogEntry.chained(first.chain(), new LogPosition(1, 2), LogEntry.Kind.COMMAND, 8, new byte[] {3});
 
     @Test
-    void whatSeveralPeersGetIsMadeOnce() {
+    void identicalRequestsAreBuiltOnce() {
         var request = requests.of(append(LogPosition.NONE, 5, first, second));
         assertThat(requests.of(append(LogPosition.NONE, 5, first, second))).isSameAs(request);
     }
 
     @Test
-    void eachPeerGetsItsOwnWhereTheyDiffer() {
+    void differentAppendsProduceDifferentRequests() {
         var behind = append(LogPosition.NONE, 5, first, second);
         var ahead = append(first.position(), 5, second);
         var later = append(first.position(), 6, second);
@@ -33,7 +33,7 @@ class AppendRequestsTest {
     }
 
     @Test
-    void entriesAreMadeOnceEvenSo() {
+    void encodedEntriesAreSharedBetweenRequests() {
         var behind = requests.of(append(LogPosition.NONE, 5, first, second));
         var ahead = requests.of(append(first.position(), 5, second));
         assertThat(ahead.getEntries(0)).isSameAs(behind.getEntries(1));

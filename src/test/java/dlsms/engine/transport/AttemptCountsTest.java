@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Attempts to sign in are counted for the whole cluster. */
+/** Checks that sign-in attempts are counted across the whole cluster. */
 class AttemptCountsTest {
 
     private static final Duration PAUSE = Duration.ofMinutes(30);
 
-    private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - PAUSE.toNanos()); // it overflows
+    private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - PAUSE.toNanos()); // overflows during the test
     private final AttemptCounts counts = new AttemptCounts(nanos::get);
 
     private Duration count(String account, int max) {
@@ -26,7 +26,7 @@ class AttemptCountsTest {
     }
 
     @Test
-    void afterTheLastAllowedAttemptThereIsAWholePause() {
+    void lockoutCountsFromTheLastAllowedAttempt() {
         assertThat(count("s77", 2)).isZero();
         pass(PAUSE.minusSeconds(1));
         assertThat(count("s77", 2)).isZero();
@@ -40,7 +40,7 @@ class AttemptCountsTest {
     }
 
     @Test
-    void theRightPasswordBeginsTheCountAnew() {
+    void successfulSignInResetsTheCount() {
         assertThat(count("s77", 1)).isZero();
         assertThat(count("s77", 1)).isPositive();
         assertThat(count("s77", 0)).isZero();
@@ -48,7 +48,7 @@ class AttemptCountsTest {
     }
 
     @Test
-    void theLeaderCountsForAllAndEachForItselfWhileThereIsNone() {
+    void leaderCountsAttemptsAndNodesCountLocallyWithoutALeader() {
         try (var cluster = LoopbackCluster.of(3).start()) {
             Member leader = cluster.leader();
             Optional<NodeId> name = Optional.of(leader.id);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Five nodes over real connections. */
+/** Tests five nodes over real connections. */
 class FiveNodesTest {
 
     private LoopbackCluster cluster;
@@ -30,7 +30,7 @@ class FiveNodesTest {
     }
 
     @Test
-    void everyNodeTakesProposalsAndAllApplyTheSame() {
+    void everyNodeAcceptsProposalsAndAllApplyTheSameCommands() {
         cluster.leader();
         var answers = new ArrayList<CompletableFuture<ProposalOutcome>>();
         for (int i = 0; i < 200; i++) {
@@ -54,7 +54,7 @@ class FiveNodesTest {
     }
 
     @Test
-    void whenTheLeaderIsKilledTheOthersGoOnAndItCatchesUpLater() {
+    void clusterSurvivesAKilledLeaderWhichLaterCatchesUp() {
         Member old = cluster.leader();
         old.propose("before").join();
         cluster.kill(old);
@@ -81,12 +81,12 @@ class FiveNodesTest {
     }
 
     @Test
-    void leadershipIsHandedOverAndNoProposalIsTurnedAwayMeanwhile() {
+    void noProposalIsRefusedDuringALeadershipTransfer() {
         Member old = cluster.leader();
         Member target = cluster.follower();
         assertThat(old.node.transferTo("n9")).isFalse();
         var answers = new ArrayList<CompletableFuture<ProposalOutcome>>();
-        // Raft gives a hand-over up when it takes too long: then an operator asks again.
+        // Raft aborts a transfer that takes too long, so retry it as an operator would.
         await().atMost(Member.PATIENCE).until(() -> {
             old.node.transferTo(target.id.value());
             answers.add(old.propose("at the old one " + answers.size()));
@@ -98,9 +98,9 @@ class FiveNodesTest {
         assertThat(cluster.leader()).isSameAs(target);
     }
 
-    /** Real bug 25: a message above the transport's limit would be sent for ever and never arrive. */
+    /** Known bug 25: a message over the transport's size limit would be resent forever and never arrive. */
     @Test
-    void aLargeCommandFlowsAndOneTooLargeIsAnswered() {
+    void largestCommandIsAppliedAndAnOversizedCommandIsRefused() {
         var large = new byte[3_000_000];
         Arrays.fill(large, (byte) 'x');
         Member follower = cluster.follower();
@@ -115,7 +115,7 @@ class FiveNodesTest {
     }
 
     @Test
-    void aProposalMayBeMadeByMoreThanOneMessageCanCarry() {
+    void proposalsTooLargeForOneMessageAreAllApplied() {
         Member follower = cluster.follower();
         List<CompletableFuture<ProposalOutcome>> answers = new ArrayList<>();
         for (int i = 0; i < 30; i++) {

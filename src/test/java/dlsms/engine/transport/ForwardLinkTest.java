@@ -30,7 +30,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Forwarding to a leader n2 that is the test's own. */
+/** Tests forwarding proposals to a fake leader n2. */
 class ForwardLinkTest {
 
     private static final NodeId N1 = new NodeId("n1");
@@ -61,7 +61,7 @@ class ForwardLinkTest {
     }
 
     @Test
-    void answersFindTheirProposalsInAnyOrder() {
+    void outOfOrderAnswersAreMatchedToTheirProposals() {
         var first = forward("first", Duration.ofSeconds(20));
         var second = forward("second", Duration.ofSeconds(20));
         await().until(() -> leader.tickets().size() == 2);
@@ -74,7 +74,7 @@ class ForwardLinkTest {
     }
 
     @Test
-    void whatWasSentIsUnknownWhenTheLinkBreaks() {
+    void sentProposalHasAnUnknownOutcomeWhenTheLinkBreaks() {
         var sent = forward("sent", Duration.ofSeconds(20));
         await().until(() -> leader.tickets().size() == 1);
         server.close();
@@ -85,14 +85,14 @@ class ForwardLinkTest {
     }
 
     @Test
-    void whatIsNotAnsweredIsUnknownAtItsDeadline() {
+    void unansweredProposalHasAnUnknownOutcomeAtItsDeadline() {
         var sent = forward("sent", Duration.ofSeconds(3));
         assertThat(sent.orTimeout(20, TimeUnit.SECONDS).join()).isInstanceOf(ProposalOutcome.Unknown.class);
         assertThat(leader.tickets()).hasSize(1);
     }
 
     @Test
-    void closingAnswersAllThatWait() {
+    void closingAnswersAllPendingProposals() {
         var sent = forward("sent", Duration.ofSeconds(20));
         await().until(() -> leader.tickets().size() == 1);
         links.close();
@@ -104,7 +104,7 @@ class ForwardLinkTest {
     }
 
     @Test
-    void manyProposalsTravelInFewMessages() {
+    void proposalsAreBatchedIntoFewerMessages() {
         var answers = new ArrayList<CompletableFuture<ProposalOutcome>>();
         for (int i = 0; i < 5_000; i++) {
             answers.add(forward("p" + i, Duration.ofSeconds(20)));
@@ -120,7 +120,7 @@ class ForwardLinkTest {
     }
 
     @Test
-    void oneTooManyIsBusy() {
+    void proposalOverTheLimitIsAnsweredAsBusy() {
         for (int i = 0; i < settings.limits().forwardsMax(); i++) {
             forward("p", Duration.ofSeconds(60));
         }
@@ -139,7 +139,7 @@ class ForwardLinkTest {
         return Deadline.in(timeout, Clock.system());
     }
 
-    /** Takes proposals, and answers when the test says so. */
+    /** A fake leader that records proposals and answers them when the test says so. */
     private static final class Leader extends RaftServiceGrpc.RaftServiceImplBase {
 
         private final List<ForwardRequest> received = new CopyOnWriteArrayList<>();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Messages on their way from the loop to the I/O thread, and over it to n2, which only listens. */
+/** Tests sending messages from the main loop through the I/O thread to a fake peer n2 that only receives. */
 class HandedOverTest {
 
     private static final NodeId N1 = new NodeId("n1");
@@ -37,7 +37,7 @@ class HandedOverTest {
     private final TransportSettings settings =
             new TransportSettings(N1, members, Optional::empty, TransportSettings.Limits.of(1 << 20, 1 << 20));
     private final Listener listener = new Listener();
-    private final CountDownLatch goOn = new CountDownLatch(1);
+    private final CountDownLatch unblock = new CountDownLatch(1);
     private final IoLoop io = new IoLoop();
     private final IoLoop theirs = new IoLoop();
     private final PeerLinks links = new PeerLinks(settings, io);
@@ -53,7 +53,7 @@ class HandedOverTest {
 
     @AfterEach
     void close() {
-        goOn.countDown();
+        unblock.countDown();
         links.close();
         server.close();
         io.close();
@@ -61,13 +61,13 @@ class HandedOverTest {
     }
 
     @Test
-    void theLoopNeverWaitsForTheIoThreadAndTheOrderStays() throws InterruptedException {
-        holdUp();
+    void sendDoesNotBlockOnTheIoThreadAndKeepsMessageOrder() throws InterruptedException {
+        blockIoThread();
         for (int i = 0; i < 50; i++) {
             links.send(List.of(append(2 * i), append(2 * i + 1)));
         }
         assertThat(listener.commits).isEmpty();
-        goOn.countDown();
+        unblock.countDown();
 
         await().until(() -> listener.commits.size() == 100);
         assertThat(listener.commits)
@@ -75,26 +75,26 @@ class HandedOverTest {
     }
 
     @Test
-    void whatAnIoThreadThatHangsWasNotHandedInTimeIsDropped() throws InterruptedException {
+    void messagesOverTheQueueLimitAreDroppedWhileTheIoThreadHangs() throws InterruptedException {
         int most = settings.limits().sendQueueMessagesMax();
-        holdUp();
+        blockIoThread();
         for (int i = 0; i < most + 10; i++) {
             links.send(List.of(append(i)));
         }
-        goOn.countDown();
+        unblock.countDown();
         await().until(() -> listener.commits.size() == most);
         links.send(List.of(append(1_000_000)));
         await().until(() -> listener.commits.size() == most + 1);
         assertThat(listener.commits.subList(most - 1, most + 1)).containsExactly(most - 1L, 1_000_000L);
     }
 
-    /** Returns when the I/O thread does nothing any more. */
-    private void holdUp() throws InterruptedException {
+    /** Blocks the I/O thread, and returns once it is blocked. */
+    private void blockIoThread() throws InterruptedException {
         var held = new CountDownLatch(1);
         io.execute(() -> {
             held.countDown();
             try {
-                goOn.await();
+                unblock.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

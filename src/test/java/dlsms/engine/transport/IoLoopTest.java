@@ -20,7 +20,7 @@ class IoLoopTest {
     }
 
     @Test
-    void whatIsHandedOverIsDoneInItsOrderOnThatThread() {
+    void tasksRunInOrderOnTheIoThread() {
         List<String> done = new CopyOnWriteArrayList<>();
         for (int i = 0; i < 100; i++) {
             int number = i;
@@ -33,18 +33,18 @@ class IoLoopTest {
         }
     }
 
-    /** Who waits for an answer gets it. */
+    /** A caller that waits for the task's result must still get it. */
     @Test
-    void whatComesAfterItsEndIsDoneAllTheSame() {
+    void taskSubmittedAfterCloseStillRuns() {
         io.close();
         List<String> done = new CopyOnWriteArrayList<>();
         io.execute(() -> done.add("done"));
         assertThat(done).containsExactly("done");
     }
 
-    /** Where that library is missing, the JDK's sockets are taken, which cost more: nobody would see it otherwise. */
+    /** Without the native epoll library, Netty silently falls back to the slower JDK sockets. */
     @Test
-    void onLinuxItUsesEpoll() {
+    void epollIsAvailableOnLinux() {
         assumeTrue(System.getProperty("os.name").equals("Linux")
                 && System.getProperty("os.arch").equals("amd64"));
         assertThat(Epoll.unavailabilityCause()).isNull();

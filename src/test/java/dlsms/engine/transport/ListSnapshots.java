@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
 
-/** Snapshots of so many chunks, each full of its number's lowest byte; takes in those of others. */
+/** A fake snapshot source and receiver. Each chunk is filled with the lowest byte of its number. */
 final class ListSnapshots implements Snapshots {
 
     static final int CHUNK_BYTES = 100_000;
@@ -72,7 +72,7 @@ final class ListSnapshots implements Snapshots {
         }
     }
 
-    /** Remembers what came. */
+    /** A fake staging area that records the received chunks. */
     static final class Staging implements SnapshotStaging {
 
         final List<Long> taken = new CopyOnWriteArrayList<>();

@@ -32,7 +32,11 @@ final class LoopbackCluster implements AutoCloseable {
         return of(size, UnaryOperator.identity());
     }
 
-    /** @param between from where each node listens to where the others look for it */
+    /**
+     * Creates a cluster.
+     *
+     * @param between maps the nodes' listen addresses to the addresses that their peers connect to
+     */
     static LoopbackCluster of(int size, UnaryOperator<SortedMap<NodeId, InetSocketAddress>> between) {
         return new LoopbackCluster(size, between);
     }
@@ -52,7 +56,7 @@ final class LoopbackCluster implements AutoCloseable {
         member.close();
     }
 
-    /** Waits until all that run follow one of them. */
+    /** Waits until all running nodes agree on a leader, and returns it. */
     Member leader() {
         return await().atMost(Member.PATIENCE)
                 .until(this::agreedLeader, Optional::isPresent)
@@ -68,7 +72,7 @@ final class LoopbackCluster implements AutoCloseable {
         return running.getFirst();
     }
 
-    /** Waits until all that run have applied the same {@code commands} commands. */
+    /** Waits until all running nodes have applied the same commands, {@code commands} in total. */
     void awaitSame(int commands) {
         await().atMost(Member.PATIENCE)
                 .until(() -> running.stream()

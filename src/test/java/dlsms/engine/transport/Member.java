@@ -30,8 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * One node of a cluster in this JVM: real connections and threads; its log lives as long as the object, its state as
- * long as the node runs.
+ * One node of an in-process cluster, with real connections and threads. Its log survives a restart, but its state
+ * machine does not.
  */
 final class Member implements AutoCloseable {
 
@@ -48,24 +48,24 @@ final class Member implements AutoCloseable {
     private final MemoryLogStore log = new MemoryLogStore();
     private final Clock clock = Clock.system();
 
-    /** Whose connections broke, in that order. */
+    /** The peers whose connections broke, in order. */
     final List<NodeId> lost = new CopyOnWriteArrayList<>();
 
-    /** What came of those that this node sent. Raft asks for none here: a test does. */
+    /** Whether each snapshot sent by this node arrived. Tests trigger these snapshots; Raft requests none. */
     final List<Boolean> snapshotsSent = new CopyOnWriteArrayList<>();
 
-    /** Of those that came as a whole. They are not installed. */
+    /** The metadata of the completely received snapshots, which are not installed. */
     final List<SnapshotMeta> snapshotsReceived = new CopyOnWriteArrayList<>();
 
     final ListSnapshots snapshots = new ListSnapshots();
 
-    /** What the snapshots that come are measured by. */
+    /** The commit index that incoming snapshots are compared with. */
     volatile long commitIndex;
 
-    /** That it went on from without the others. */
+    /** The ids of the clusters that this node left through recovery. */
     volatile List<String> formerClusterIds = List.of();
 
-    /** How its connections are secured. */
+    /** The TLS settings of this node's connections, or empty for plain text. */
     Optional<SecurePorts> tls = Optional.empty();
 
     ListMachine machine;
@@ -75,8 +75,10 @@ final class Member implements AutoCloseable {
     private PeerServer server;
 
     /**
-     * @param listen where it serves
-     * @param members where the others find each: elsewhere, where something stands between
+     * Creates a node without starting it.
+     *
+     * @param listen the address to listen on
+     * @param members the address at which peers reach each node, which may be that of a proxy
      */
     Member(NodeId id, InetSocketAddress listen, SortedMap<NodeId, InetSocketAddress> members) {
         this.id = id;
@@ -150,7 +152,7 @@ final class Member implements AutoCloseable {
         };
     }
 
-    /** Stops it as kill -9 does, but for its log. */
+    /** Stops the node as kill -9 would, keeping only its log. */
     @Override
     public void close() {
         server.close();

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Nodes with empty folders find out together who they are. Each has a disk of a hundred and its number. */
+/** Tests how nodes with empty data folders discover the membership. Node N has the disk number 100 + N. */
 class MemberDiscoveryTest {
 
     private static final TransportSettings.Limits LIMITS = TransportSettings.Limits.of(1 << 20, 1 << 20);
@@ -54,7 +54,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void allFoundTheSameAsSoonAsTheLastOneIsThere() throws Exception {
+    void foundersAgreeOnTheMembershipOnceAllHaveStarted() throws Exception {
         for (int number = 1; number <= 4; number++) {
             found(number, 100 + number, addresses);
         }
@@ -79,7 +79,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void whoComesLaterTakesOverWhatTheOthersKnow() throws Exception {
+    void lateNodeAdoptsTheNewestKnownMembership() throws Exception {
         var older = new Membership(List.of(new Member(id(1), "a:1", Member.Role.VOTER, 101)));
         var newer = older.with(new Member(id(2), "b:2", Member.Role.VOTER, 102));
         serve(1, new MembershipAt(3, older), "c1");
@@ -89,9 +89,9 @@ class MemberDiscoveryTest {
         assertThat(known(3)).isEqualTo(new DiscoveryOutcome.Known(newer, Optional.of("c1")));
     }
 
-    /** It must not found a cluster of its own with what is left, nor count as the one that it was. */
+    /** The node must neither found a new cluster nor count as the voter that it was on its old disk. */
     @Test
-    void whoLostItsDiskJoins() throws Exception {
+    void nodeThatLostItsDiskJoinsTheExistingCluster() throws Exception {
         for (int number = 1; number <= 5; number++) {
             found(number, 100 + number, addresses);
         }
@@ -106,9 +106,9 @@ class MemberDiscoveryTest {
         assertThat(founders.countsFrom(id(5), 205)).isFalse();
     }
 
-    /** As {@code bin/dlsms rebuild} does, which may be refused, so that the node is started as it was. */
+    /** {@code bin/dlsms rebuild} runs such a survey. If the rebuild is refused, the node restarts with its old disk. */
     @Test
-    void whoOnlyAsksForAStoppedNodeIsNoSecondNode() throws Exception {
+    void surveyForAStoppedNodeIsNotMistakenForADuplicateNode() throws Exception {
         SortedMap<NodeId, InetSocketAddress> three = addresses.headMap(id(4));
         found(1, 101, three);
         found(3, 103, three);
@@ -123,9 +123,9 @@ class MemberDiscoveryTest {
         assertThat(known(1)).isEqualTo(known(3));
     }
 
-    /** Such as one that has lost its disk a moment ago: it knows the members, and nothing of the library. */
+    /** For example, a node that has just lost its disk knows the members but has no library data. */
     @Test
-    void whoHasNothingYetIsNotAskedForMembers() throws Exception {
+    void surveySkipsNodesWithoutClusterData() throws Exception {
         var members = new Membership(List.of(new Member(id(1), "a:1", Member.Role.VOTER, 101)));
         serve(1, new MembershipAt(3, members), "c1");
         serve(2, new MembershipAt(3, members), "");
@@ -134,9 +134,12 @@ class MemberDiscoveryTest {
                 .containsOnlyKeys(id(1));
     }
 
-    /** Else who has founded the cluster a moment earlier counts it as agreeing with its own clock, wrong or not. */
+    /**
+     * Otherwise a node that finished discovery earlier would count this one as agreeing with its own, possibly wrong,
+     * clock.
+     */
     @Test
-    void tellsItsClockWhileItStillWaits() throws Exception {
+    void nodeReportsItsClockDuringDiscovery() throws Exception {
         found(1, 101, addresses);
         long before = Clock.system().wallMicros();
         try (var links = new PeerLinks(new TransportSettings(id(2), addresses, Optional::empty, LIMITS), io)) {
@@ -150,7 +153,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void foundersWithDifferentListsAreToldWhoHasWhich() throws Exception {
+    void differingPeerListsAreRefusedWithBothLists() throws Exception {
         found(1, 101, addresses.headMap(id(4)));
         found(2, 102, addresses.headMap(id(4)));
         found(3, 103, addresses);
@@ -160,7 +163,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void whereFoundersDoNotAgreeOnAnAddressEachKeepsItsOwn() throws Exception {
+    void disputedAddressesAreLeftOutOfTheMembership() throws Exception {
         var byName = new TreeMap<>(addresses.headMap(id(3)));
         found(1, 101, byName);
         byName.put(id(1), new InetSocketAddress("127.0.0.1", byName.get(id(1)).getPort()));
@@ -172,7 +175,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void thoseNamedMustBeOfOneCluster() throws Exception {
+    void peersFromDifferentClustersAreRefused() throws Exception {
         var members = new Membership(List.of(new Member(id(1), "a:1", Member.Role.VOTER, 101)));
         serve(1, new MembershipAt(3, members), "c1");
         serve(2, new MembershipAt(9, members), "c2");
@@ -182,7 +185,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void twoNodesOfOneNameAreFoundOut() {
+    void twoNodesWithTheSameNameAreDetected() {
         var disks = new DisksSeen();
         assertThat(disks.saw(id(3), 1)).isEmpty();
         assertThat(disks.saw(id(3), 1)).isEmpty();
@@ -193,7 +196,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void aSecondNodeUnderOnesNameIsRefusedWithBothFolders() throws Exception {
+    void duplicateNodeNameIsRefusedWithBothDiskNumbers() throws Exception {
         found(1, 101, addresses.headMap(id(4)));
         found(2, 102, addresses.headMap(id(4)));
         var elsewhere = new TreeMap<>(addresses.headMap(id(4)));
@@ -204,7 +207,7 @@ class MemberDiscoveryTest {
     }
 
     @Test
-    void nonsenseIsNotAnswer() throws Exception {
+    void malformedHelloResponseIsIgnored() throws Exception {
         serve(2, HelloResponse.newBuilder().setNodeId("n2").setDisk(0).build());
         serve(
                 3,

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The links of n1 follow its membership. The others only listen. */
+/** Checks that the links of n1 follow its membership. The other nodes are fakes that only accept connections. */
 class MembersTest {
 
     private static final NodeId N1 = new NodeId("n1");
@@ -81,7 +81,7 @@ class MembersTest {
     }
 
     @Test
-    void aNewMemberIsConnectedAndTheOthersStayAsTheyAre() {
+    void addingAMemberConnectsItWithoutAffectingOtherLinks() {
         int before = valve.connections();
         links.members(membership(N1, N2, N3).with(at(N4, addresses.get(N4))));
 
@@ -103,7 +103,7 @@ class MembersTest {
     }
 
     @Test
-    void aMemberThatIsNotWhereTheLogSaysIsFoundWhereTheOptionsSay() throws IOException {
+    void configuredAddressIsUsedIfTheLoggedAddressFails() throws IOException {
         links.members(membership(N1, N2).with(at(N3, FreePorts.address())));
         assertThat(links.isConnected(N3)).isFalse();
 
@@ -112,7 +112,7 @@ class MembersTest {
     }
 
     @Test
-    void aMemberThatHasMovedIsFoundWhereItSaysItself() throws IOException {
+    void selfReportedAddressIsUsedIfTheLoggedAddressFails() throws IOException {
         links.members(membership(N1, N2, N3).with(at(N4, FreePorts.address())));
         links.memberAddresses()
                 .heard(N4, MemberAddresses.text(addresses.get(N4)).orElseThrow(), "host:1");
@@ -122,7 +122,7 @@ class MembersTest {
     }
 
     @Test
-    void theLinkToARemovedMemberLastsUntilItHasHeard() {
+    void linkToARemovedMemberClosesAfterAGracePeriod() {
         links.members(membership(N1, N2));
         assertThat(links.isConnected(N3)).isTrue();
         await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> !links.isConnected(N3));
@@ -134,11 +134,11 @@ class MembersTest {
     }
 
     @Test
-    void aMemberThatComesBackMeanwhileKeepsItsLink() throws InterruptedException {
+    void memberAddedAgainWithinTheGracePeriodKeepsItsLink() throws InterruptedException {
         links.members(membership(N1, N3));
         links.members(membership(N1, N2, N3));
         int before = valve.connections();
-        // Nothing must happen, so there is no condition to wait for: the link would be closed after the farewell.
+        // Sleep, because there is no event to wait for: a bug would close the link after the grace period.
         Thread.sleep(TransportSettings.Waits.DEFAULT.farewell().toMillis() + 500);
 
         assertThat(links.isConnected(N2)).isTrue();
@@ -146,16 +146,16 @@ class MembersTest {
     }
 
     @Test
-    void aMemberThatWasRemovedAndClosedIsConnectedAnew() {
+    void memberAddedAgainAfterItsLinkClosedIsReconnected() {
         links.members(membership(N1, N3));
         await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> !links.isConnected(N2));
         links.members(membership(N1, N2, N3));
         await().atMost(dlsms.engine.transport.Member.PATIENCE).until(() -> links.isConnected(N2));
     }
 
-    /** One that was away for long must not wait for long when it is back. */
+    /** A member that returns after a long absence must be reconnected quickly. */
     @Test
-    void aMemberThatIsAwayIsTriedAboutOnceASecondForEver() throws IOException {
+    void unreachableMemberIsRetriedAboutOnceASecond() throws IOException {
         var attempts = new AtomicInteger();
         var away = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         opened.add(away);
@@ -174,12 +174,12 @@ class MembersTest {
                 attempts.incrementAndGet();
             }
         } catch (IOException e) {
-            // Closed: the test is over.
+            // The socket was closed because the test is over.
         }
     }
 
     @Test
-    void addressesAreReadAsMembersCarryThem() {
+    void hostAndPortAddressesAreParsed() {
         assertThat(MemberAddresses.parse("host-1:7001")).contains(InetSocketAddress.createUnresolved("host-1", 7001));
         assertThat(MemberAddresses.parse("[::1]:7001")).contains(InetSocketAddress.createUnresolved("::1", 7001));
         for (String bad : List.of("host", ":7001", "host:", "host:70010", "host:-1", "host:x", "")) {
@@ -191,7 +191,7 @@ class MembersTest {
         return new Member(id, "127.0.0.1:" + address.getPort(), Member.Role.VOTER, 0);
     }
 
-    /** Without addresses, as the founders of older logs are. */
+    /** Returns a membership without addresses, like the founding membership in older logs. */
     private static Membership membership(NodeId... ids) {
         var members = new ArrayList<Member>();
         for (NodeId id : ids) {

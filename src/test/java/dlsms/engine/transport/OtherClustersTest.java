@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A node whose data is of another cluster than the others' learns of it; the others only refuse it. */
+/** Checks that a node learns that its data belongs to another cluster, while the other nodes merely refuse it. */
 class OtherClustersTest {
 
     private final SortedMap<NodeId, InetSocketAddress> members = new TreeMap<>();
@@ -34,7 +34,7 @@ class OtherClustersTest {
     }
 
     @Test
-    void theOneThatAMajorityRefusesIsOutvoted() {
+    void nodeRefusedByAMajorityIsOutvoted() {
         threeMembers();
         all.get(0).clusterId = Optional.of("c1");
         all.get(1).clusterId = Optional.of("c2");
@@ -49,7 +49,7 @@ class OtherClustersTest {
     }
 
     @Test
-    void whoWasLeftBehindHearsItAndCannotOutvoteThoseWhoWentOn() {
+    void nodesOfASupersededClusterAreNotifiedAndCannotOutvoteTheNewOne() {
         threeMembers();
         all.get(0).clusterId = Optional.of("c2");
         all.get(0).formerClusterIds = List.of("c1");
@@ -65,7 +65,7 @@ class OtherClustersTest {
     }
 
     @Test
-    void noMajorityIsAgainstAnybodyWhereEachIsOfItsOwn() {
+    void nodeIsOutvotedOnlyByAMajorityFromOneCluster() {
         for (String name : List.of("n1", "n2", "n3", "n4", "n5")) {
             members.put(new NodeId(name), FreePorts.address());
         }

@@ -12,14 +12,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** n2 connects to n1, which is real. */
+/** Tests a channel from n2 to a real node n1. */
 class PeerChannelTest {
 
     private static final NodeId N1 = new NodeId("n1");
 
-    /** Another thread may have made the connection, for the peer had just connected to this node. */
+    /** Another thread may have opened the connection already, because the peer had just connected to this node. */
     @Test
-    void aConnectionThatStandsBeforeItIsAskedForIsKnown() {
+    void connectionEstablishedBeforeStartIsDetected() {
         SortedMap<NodeId, InetSocketAddress> members = new TreeMap<>();
         members.put(N1, FreePorts.address());
         members.put(new NodeId("n2"), FreePorts.address());

@@ -15,12 +15,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A connection that breaks is news at once; one that is only silent is not. n3 is reached by a valve. */
+/**
+ * Checks that a broken connection is reported immediately, unlike a silent one. n3 is reached through a {@link Valve}.
+ */
 class PeerLostTest {
 
     private static final NodeId N3 = new NodeId("n3");
 
-    /** An unanswered ping reveals a loss after 8 s at the earliest. A longer wait would accept that way too. */
+    /** A timeout shorter than the 8 s that an unanswered ping needs, so that a ping cannot be what detects the loss. */
     private static final Duration BEFORE_A_PING_FAILS = Duration.ofSeconds(5);
 
     private Valve valve;
@@ -51,7 +53,7 @@ class PeerLostTest {
     }
 
     @Test
-    void aPeerThatDiesIsLostOnceForAllItsConnections() {
+    void deadPeerIsReportedLostOnlyOnce() {
         Member leader = cluster.leader();
         cluster.kill(leader);
         List<Member> others =
@@ -68,7 +70,7 @@ class PeerLostTest {
     }
 
     @Test
-    void aFollowerHearsAtOnceThatTheConnectionFromItsLeaderIsCut() {
+    void followerImmediatelyDetectsACutConnectionFromItsLeader() {
         Member third = cluster.members.get(2);
         NodeId leader = cluster.leader().id;
         valve.cut();
@@ -86,7 +88,7 @@ class PeerLostTest {
                         >= 3);
     }
 
-    /** Then the election timeout acts; the connection is found dead by a ping that nobody answers. */
+    /** The election timeout fires first. The connection is reported lost only after a ping goes unanswered. */
     @Test
     void aSilentConnectionIsLostOnlyWhenItsPingStaysUnanswered() {
         Member third = cluster.members.get(2);
@@ -99,18 +101,18 @@ class PeerLostTest {
     }
 
     @Test
-    void twoConnectionsOfOneDeathAreOneLossUntilThePeerIsHeardAgain() {
-        var told = new java.util.ArrayList<NodeId>();
+    void lossIsReportedOnceUntilThePeerReconnects() {
+        var reported = new java.util.ArrayList<NodeId>();
         var connected = new java.util.HashSet<NodeId>();
-        var losses = new PeerLossDetector(connected::contains, told::add);
+        var losses = new PeerLossDetector(connected::contains, reported::add);
         losses.broke(N3);
-        losses.heard(N3); // what it had sent before, by the other connection
+        losses.heard(N3); // a message sent before the break, on the other connection
         losses.broke(N3);
-        assertThat(told).containsExactly(N3);
+        assertThat(reported).containsExactly(N3);
         connected.add(N3);
         losses.heard(N3);
         losses.broke(N3);
-        assertThat(told).containsExactly(N3, N3);
+        assertThat(reported).containsExactly(N3, N3);
     }
 
     private SortedMap<NodeId, InetSocketAddress> valveBeforeN3(SortedMap<NodeId, InetSocketAddress> listen) {

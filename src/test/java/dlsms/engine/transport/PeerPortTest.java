@@ -36,7 +36,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who may speak on the peer port, and what it answers to nonsense. The test itself is n2; n1 is real. */
+/** Tests access control and input validation on the peer port. The test acts as n2 against a real node n1. */
 class PeerPortTest {
 
     private static final VoteRequest VOTE =
@@ -79,14 +79,14 @@ class PeerPortTest {
         refused(Status.Code.FAILED_PRECONDITION, () -> stub("n2", "n1", "c2").requestVote(VOTE));
     }
 
-    /** Else one node under two names in an option would vote twice. */
+    /** Otherwise a node configured under two names would vote twice. */
     @Test
-    void aCallThatMeansAnotherNodeIsRefused() {
+    void callAddressedToAnotherNodeIsRefused() {
         refused(Status.Code.FAILED_PRECONDITION, () -> stub("n2", "n3", "c1").requestVote(VOTE));
     }
 
     @Test
-    void aStrangerIsRefused() {
+    void unidentifiedCallerIsRefused() {
         refused(Status.Code.PERMISSION_DENIED, () -> stub(headers("n7", "n1")).requestVote(VOTE));
         refused(Status.Code.PERMISSION_DENIED, () -> stub("n1", "n1", "c1").requestVote(VOTE));
         refused(
@@ -99,9 +99,9 @@ class PeerPortTest {
                         .timeoutNow(TimeoutNowRequest.newBuilder().setTerm(1).build()));
     }
 
-    /** A leader that this node's membership does not name yet must be able to reach it; Raft judges what it says. */
+    /** A leader that is not yet in this node's membership must be able to reach it. Raft validates its messages. */
     @Test
-    void whoIsNoMemberYetIsHeardByRaftAndServedOtherwiseNot() {
+    void nonMemberCanSendRaftMessagesButNotForwardProposals() {
         var heard = TimeoutNowRequest.newBuilder().setTerm(1).build();
         assertThat(stub("n7", "n1", "c1").timeoutNow(heard)).isNotNull();
         var answers = new Ending<AppendEntriesResponse>();
@@ -115,7 +115,7 @@ class PeerPortTest {
         assertThat(stub(headers("n7", "n1")).timeoutNow(heard)).isNotNull();
     }
 
-    /** A node that comes with an empty folder learns the members from any of them. */
+    /** A node that starts with an empty folder learns the membership from any member. */
     @Test
     void aHelloIsAnsweredWithTheMembers() {
         var hello = HelloRequest.newBuilder().setNodeId("n7").setDisk(7).build();
@@ -127,7 +127,7 @@ class PeerPortTest {
         refused(Status.Code.INVALID_ARGUMENT, () -> stub(headers("n7", "n1")).hello(HelloRequest.getDefaultInstance()));
     }
 
-    /** It is open to operators, so it is not this class's to check who calls. */
+    /** SubmitOperation is open to operators, so the peer service does not check its caller. */
     @Test
     void submitOperationGoesToItsOwnHandler() {
         refused(
@@ -136,7 +136,7 @@ class PeerPortTest {
     }
 
     @Test
-    void nonsenseIsRefusedAndTheNodeGoesOn() {
+    void malformedRequestsAreRefusedWithoutStoppingTheNode() {
         refused(
                 Status.Code.INVALID_ARGUMENT,
                 () -> stub("n2", "n1", "c1")
@@ -157,7 +157,7 @@ class PeerPortTest {
     }
 
     @Test
-    void aDamagedOrSenselessSnapshotEndsItsStreamOnly() {
+    void damagedOrMalformedSnapshotEndsOnlyItsStream() {
         SnapshotRequest good = WireSnapshots.chunk(0, ListSnapshots.chunk(0));
         var damaged = good.toBuilder();
         damaged.getChunkBuilder().setChecksum(good.getChunk().getChecksum() + 1);
@@ -178,7 +178,7 @@ class PeerPortTest {
     }
 
     @Test
-    void aMessageAboveTheLimitEndsItsStreamOnly() {
+    void oversizedMessageEndsOnlyItsStream() {
         var huge = AppendEntriesRequest.newBuilder()
                 .setTerm(1)
                 .addEntries(dlsms.wire.raft.LogEntry.newBuilder().setCommand(WireMessages.bytes(new byte[20 << 20])))
@@ -188,7 +188,7 @@ class PeerPortTest {
     }
 
     @Test
-    void aNewerStreamOfAPeerTakesThePlaceOfTheOlder() {
+    void newStreamFromAPeerReplacesTheOldOne() {
         var older = new Ending<AppendEntriesResponse>();
         asyncStub().appendEntries(older);
         var newer = new Ending<AppendEntriesResponse>();
@@ -203,7 +203,7 @@ class PeerPortTest {
     }
 
     @Test
-    void aForwardedProposalIsRefusedWhereNobodyLeads() {
+    void forwardedProposalIsRefusedByANonLeader() {
         var answers = new Ending<ForwardResponse>();
         StreamObserver<ForwardRequest> stream = asyncStub().forward(answers);
         stream.onNext(ForwardRequest.newBuilder()
@@ -218,7 +218,7 @@ class PeerPortTest {
     }
 
     @Test
-    void aPeerThatSendsAndNeverReadsCostsItsStreamOnly() {
+    void peerThatNeverReadsAnswersDoesNotBlockTheNode() {
         var proposals = ForwardRequest.newBuilder();
         for (int i = 0; i < 256; i++) {
             proposals.addProposals(
@@ -279,7 +279,7 @@ class PeerPortTest {
         return headers;
     }
 
-    /** Asks for no answer, ever. */
+    /** A client that never reads a response. */
     private static final class Deaf implements ClientResponseObserver<ForwardRequest, ForwardResponse> {
 
         private ClientCallStreamObserver<ForwardRequest> call;
@@ -305,7 +305,7 @@ class PeerPortTest {
         }
     }
 
-    /** The first answer of a stream, and how it ended. */
+    /** Records the first response of a stream and its final status. */
     private static final class Ending<T> implements StreamObserver<T> {
 
         private final CompletableFuture<T> first = new CompletableFuture<>();

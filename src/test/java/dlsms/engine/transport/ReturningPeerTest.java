@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** A node that starts is one that a leader may need at once: nobody waits for the next attempt to connect to it. */
+/**
+ * Checks that a returning node is reconnected without waiting for the next retry, because a leader may need it at once.
+ */
 class ReturningPeerTest {
 
     private static final NodeId N1 = new NodeId("n1");
@@ -25,7 +27,7 @@ class ReturningPeerTest {
     private final Map<NodeId, InetSocketAddress> addresses = Map.of(N1, FreePorts.address(), N2, FreePorts.address());
 
     @Test
-    void whoConnectsIsConnectedToAtOnce() throws IOException {
+    void incomingConnectionTriggersAnImmediateReconnect() throws IOException {
         try (var first = new TestNode(N1)) {
             failOnce(first);
 
@@ -37,7 +39,7 @@ class ReturningPeerTest {
         }
     }
 
-    /** The port of n2 accepts and says nothing, until the attempt is given up: the next one is an hour away. */
+    /** Makes one connection attempt to n2 time out on a silent port. The next retry is then an hour away. */
     private void failOnce(TestNode first) throws IOException {
         try (var deaf = new ServerSocket()) {
             deaf.bind(addresses.get(N2));

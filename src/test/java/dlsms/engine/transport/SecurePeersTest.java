@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes that know each other by their certificates. */
+/** Tests three nodes that authenticate each other with TLS certificates. */
 class SecurePeersTest {
 
     private static final String HOST = "127.0.0.1";
@@ -37,29 +37,29 @@ class SecurePeersTest {
     }
 
     @Test
-    void nodesAgreeOverTls() {
+    void clusterReplicatesOverTls() {
         cluster.members.forEach(member -> member.tls = Optional.of(tls("ca", member.id, HOST, false)));
         cluster.start().leader().propose("in secret").join();
         cluster.awaitSame(1);
         assertThat(opened).allMatch(each -> each.refused() == 0);
     }
 
-    /** As a machine that has moved: its certificate names the node, though no longer the address. */
+    /** As after moving a server, the certificate has the right node name but an outdated address. */
     @Test
-    void aNodeIsKnownWhereverItIs() {
+    void nodeIsIdentifiedByCertificateNameRegardlessOfAddress() {
         cluster.members.forEach(member -> member.tls = Optional.of(tls("ca", member.id, "10.9.9.9", false)));
         cluster.start().leader().propose("moved").join();
         cluster.awaitSame(1);
     }
 
     @Test
-    void nobodyElseSpeaksAsANode() {
+    void nodeWithoutATrustedCertificateCannotJoin() {
         Member outside = cluster.members.getLast();
         cluster.members.forEach(member ->
                 member.tls = Optional.of(tls(member == outside ? "another ca" : "ca", member.id, HOST, false)));
         leadWithout(outside);
         await().atMost(Member.PATIENCE).until(() -> opened.getFirst().refused() > 0);
-        outside.tls = Optional.empty(); // and who speaks plain text
+        outside.tls = Optional.empty(); // repeat with a node that uses plain text
         leadWithout(outside);
     }
 
@@ -73,7 +73,9 @@ class SecurePeersTest {
         cluster.members.forEach(cluster::kill);
     }
 
-    /** First all learn to speak TLS too, then none takes anything else: at no time is there more than one away. */
+    /**
+     * Each node first enables TLS alongside plain text, then disables plain text. At most one node is down at a time.
+     */
     @Test
     void aClusterMovesToTlsNodeByNode() {
         cluster.start().leader().propose("plain").join();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** n1 sends its state to n2, which is reached by a valve, while both are members of a cluster that runs. */
+/** Tests sending snapshots from n1 to n2 in a running cluster. n2 is reached through a {@link Valve}. */
 class SnapshotTest {
 
     private static final NodeId N2 = new NodeId("n2");
@@ -65,7 +65,7 @@ class SnapshotTest {
     }
 
     @Test
-    void anEmptyStateArrivesToo() {
+    void emptySnapshotArrives() {
         n1.snapshots.chunks = 0;
         n1.links.sendSnapshot(N2);
         awaitSent(true);
@@ -73,7 +73,7 @@ class SnapshotTest {
     }
 
     @Test
-    void oneThatBrokeOffGoesOnWhereItWas() {
+    void interruptedSnapshotResumesWhereItStopped() {
         var once = new AtomicBoolean();
         n2.snapshots.staging.before = number -> {
             if (number == 20 && once.compareAndSet(false, true)) {
@@ -95,7 +95,7 @@ class SnapshotTest {
     }
 
     @Test
-    void oneThatTheReceiverCannotUseIsMadeAnew() {
+    void snapshotRejectedByTheReceiverIsRecreated() {
         n2.snapshots.staging.before = number -> {
             if (number == 3 && n1.snapshots.opened.get() == 1) {
                 throw new IllegalArgumentException("this one is bad");
@@ -112,7 +112,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aDiskThatIsFullEndsTheStreamAndNotTheNode() {
+    void fullDiskEndsTheStreamButNotTheNode() {
         var full = new AtomicBoolean(true);
         n2.snapshots.staging.before = number -> {
             if (number == 3 && full.get()) {
@@ -128,9 +128,9 @@ class SnapshotTest {
         assertThat(n2.snapshots.staging.taken).isEqualTo(chunksUpTo(30));
     }
 
-    /** What waits for a slow disk is little, and none of it stands in the way of Appends. */
+    /** Little data is buffered for a slow disk, and that data does not delay Appends. */
     @Test
-    void aSlowReceiverHoldsTheSenderBackAndNothingElse() {
+    void slowReceiverThrottlesOnlyTheSnapshot() {
         n1.snapshots.chunks = 600;
         var permits = new Semaphore(0);
         n2.snapshots.staging.before = number -> acquire(permits);
@@ -150,7 +150,7 @@ class SnapshotTest {
     }
 
     @Test
-    void twoAtOnceToOneNodeAreTakenOneAfterTheOther() {
+    void receiverAcceptsOneSnapshotAtATime() {
         var permits = new Semaphore(0);
         n2.snapshots.staging.before = number -> acquire(permits);
         n1.links.sendSnapshot(N2);
@@ -174,7 +174,7 @@ class SnapshotTest {
     }
 
     @Test
-    void oneSenderFewAtOnce() {
+    void senderStreamsToTwoPeersConcurrently() {
         var permits = new Semaphore(0);
         n2.snapshots.staging.before = number -> acquire(permits);
         n3.snapshots.staging.before = number -> acquire(permits);
@@ -186,7 +186,7 @@ class SnapshotTest {
     }
 
     @Test
-    void aSenderThatClosesReadsNoMore() {
+    void closingTheSenderReleasesItsSnapshot() {
         n1.snapshots.chunks = 10_000;
         n1.links.sendSnapshot(N2);
         await().until(() -> n2.snapshots.staging.taken.size() > 5);
@@ -198,7 +198,7 @@ class SnapshotTest {
     }
 
     @Test
-    void itIsNoFasterThanTheLimit() {
+    void transferRateIsLimited() {
         n1.snapshots.chunks = 400;
         long startNanos = System.nanoTime();
         n1.links.sendSnapshot(N2);

@@ -19,14 +19,14 @@ class StreamSenderTest {
     private final StreamSender<BytesValue> sender = new StreamSender<>(stream, LIMITS);
 
     @Test
-    void whatThePeerTakesIsSentAtOnce() {
+    void messageIsSentImmediatelyWhenTheStreamIsReady() {
         stream.ready = true;
         assertThat(sender.offer(message(10))).isTrue();
         assertThat(stream.sent).hasSize(1);
     }
 
     @Test
-    void theRestWaitsInOrderUpToTheLimitAndMoreIsDropped() {
+    void messagesQueueInOrderAndAreDroppedOverTheLimit() {
         for (int size = 1; size <= 3; size++) {
             assertThat(sender.offer(message(size))).isTrue();
         }
@@ -38,7 +38,7 @@ class StreamSenderTest {
     }
 
     @Test
-    void bytesAreBoundedButOneMessageAlwaysWaits() {
+    void queuedBytesAreLimitedButOneMessageAlwaysFits() {
         assertThat(sender.offer(message(5_000))).isTrue();
         assertThat(sender.offer(message(1))).isFalse();
         stream.becomeReady();
@@ -46,7 +46,7 @@ class StreamSenderTest {
     }
 
     @Test
-    void nothingOvertakesWhatWaits() {
+    void newMessageDoesNotOvertakeQueuedMessages() {
         sender.offer(message(1));
         stream.ready = true;
         sender.offer(message(2));
@@ -55,7 +55,7 @@ class StreamSenderTest {
     }
 
     @Test
-    void afterItsEndNothingIsSentAndItEndsOnce() {
+    void endedStreamSendsNothingAndEndsOnlyOnce() {
         sender.offer(message(1));
         sender.complete();
         sender.fail(new IllegalStateException());
@@ -80,7 +80,7 @@ class StreamSenderTest {
         return BytesValue.of(WireMessages.bytes(new byte[bytes]));
     }
 
-    /** Takes messages when the test says so. */
+    /** A fake stream that becomes ready when the test says so. */
     private static final class Stream extends CallStreamObserver<BytesValue> {
 
         private final List<BytesValue> sent = new ArrayList<>();

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Real bug 24: one peer that can't be reached must not hold up what goes to the others. */
+/** Known bug 24: one unreachable peer must not delay messages to the others. */
 class UnreachablePeerTest {
 
     private static final NodeId N3 = new NodeId("n3");
@@ -82,9 +82,9 @@ class UnreachablePeerTest {
         cluster.awaitSame(10);
     }
 
-    /** Connections that were made before the nodes had data are asked again once they have. */
+    /** Connections opened before the nodes had a cluster id are checked again once they have one. */
     @Test
-    void nodesThatTurnOutToBeOfAnotherClusterAreLeft() {
+    void peerIsDisconnectedWhenItTurnsOutToBelongToAnotherCluster() {
         cluster = LoopbackCluster.of(3, this::valveBeforeN3).start();
         Member leader = leaderOtherThanN3();
         assertApplied(proposeMegabytes(leader, 1));

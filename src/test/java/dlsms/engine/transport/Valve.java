@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Stands between two nodes. Shut, it still accepts connections but reads nothing, like a machine that hangs. */
+/** A TCP proxy between two nodes. When shut, it accepts connections but reads nothing, like a hung machine. */
 final class Valve implements AutoCloseable {
 
     private final InetSocketAddress target;
@@ -43,7 +43,7 @@ final class Valve implements AutoCloseable {
         set(false);
     }
 
-    /** Breaks all connections; new ones may come. */
+    /** Closes all current connections. New connections are still accepted. */
     void cut() {
         sockets.forEach(Valve::closeQuietly);
         sockets.clear();
@@ -71,7 +71,7 @@ final class Valve implements AutoCloseable {
                 Thread.ofVirtual().start(() -> connect(near));
             }
         } catch (IOException e) {
-            // Closed: the test is over.
+            // The socket was closed because the test is over.
         }
     }
 
@@ -98,7 +98,7 @@ final class Valve implements AutoCloseable {
                 to.getOutputStream().write(buffer, 0, read);
             }
         } catch (IOException e) {
-            // One side is gone: so is the other.
+            // One side has closed, so close the other too.
         }
         closeQuietly(from);
         closeQuietly(to);

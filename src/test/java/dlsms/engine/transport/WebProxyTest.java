@@ -14,12 +14,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Universities set a proxy for the web on all their machines. Nodes speak to each other without it. */
+/** Checks that nodes connect directly, because universities often configure a web proxy on all their machines. */
 class WebProxyTest {
 
     private final ProxySelector usual = ProxySelector.getDefault();
 
-    /** Whoever asks it is sent where nobody listens. */
+    /** A proxy selector that sends every connection to a port on which nothing listens. */
     private static final class EverythingByProxy extends ProxySelector {
 
         private final InetSocketAddress nobody = FreePorts.address();
@@ -44,7 +44,7 @@ class WebProxyTest {
     }
 
     @Test
-    void nodesFindEachOther() {
+    void nodesConnectDirectlyDespiteASystemProxy() {
         try (var cluster = LoopbackCluster.of(3).start()) {
             cluster.leader().propose("heard by all").join();
             cluster.awaitSame(1);

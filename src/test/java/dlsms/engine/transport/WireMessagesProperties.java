@@ -19,11 +19,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.constraints.Size;
 
-/** Whatever bytes arrive, they become a message that a node could have meant, or are refused. */
+/** Checks that arbitrary bytes are either decoded into a valid message or refused. */
 class WireMessagesProperties {
 
     @Property(tries = 500)
-    void anyBytesAreReadOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
+    void arbitraryBytesAreDecodedOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
         readOrRefused(() -> WireMessages.append(AppendEntriesRequest.parseFrom(bytes)));
         readOrRefused(() -> WireMessages.vote(VoteRequest.parseFrom(bytes)));
         readOrRefused(() -> WireMessages.answered(AppendEntriesResponse.parseFrom(bytes)));
@@ -31,7 +31,7 @@ class WireMessagesProperties {
     }
 
     @Property(tries = 500)
-    void anAppendThatIsReadIsWhole(
+    void decodedAppendIsAlwaysWellFormed(
             @ForAll @LongRange(min = -1, max = 3) long term,
             @ForAll @LongRange(min = -1, max = 3) long previousTerm,
             @ForAll @LongRange(min = -1, max = 3) long previousIndex,
@@ -50,7 +50,7 @@ class WireMessagesProperties {
     }
 
     @Property(tries = 300)
-    void entriesComeThroughAsTheyWere(
+    void entriesSurviveARoundTrip(
             @ForAll @LongRange(min = 1) long term,
             @ForAll @LongRange(min = 1, max = 1L << 62) long index,
             @ForAll long stampMicros,
@@ -67,7 +67,7 @@ class WireMessagesProperties {
     }
 
     @Property(tries = 200)
-    void disksComeThroughAsTheyWere(
+    void diskNumbersSurviveARoundTrip(
             @ForAll @LongRange(min = 1) long term,
             @ForAll @LongRange(min = 0) long disk,
             @ForAll Message.RequestVote.Reason reason)
@@ -84,7 +84,7 @@ class WireMessagesProperties {
     }
 
     @Property(tries = 500)
-    void membersAreReadAsTheyWereOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
+    void arbitraryMembershipBytesAreDecodedOrRefused(@ForAll @Size(max = 60) byte[] bytes) {
         var wire = AppendEntriesRequest.newBuilder()
                 .setTerm(1)
                 .addEntries(dlsms.wire.raft.LogEntry.newBuilder()

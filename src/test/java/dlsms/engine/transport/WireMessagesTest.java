@@ -35,7 +35,7 @@ class WireMessagesTest {
 
     @ParameterizedTest
     @EnumSource(Message.RequestVote.Reason.class)
-    void aRequestForAVoteComesThrough(Message.RequestVote.Reason reason) throws Exception {
+    void voteRequestSurvivesARoundTrip(Message.RequestVote.Reason reason) throws Exception {
         var vote = new Message.RequestVote(5, LAST, reason);
         var wire = WireMessages.vote(vote, "n1");
         assertThat(wire.getCandidateId()).isEqualTo("n1");
@@ -43,7 +43,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void votesAndReadsComeThrough() {
+    void votesAndReadsSurviveARoundTrip() {
         var vote = new Message.Vote(5, true, true);
         assertThat(WireMessages.voted(WireMessages.voted(vote))).isEqualTo(vote);
         var read = new Message.ReadRequest(5, 9);
@@ -53,7 +53,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void entriesComeThroughWithTheirChain() throws Exception {
+    void entriesAndTheirHashChainSurviveARoundTrip() throws Exception {
         var append = new Message.Append(5, LAST, -7, entries(LAST, 3, 5, 5), 16, 2);
         var wire = WireMessages.append(append, "n1", new IdentityHashMap<>());
         assertThat(wire.getLeaderId()).isEqualTo("n1");
@@ -64,7 +64,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void answersToEntriesComeThrough() {
+    void appendResponsesSurviveARoundTrip() {
         var appended = new Message.Appended(5, 17, 2);
         assertThat(WireMessages.answered(WireMessages.appended(appended))).isEqualTo(appended);
         var rejected = new Message.AppendRejected(5, 16, LAST, 2);
@@ -72,7 +72,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void answersToProposalsComeThrough() throws Exception {
+    void proposalOutcomesSurviveARoundTrip() throws Exception {
         var applied = ForwardedAnswer.parseFrom(WireMessages.answer(
                         7, new AppliedProposal(LAST, new Answer.Encoded(new byte[] {1, 2})))
                 .toByteArray());
@@ -91,7 +91,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void membersComeThroughAndNonsenseInTheirPlaceDoesNot() throws Exception {
+    void membershipSurvivesARoundTripAndMalformedMembershipIsRefused() throws Exception {
         var members = new Membership(List.of(
                 new Member(new NodeId("n1"), "host-1:7001", Member.Role.VOTER, Long.MAX_VALUE),
                 new Member(new NodeId("n2"), "[::1]:7001", Member.Role.RETURNING, 5)));
@@ -111,7 +111,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void theBeginningOfASnapshotComesThrough() throws Exception {
+    void snapshotHeaderSurvivesARoundTrip() throws Exception {
         SnapshotMeta meta = ListSnapshots.meta(-9);
         assertThat(WireSnapshots.begin(
                         SnapshotRequest.parseFrom(WireSnapshots.begin(meta).toByteArray())
@@ -122,7 +122,7 @@ class WireMessagesTest {
                 .isEqualTo(founders);
     }
 
-    /** Real bug 25: the largest that may be sent must fit into what is received, whatever the numbers are. */
+    /** Known bug 25: the largest message that may be sent must fit the receiver's limit, whatever its field values. */
     @Test
     void theLargestMessagesFitIntoTheLimit() {
         for (int appendBytesMax : List.of(1 << 10, 1 << 20)) {
@@ -157,7 +157,7 @@ class WireMessagesTest {
                 .getSerializedSize();
     }
 
-    /** An entry is sent to each follower but encoded once a turn. */
+    /** An entry is sent to each follower but encoded only once per turn. */
     @Test
     void anEntryIsEncodedOnceForAllFollowers() {
         var encoded = new IdentityHashMap<LogEntry, dlsms.wire.raft.LogEntry>();
@@ -168,7 +168,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void whatNoNodeCouldMeanIsRefused() {
+    void messagesWithImpossibleValuesAreRefused() {
         refused(VoteRequest.newBuilder().setTerm(-1).build());
         refused(VoteRequest.newBuilder().setTerm(0).build());
         refused(VoteRequest.newBuilder()
@@ -207,7 +207,7 @@ class WireMessagesTest {
     }
 
     @Test
-    void entriesThatNoLeaderSendsAreRefused() {
+    void malformedAppendsAreRefused() {
         var good = WireMessages.append(
                 new Message.Append(5, LAST, 0, entries(LAST, 4, 5), 16, 0), "n1", new IdentityHashMap<>());
         assertThat(WireMessages.append(good)).isNotNull();

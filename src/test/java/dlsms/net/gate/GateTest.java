@@ -32,22 +32,25 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Places are given back however a stream ends, also where gRPC tells nobody; and no address takes all of them. */
+/**
+ * Checks that permits are released however a stream ends, even if gRPC reports nothing, and that one address cannot
+ * take them all.
+ */
 class GateTest {
 
     private static final Metadata.Key<String> TIMEOUT =
             Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER);
 
-    // It writes a stack trace for each headers that it refuses.
+    // Netty's logger, silenced because it prints a stack trace for each request with rejected headers.
     private final Logger netty = Logger.getLogger("io.grpc.netty.NettyServerHandler");
 
     private final Gate gate = new Gate(TrustedProxies.parse("127.0.0.9"), Long.MAX_VALUE);
     private final AtomicInteger arrived = new AtomicInteger();
-    private final AtomicInteger told = new AtomicInteger();
+    private final AtomicInteger closed = new AtomicInteger();
     private final IoLoop io = new IoLoop();
     private Server server;
 
-    /** As gRPC has it: it says of a stream that it is over only where it took its headers. */
+    /** Counts opened and closed streams. gRPC reports a stream's end only if it accepted the stream's headers. */
     private final class Tracers extends ServerStreamTracer.Factory {
 
         @Override
@@ -57,7 +60,7 @@ class GateTest {
             return new ServerStreamTracer() {
                 @Override
                 public void streamClosed(Status status) {
-                    told.incrementAndGet();
+                    closed.incrementAndGet();
                 }
             };
         }
@@ -105,25 +108,25 @@ class GateTest {
     }
 
     @Test
-    void headersThatGrpcRefusesWithoutAWordGiveTheirPlaceBack() {
+    void permitIsReleasedWhenGrpcSilentlyRejectsHeaders() {
         var channel = connect("127.0.0.2");
         for (int number = 0; number < 200; number++) {
             check(channel, Optional.of("abc"));
         }
         await().until(() -> arrived.get() == 200);
         await().until(() -> gate.permits().calls() == 0);
-        assertThat(told).as("gRPC tells nobody").hasValue(0);
+        assertThat(closed).as("gRPC tells nobody").hasValue(0);
         check(channel, Optional.empty());
-        await().until(() -> told.get() == 1);
+        await().until(() -> closed.get() == 1);
         channel.shutdownNow();
         await().until(() -> gate.permits().addresses() == 0);
     }
 
     @Test
-    void aConnectionThatBreaksGivesAllBack() {
+    void brokenConnectionReleasesAllItsPermits() {
         var channel = connect("127.0.0.2");
         for (int number = 0; number < 50; number++) {
-            // Never finished.
+            // A Watch call never finishes.
             var call = channel.newCall(HealthGrpc.getWatchMethod(), CallOptions.DEFAULT);
             call.start(new ClientCall.Listener<>() {}, new Metadata());
             call.request(1);
@@ -136,7 +139,7 @@ class GateTest {
     }
 
     @Test
-    void oneAddressHasSoManyConnectionsAndTheNextOneIsServed() throws IOException {
+    void connectionLimitAppliesPerAddress() throws IOException {
         var open = new ArrayList<Socket>();
         try {
             int more = 20;
@@ -148,9 +151,9 @@ class GateTest {
             assertThat(open.getLast().getInputStream().read()).as("closed").isEqualTo(-1);
             var other = connect("127.0.0.1");
             check(other, Optional.empty());
-            await().until(() -> told.get() == 1);
+            await().until(() -> closed.get() == 1);
             other.shutdownNow();
-            // Who never says anything is not waited for.
+            // Connections that never send anything are closed after a timeout.
             await().atMost(Duration.ofSeconds(90)).until(() -> gate.permits().connections() == 0);
         } finally {
             for (Socket socket : open) {

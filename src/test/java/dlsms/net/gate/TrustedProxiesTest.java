@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** Who counts as the caller. */
+/** Tests how the caller's address is determined behind proxies. */
 class TrustedProxiesTest {
 
     private static CallerAddress address(String literal) {
@@ -26,7 +26,7 @@ class TrustedProxiesTest {
     }
 
     @Test
-    void onlyATrustedProxyIsBelieved() {
+    void forwardedAddressIsUsedOnlyFromATrustedProxy() {
         assertThat(caller("10.0.0.2", "10.0.0.2", "203.0.113.7")).isEqualTo(address("203.0.113.7"));
         assertThat(caller("10.0.0.2", "10.0.0.3", "203.0.113.7")).isEqualTo(address("10.0.0.3"));
         assertThat(caller("none", "127.0.0.1", "203.0.113.7")).isEqualTo(address("127.0.0.1"));
@@ -35,7 +35,7 @@ class TrustedProxiesTest {
     }
 
     @Test
-    void aProxyThatIsNotTrustedIsNamedOnce() {
+    void untrustedProxyIsLoggedOnce() {
         var log = new ListAppender<ILoggingEvent>();
         log.start();
         var logger = (Logger) LoggerFactory.getLogger(UntrustedProxies.class);
@@ -44,7 +44,7 @@ class TrustedProxiesTest {
             var proxies = TrustedProxies.parse("10.0.0.2");
             for (int i = 0; i < 10 * UntrustedProxies.CALLERS_MIN; i++) {
                 for (String from : List.of("10.0.0.2", "198.51.100.1", "198.51.100.2")) {
-                    // The last one has always the same caller, as a computer with a proxy of its own.
+                    // 198.51.100.2 always forwards for the same caller, like a computer with its own local proxy.
                     var named = Optional.of("203.0.113." + (from.endsWith("2") ? 7 : i % 256));
                     proxies.caller(new InetSocketAddress(InetAddress.ofLiteral(from), 1), named);
                 }
@@ -59,7 +59,7 @@ class TrustedProxiesTest {
     }
 
     @Test
-    void ofSeveralAddressesTheProxysOwnWordCounts() {
+    void lastForwardedAddressIsUsed() {
         assertThat(caller("10.0.0.2", "10.0.0.2", "198.51.100.1, 203.0.113.7")).isEqualTo(address("203.0.113.7"));
         for (String odd : List.of("", "nobody", "203.0.113.7:80", "198.51.100.1,", "library.example.org")) {
             assertThat(caller("10.0.0.2", "10.0.0.2", odd)).as(odd).isEqualTo(address("10.0.0.2"));
@@ -68,14 +68,14 @@ class TrustedProxiesTest {
     }
 
     @Test
-    void ipv6CountsByItsNetwork() {
+    void ipv6AddressesAreGroupedByNetwork() {
         assertThat(address("2001:db8:1:2::1")).isEqualTo(address("2001:db8:1:2:ffff::9"));
         assertThat(address("2001:db8:1:2::1")).isNotEqualTo(address("2001:db8:1:3::1"));
         assertThat(address("::ffff:203.0.113.7")).isEqualTo(address("203.0.113.7"));
     }
 
     @Test
-    void networksEndWhereTheySay() {
+    void cidrPrefixBoundsTheTrustedNetwork() {
         var proxies = TrustedProxies.parse("192.0.2.0/25, 2001:db8::/33");
         assertThat(List.of("192.0.2.127", "2001:db8:7fff::1")).allMatch(in -> proxies.has(InetAddress.ofLiteral(in)));
         assertThat(List.of("192.0.2.128", "2001:db8:8000::1", "192.0.1.1"))
@@ -85,7 +85,7 @@ class TrustedProxiesTest {
     }
 
     @Test
-    void whatIsNoAddressIsNamed() {
+    void invalidProxyAddressIsQuotedInTheError() {
         for (String odd : List.of("", "nginx", "10.0.0.0/33", "10.0.0.0/x", "10.0.0.1,,10.0.0.2", "::1/129")) {
             assertThatThrownBy(() -> TrustedProxies.parse(odd))
                     .as(odd)

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-/** Keys as people have them, and as they renew them. */
+/** Tests loading and renewing TLS keys in the formats that operators commonly have. */
 class TlsFolderTest {
 
     private static final Instant NOW = Instant.now();
@@ -55,7 +55,7 @@ class TlsFolderTest {
     }
 
     @Test
-    void aNodesKeysNameItAndItsHosts() throws IOException {
+    void nodeCertificateNamesTheNodeAndItsHosts() throws IOException {
         var material = new TlsFolder(node).now();
         var certificate = material.node().chain().getFirst();
         assertThat(CertificateNames.node(certificate)).contains("n1");
@@ -69,7 +69,7 @@ class TlsFolderTest {
     }
 
     @Test
-    void theAuthorityStaysAndTheKeysAreRenewedInPlace() throws IOException {
+    void renewedKeysAreReloadedWithTheSameAuthority() throws IOException {
         var folder = new TlsFolder(node);
         var before = folder.now();
         folder.look(NOW);
@@ -82,7 +82,7 @@ class TlsFolderTest {
     }
 
     @Test
-    void keysThatAreNoGoodReplaceNothing() throws IOException {
+    void invalidKeyFilesDoNotReplaceTheLoadedKeys() throws IOException {
         var folder = new TlsFolder(node);
         var before = folder.now();
         Files.writeString(node.resolve("node.crt"), "half a fi");
@@ -94,7 +94,7 @@ class TlsFolderTest {
     }
 
     @Test
-    void callersMaySeeAnotherCertificate() throws IOException {
+    void publicPortCanUseASeparateCertificate() throws IOException {
         Path other = Authority.in(own, NOW).issue("web", List.of("seats.example.org"), NOW);
         Files.copy(other.resolve("node.crt"), node.resolve("public.crt"));
         refused("there is no file", "public.key");
@@ -107,9 +107,9 @@ class TlsFolderTest {
                 .contains("web");
     }
 
-    /** Such as public authorities issue. A node that is alone calls no others. */
+    /** Public authorities issue such certificates. A single node may use one, because it never connects to peers. */
     @Test
-    void aCertificateForServersOnlyIsNotThatOfANode() throws Exception {
+    void serverOnlyCertificateIsRefusedForAClusterNode() throws Exception {
         writeForServersOnly("node", NOW.plus(Duration.ofDays(90)));
         refused("node.crt is a certificate for servers only", "dlsms certs", "public.crt");
         assertThat(new TlsFolder(node, false).now().node().isForClients()).isFalse();
@@ -120,7 +120,7 @@ class TlsFolderTest {
     }
 
     @Test
-    void theCertificateOfNginxIsWatched() throws Exception {
+    void nginxCertificateExpiryIsMonitored() throws Exception {
         var front = new FrontCertificate(node.resolve("front.crt"));
         front.look(NOW);
         assertThat(front.end()).isEmpty();
@@ -147,7 +147,7 @@ class TlsFolderTest {
         }
     }
 
-    /** Writes a certificate and its key. */
+    /** Writes a certificate for server authentication only, and its key. */
     private void writeForServersOnly(String name, Instant end) throws Exception {
         var pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
         var draft = new JcaX509v3CertificateBuilder(
@@ -165,16 +165,16 @@ class TlsFolderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"RSA", "EC", "Ed25519"})
-    void eachKindOfKeyIsReadInEachForm(String kind) throws Exception {
+    void rsaEcAndEd25519KeysAreReadFromPkcs8(String kind) throws Exception {
         var key = KeyPairGenerator.getInstance(kind).generateKeyPair().getPrivate();
         Path file = own.resolve("some.key");
         Files.writeString(file, pem(new JcaPKCS8Generator(key, null)));
         assertThat(Pem.key(file).getEncoded()).isEqualTo(key.getEncoded());
     }
 
-    /** As "openssl genrsa" and "openssl ecparam -genkey" write them. */
+    /** These are the formats that "openssl genrsa" and "openssl ecparam -genkey" write. */
     @Test
-    void keysInTheirOlderFormsAreReadToo() throws Exception {
+    void legacyOpensslKeyFormatsAreRead() throws Exception {
         Path file = own.resolve("old.key");
         var rsa = KeyPairGenerator.getInstance("RSA").generateKeyPair().getPrivate();
         Files.writeString(file, pem(rsa));
@@ -190,9 +190,9 @@ class TlsFolderTest {
         assertThat(((ECPrivateKey) Pem.key(file)).getS()).isEqualTo(curve.getS());
     }
 
-    /** With a sign at the begin, words before it, other ends of lines, and as Windows' PowerShell writes. */
+    /** Covers a byte order mark, leading text, CRLF line endings, and the UTF-16 that Windows PowerShell writes. */
     @Test
-    void filesAreReadAsPeopleSaveThem() throws IOException {
+    void pemFilesAreReadDespiteEncodingAndExtraText() throws IOException {
         Path file = node.resolve("node.crt");
         String text = Files.readString(file);
         var certificates = Pem.certificates(file);
@@ -208,7 +208,7 @@ class TlsFolderTest {
     }
 
     @Test
-    void whatIsWrongIsSaidWithTheFile() throws Exception {
+    void errorMessagesNameTheFileAndTheProblem() throws Exception {
         var secret = new JcePEMEncryptorBuilder("AES-256-CBC")
                 .setProvider(new BouncyCastleProvider())
                 .build("secret".toCharArray());

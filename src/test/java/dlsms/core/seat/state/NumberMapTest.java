@@ -12,13 +12,13 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** It does what the JDK's sorted map does. */
+/** Compares {@link NumberMap} with the JDK's {@code TreeMap}. */
 class NumberMapTest {
 
     private final NumberMap<String> map = new NumberMap<>();
     private final TreeMap<Long, String> expected = new TreeMap<>();
 
-    /** The last two bits are the id, so that four keys share each number of the map. */
+    /** Returns the lowest two bits of a test key as the id, so that four keys share each number in the map. */
     private static int id(long number) {
         return (int) (number & 3);
     }
@@ -49,9 +49,9 @@ class NumberMapTest {
         map.remove(number >> 2, id(number));
     }
 
-    /** Grows for a while, then shrinks to nothing, with numbers close together or far apart. */
+    /** The map first grows and then shrinks until it is empty. Keys are dense in some runs and sparse in others. */
     @Property(tries = 60)
-    void itHoldsWhatASortedMapHolds(
+    void mapBehavesLikeATreeMap(
             @ForAll long seed, @ForAll @LongRange(min = 50, max = 5_000) long range, @ForAll boolean ascending) {
         var dice = new SplittableRandom(seed);
         for (int step = 0; step < 4_000; step++) {
@@ -77,7 +77,7 @@ class NumberMapTest {
     }
 
     @Test
-    void theLeastAndTheGreatestNumberAreLikeAnyOther() {
+    void minimumAndMaximumKeysAreSupported() {
         for (long number : new long[] {0, Long.MAX_VALUE, Long.MIN_VALUE, -1, 1}) {
             assertSameAt(number);
             put(number);
@@ -89,7 +89,7 @@ class NumberMapTest {
     }
 
     @Test
-    void aNumberIsTakenOnce() {
+    void duplicateKeyIsRejected() {
         map.add(5, 1, "a");
         assertThatThrownBy(() -> map.add(5, 1, "b")).isInstanceOf(IllegalStateException.class);
         assertThat(map.get(5, 1)).contains("a");

@@ -21,10 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Nodes of different releases report the same hash for the same state. */
+/** Checks that nodes of different releases report the same hash for the same state. */
 class PinnedHashTest {
 
-    /** By level. Release b6fc068 computed the first three. The hash of a released level must never change. */
+    /**
+     * The expected hash at each level; release b6fc068 computed the first three. A released level's hash must never
+     * change.
+     */
     private static final List<String> HASHES =
             List.of("5cbee4f8f4e7b42f", "ea293e1271a861c4", "2aa4e746ecd54530", "428161e8ed62c655");
 
@@ -55,7 +58,7 @@ class PinnedHashTest {
         assertThat(raised.hash()).isEqualTo(PinnedState.at(Level.THREE).hash());
     }
 
-    /** Fails for a new field until {@link LoanHash} has it. */
+    /** Fails when a field is added to a loan record but not to {@link LoanHash}. */
     @Test
     void eachFieldOfALoanRecordChangesTheHash() {
         for (LoanRecord record : PinnedState.fullLoanRecords()) {
@@ -72,7 +75,7 @@ class PinnedHashTest {
         return hash.value();
     }
 
-    /** Returns copies of the value that each differ from it in one field, however deeply that is nested. */
+    /** Returns copies of the value that each differ from it in one field, at any nesting depth. */
     private static List<?> variants(Object value) {
         return switch (value) {
             case Integer number -> List.of(number + 10);

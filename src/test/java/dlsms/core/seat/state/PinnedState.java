@@ -76,8 +76,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A state with every kind of record, whose hashes and encodings tests pin. Each kind has one record in which all
- * optional fields are set. The values must not change: the pinned results come from release b6fc068.
+ * A fixed state with every kind of record, for tests that pin hashes and encodings. Each kind has one record in which
+ * all optional fields are set. The values must not change, because the pinned results come from release b6fc068.
  */
 public final class PinnedState {
 
@@ -105,7 +105,7 @@ public final class PinnedState {
         return state;
     }
 
-    /** Each record refers only to records before it. */
+    /** Returns all records, ordered so that each refers only to earlier ones. */
     public static List<StateRecord> records() {
         var ben = new User(BEN, "S2", "Ben", "hash", Role.STAFF, time(0), AccountStanding.NEW);
         Stream<StateRecord> others = Stream.of(ann(), ben, seat(), reservation(), waiting(), rules(), hours(), place());
@@ -238,7 +238,7 @@ public final class PinnedState {
         return new QueuedMessage("7-1-mail", MessageChannel.MAIL, "", notice, 1, time(5), time(6), "busy");
     }
 
-    /** In these no list and no optional field is empty. */
+    /** Returns loan records in which every list and optional field is filled. */
     static List<LoanRecord> fullLoanRecords() {
         var draw = new DrawProgress(
                 Optional.of(new DrawProgress.Freeze(time(1), "ab12", 2)),
@@ -299,7 +299,7 @@ public final class PinnedState {
                 30);
     }
 
-    /** Every other time has microseconds, which make its text longer. */
+    /** Returns a test instant. Odd hours get a microsecond part, which makes their text form longer. */
     private static Instant time(int hour) {
         return Instant.parse("2026-03-02T08:00:00Z")
                 .plusSeconds(3_600L * hour)

@@ -20,7 +20,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
-/** They find what a look at each of them finds, and a change leaves those before it as they were. */
+/** Checks that {@link SeatReservations} matches a linear search, and that updates leave older versions unchanged. */
 class SeatReservationsProperties {
 
     private static final int MINUTES = 3_000;
@@ -30,9 +30,9 @@ class SeatReservationsProperties {
     private SeatReservations reservations = SeatReservations.NONE;
     private final List<LiveReservation> expected = new ArrayList<>();
 
-    /** Fills up for a while, then empties. */
+    /** The collection first grows and is then emptied. */
     @Property(tries = 40)
-    void theyFindWhatALookAtEachOfThemFinds(@ForAll long seed, @ForAll boolean ascending) {
+    void lookupsMatchALinearSearch(@ForAll long seed, @ForAll boolean ascending) {
         var dice = new SplittableRandom(seed);
         SeatReservations early = SeatReservations.NONE;
         List<LiveReservation> earlyExpected = List.of();
@@ -60,7 +60,7 @@ class SeatReservationsProperties {
     }
 
     @Test
-    void whatIsNotThereCanNotGo() {
+    void removingAnAbsentReservationThrows() {
         add(1, 10, 20);
         assertThatThrownBy(() -> reservations.without(live(2, 10, 20))).isInstanceOf(IllegalStateException.class);
         assertThatThrownBy(() -> SeatReservations.NONE.without(expected.getFirst()))

@@ -21,7 +21,7 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A node must hold 200,000 live reservations and read them in at its start without being noticed. */
+/** A node must hold 200,000 live reservations and load them at startup without noticeable delay. */
 class SeatStateSizeTest {
 
     private static final int RESERVATIONS = 200_000;
@@ -30,7 +30,7 @@ class SeatStateSizeTest {
     private static final long MEGABYTE = 1_000_000;
 
     @Test
-    void twoHundredThousandReservationsFit() {
+    void twoHundredThousandReservationsFitIn80Megabytes() {
         long before = usedBytes();
         long start = System.nanoTime();
         var state = new SeatState(Policy.DEFAULT);
@@ -73,7 +73,7 @@ class SeatStateSizeTest {
         }
     }
 
-    /** As decoded from the disk: no object shared with another reservation. */
+    /** Returns a reservation that shares no objects with other reservations, as if decoded from disk. */
     private static Reservation reservation(int id) {
         int seat = id % SEATS + 1;
         var start = Library.MORNING.plus(Duration.ofHours(id / SEATS));

@@ -30,7 +30,7 @@ class SeatStateTest {
     private final Library library = Library.open();
 
     @Test
-    void findsWhatOverlapsByStart() {
+    void overlapLookupReturnsTheEarliestReservation() {
         library.reserved(1, 1, hours(4, 5));
         Reservation first = library.reserved(2, 1, hours(2, 3));
         library.reserved(2, 2, hours(2, 5));
@@ -41,7 +41,7 @@ class SeatStateTest {
     }
 
     @Test
-    void knowsWhoHoldsASeatAtAMoment() {
+    void holderLookupIncludesTheStartAndExcludesTheEnd() {
         Reservation reservation = library.reserved(1, 1, hours(2, 3));
         var seat = new SeatId(1);
 
@@ -54,7 +54,7 @@ class SeatStateTest {
     }
 
     @Test
-    void aUsersReservationsComeByNumber() {
+    void reservationsOfAUserAreSortedById() {
         Reservation first = library.reserved(1, 1, hours(4, 5));
         library.reserved(2, 1, hours(6, 7));
         Reservation third = library.reserved(1, 1, hours(2, 3));
@@ -64,7 +64,7 @@ class SeatStateTest {
     }
 
     @Test
-    void aCompletedReservationIsForgottenWhenNoNewOneCanOverlapIt() {
+    void completedReservationIsEvictedOnceNoNewReservationCanOverlapIt() {
         Reservation reservation = library.reserved(1, 1, hours(0, 3));
         library.checkIn(reservation);
         library.waitUntil(hour(3));
@@ -78,7 +78,7 @@ class SeatStateTest {
     }
 
     @Test
-    void forgetsSoManyAtOnceAndTheRestWithTheNextCommands() {
+    void evictionsPerCallAreLimited() {
         var small = Library.open(Limits.forgetting(2));
         for (int hour = 0; hour < 3; hour++) {
             small.waitUntil(hour(hour));
@@ -92,7 +92,7 @@ class SeatStateTest {
     }
 
     @Test
-    void aReservationThatEndsLaterBlocksUntilThenAndFallsDueThen() {
+    void extendingAReservationUpdatesAllIndexes() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         Reservation longer = reservation.checkedInAt(hour(1)).until(hour(5));
         library.state.apply(SeatEvent.Changed.updated(Cause.CHECKED_IN, reservation, longer));
@@ -103,7 +103,7 @@ class SeatStateTest {
     }
 
     @Test
-    void whatContradictsTheStateIsABug() {
+    void eventThatContradictsTheStateThrows() {
         Reservation reservation = library.reserved(1, 1, hours(1, 3));
         library.cancel(reservation);
         Reservation other = library.reserved(1, 1, hours(1, 3));
@@ -130,7 +130,7 @@ class SeatStateTest {
     }
 
     @Test
-    void numbersNeverGoBack() {
+    void lastIdsNeverDecrease() {
         var state = new SeatState(Policy.DEFAULT);
         state.restore(new LastIds(5, 6, 7, 8));
         state.restore(new Seat(new SeatId(2), "Main", "Silent", false, false, false, "", SeatDetails.USUAL));
@@ -139,7 +139,7 @@ class SeatStateTest {
         assertThat(state.lastIds()).isEqualTo(new LastIds(5, 6, 7, 9));
     }
 
-    /** The number was written down once; another process, machine or Java version must come to it too. */
+    /** The expected hash is pinned: every process, machine and Java version must compute the same value. */
     @Test
     void theHashIsTheSameInEveryProcess() {
         library.does(new SeatCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));

@@ -31,9 +31,9 @@ class StateHashTest {
 
     private static final Optional<SeatId> ANY = Optional.empty();
 
-    /** The number was written down once; another process, machine or Java version must come to it too. */
+    /** The expected hash is pinned: every process, machine and Java version must compute the same value. */
     @Test
-    void itIsTheSameInEveryProcess() {
+    void hashIsTheSameInEveryProcess() {
         var library = Library.open();
         library.does(new SeatCommand.InitializeCluster(new Cluster("fixed", new byte[] {1, 2, 3})));
         library.checkIn(library.reserved(1, 1, hours(0, 3)));
@@ -43,7 +43,7 @@ class StateHashTest {
     }
 
     @Test
-    void eachFieldOfASeatCounts() {
+    void eachSeatFieldChangesTheHash() {
         assertAllDiffer(List.of(
                 state -> {},
                 seat(1, "Main", "Silent", false, false, false),
@@ -55,7 +55,7 @@ class StateHashTest {
     }
 
     @Test
-    void eachFieldOfAUserCounts() {
+    void eachUserFieldChangesTheHash() {
         assertAllDiffer(List.of(
                 user(new User(new UserId(1), "S1", "Ann", "hash", Role.STUDENT, hour(1), AccountStanding.NEW)),
                 user(new User(new UserId(2), "S1", "Ann", "hash", Role.STUDENT, hour(1), AccountStanding.NEW)),
@@ -67,7 +67,7 @@ class StateHashTest {
     }
 
     @Test
-    void eachFieldOfAReservationCounts() {
+    void eachReservationFieldChangesTheHash() {
         var user = new UserId(1);
         var seat = new SeatId(1);
         var id = new ReservationId(1);
@@ -103,7 +103,7 @@ class StateHashTest {
     }
 
     @Test
-    void eachFieldOfAWaitlistEntryCounts() {
+    void eachWaitlistFieldChangesTheHash() {
         var first = new WaitlistId(1);
         var user = new UserId(1);
         var never = Optional.<Instant>empty();
@@ -136,7 +136,7 @@ class StateHashTest {
     }
 
     @Test
-    void clusterAndNumbersCount() {
+    void clusterAndLastIdsChangeTheHash() {
         assertAllDiffer(List.of(
                 state -> {},
                 state -> state.restore(new Cluster("one", new byte[] {1})),
@@ -176,7 +176,7 @@ class StateHashTest {
         return withLastIds(state -> state.restore(entry));
     }
 
-    /** So that an id counts for itself, not for the number given last. */
+    /** Fixes the last assigned ids, so that only the record's own id can change the hash. */
     private static Consumer<SeatState> withLastIds(Consumer<SeatState> restored) {
         return state -> {
             state.restore(new LastIds(9, 9, 9, 9));

@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A timetable costs the loop what has changed since the last one, not what the library has. */
+/**
+ * Checks that the cost of building a timetable depends on the changes since the last one, not on the number of seats.
+ */
 class TimetableTest {
 
     private static final int BATCH = 64;
@@ -30,7 +32,7 @@ class TimetableTest {
     private int reservations;
 
     @Test
-    void whatHasNotChangedIsShared() {
+    void unchangedSeatsAreSharedBetweenTimetables() {
         addSeats(1_000);
         Timetable before = state.timetable();
         reserve(500);
@@ -44,7 +46,7 @@ class TimetableTest {
     }
 
     @Test
-    void aSeatBehindAGapOfNumbersIsFound() {
+    void seatAfterAGapInIdsIsFound() {
         addSeats(3);
         state.restore(seat(10_000_003));
 
@@ -58,7 +60,7 @@ class TimetableTest {
 
     @ParameterizedTest
     @ValueSource(ints = {200, 2_000, 20_000})
-    void afterEachBatchThereIsAnother(int seats) {
+    void measuresTimetableBuildTimeAfterEachBatch(int seats) {
         addSeats(seats);
         var nanos = new long[BATCHES];
         for (int batch = 0; batch < BATCHES; batch++) {
@@ -86,7 +88,7 @@ class TimetableTest {
         return new Seat(new SeatId(id), "Main", "Silent", true, false, false, "", SeatDetails.USUAL);
     }
 
-    /** The next hour that the seat has free. */
+    /** Reserves the seat for one minute that no other reservation uses. */
     private void reserve(int seat) {
         reservations += 1;
         var start = Library.MORNING.plus(Duration.ofMinutes(reservations));

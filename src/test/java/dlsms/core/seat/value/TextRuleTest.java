@@ -11,7 +11,7 @@ class TextRuleTest {
 
     @ParameterizedTest
     @EnumSource
-    void aTextOfTheLimitIsTakenAndALongerOneIsNot(TextRule rule) {
+    void textAtTheLengthLimitIsAcceptedAndLongerTextIsRefused(TextRule rule) {
         String unit = rule == TextRule.PASSWORD ? "bytes" : "characters";
 
         assertThat(rule.problem("a".repeat(rule.max()))).isEmpty();
@@ -22,7 +22,7 @@ class TextRuleTest {
 
     @ParameterizedTest
     @EnumSource
-    void anEmptyTextIsAProblemOnlyWhereOneIsRequired(TextRule rule) {
+    void blankTextIsRefusedOnlyIfRequired(TextRule rule) {
         assertThat(rule.problem("")).isEmpty();
         assertThat(rule.problemIfRequired("")).contains(rule.field() + " must not be empty");
         assertThat(rule.problemIfRequired(" \u2003")).contains(rule.field() + " must not be empty");
@@ -40,20 +40,20 @@ class TextRuleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\t"})
-    void onlyMessagesAndOperationsHoldLines(String line) {
+    void onlyMessagesAndOperationsMayContainNewlinesAndTabs(String line) {
         assertThat(TextRule.MESSAGE.problem("a" + line + "b")).isEmpty();
         assertThat(TextRule.OPERATION.problem("a" + line + "b")).isEmpty();
         assertThat(TextRule.NAME.problem("a" + line + "b")).isPresent();
     }
 
     @Test
-    void charactersAreCodePoints() {
+    void lengthIsCountedInCodePoints() {
         assertThat(TextRule.STUDENT_ID.problem("😀".repeat(64))).isEmpty();
         assertThat(TextRule.STUDENT_ID.problem("😀".repeat(65))).isPresent();
     }
 
     @Test
-    void aPasswordIsMeasuredInBytesAndHasALeastLength() {
+    void passwordHasAMinimumInCharactersAndAMaximumInBytes() {
         assertThat(TextRule.PASSWORD.problemIfRequired("1234567")).contains("password must have at least 8 characters");
         assertThat(TextRule.PASSWORD.problemIfRequired("12345678")).isEmpty();
         assertThat(TextRule.PASSWORD.problemIfRequired("é".repeat(36))).isEmpty();

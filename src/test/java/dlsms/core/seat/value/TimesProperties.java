@@ -20,7 +20,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
 import net.jqwik.api.constraints.LongRange;
 
-/** Times as they are read and written, against a naive twin: a regular expression and the JDK's formatter. */
+/** Compares time parsing and formatting with a reference implementation: a regular expression and the JDK formatter. */
 class TimesProperties {
 
     private static final Pattern TIME = Pattern.compile("([0-9]{4})-([0-9]{2})-([0-9]{2})"
@@ -35,12 +35,12 @@ class TimesProperties {
     private static final long LAST_SECOND = 253_402_300_799L;
 
     @Property
-    void whatIsWrittenAsATimeIsReadAsTheTwinReadsIt(@ForAll("times") String text) {
+    void parsingMatchesTheReferenceImplementation(@ForAll("times") String text) {
         assertThat(Times.parse(text)).isEqualTo(naive(text));
     }
 
     @Property
-    void soIsWhatIsSpoiltInOnePlace(@ForAll("times") String text, @ForAll int place, @ForAll("pieces") String piece) {
+    void parsingOfCorruptedTextMatchesTheReferenceImplementation(@ForAll("times") String text, @ForAll int place, @ForAll("pieces") String piece) {
         int at = Math.floorMod(place, text.length() + 1);
         String inserted = text.substring(0, at) + piece + text.substring(at);
         String replaced = text.substring(0, at) + piece + text.substring(Math.min(at + 1, text.length()));
@@ -50,7 +50,7 @@ class TimesProperties {
     }
 
     @Property
-    void whatIsShownIsWhatTheTwinShows(
+    void formattingMatchesTheJdkFormatter(
             @ForAll @LongRange(min = FIRST_SECOND, max = LAST_SECOND) long second, @ForAll("nanos") int nanos) {
         LocalDateTime time = LocalDateTime.ofEpochSecond(second, nanos, ZoneOffset.UTC);
         DateTimeFormatter twin = nanos < 1_000 ? WHOLE : WITH_FRACTION;
@@ -65,7 +65,7 @@ class TimesProperties {
                 Arbitraries.integers().between(0, 999_999_999));
     }
 
-    /** Most of them are times. */
+    /** Generates timestamp strings, most of them valid. */
     @Provide
     Arbitrary<String> times() {
         Arbitrary<String> year = Arbitraries.oneOf(number(4, 9_999), Arbitraries.of("0000", "0001", "2024", "9999"));

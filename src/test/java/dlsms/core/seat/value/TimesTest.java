@@ -31,7 +31,7 @@ class TimesTest {
         "0001-01-01T00:00:00, 0001-01-01T00:00:00Z",
         "1969-12-31T23:59:59.5, 1969-12-31T23:59:59.500Z",
     })
-    void readsWhatIsoAllows(String text, Instant expected) {
+    void parsesIso8601Formats(String text, Instant expected) {
         assertThat(Times.parse(text)).contains(expected);
     }
 
@@ -67,17 +67,17 @@ class TimesTest {
                 "２０２５-10-11T14:00:00",
                 "2025-10-11\u00002025-10-11",
             })
-    void whatIsNoTimeIsEmptyAndNoException(String text) {
+    void invalidTextParsesToEmptyWithoutThrowing(String text) {
         assertThat(Times.parse(text)).isEmpty();
     }
 
     @Test
-    void aDayEndsAt24() {
+    void hour24MeansMidnightOfTheNextDay() {
         assertThat(Times.parse("2025-12-31T24:00")).hasValue(Instant.parse("2026-01-01T00:00:00Z"));
     }
 
     @Test
-    void aHugeTextIsNoTime() {
+    void veryLongTextIsRejected() {
         assertThat(Times.parse("2025-10-11T14:00:00." + "0".repeat(1_000_000))).isEmpty();
     }
 
@@ -92,19 +92,19 @@ class TimesTest {
         "9999-12-31T23:59:59.999999Z, 9999-12-31 23:59:59.999999",
         "1969-12-31T23:59:59.5Z, 1969-12-31 23:59:59.500000",
     })
-    void writesWithAFractionOnlyWhereThereIsOne(Instant moment, String expected) {
+    void formatOmitsAZeroFraction(Instant moment, String expected) {
         assertThat(Times.format(moment)).isEqualTo(expected);
     }
 
     @Test
-    void saysWhatIsExpected() {
+    void errorMessageDescribesTheExpectedFormat() {
         assertThat(Times.problem("start_time"))
                 .isEqualTo("start_time is not a time: ISO 8601 expected, such as 2025-10-11T14:00:00");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1, -1, 1_760_191_200_123_456L, -62_135_596_800_000_000L, 253_402_300_799_999_999L})
-    void microsecondsGoThereAndBack(long micros) {
+    void microsecondsSurviveARoundTrip(long micros) {
         assertThat(Micros.of(Micros.toInstant(micros))).isEqualTo(micros);
         assertThat(Times.parse(Times.format(Micros.toInstant(micros)))).contains(Micros.toInstant(micros));
     }

@@ -20,23 +20,23 @@ class TypedTextTest {
                 "S\u00e9\uff11\uff12\u3000A",
                 "S\u00e91\ufe0f2\tA"
             })
-    void whatLooksTheSameIsTheSame(String typed) {
+    void textsThatLookAlikeAreEqual(String typed) {
         assertThat(TypedText.same("S\u00e912 A", typed)).isTrue();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"Se12 A", "S\u00e912A", "S\u00e921 A", ""})
-    void othersAreOthers(String typed) {
+    void differentTextsAreNotEqual(String typed) {
         assertThat(TypedText.same("S\u00e912 A", typed)).isFalse();
     }
 
     @Test
-    void theCleanFormKeepsItsLetterCase() {
+    void cleaningPreservesLetterCase() {
         assertThat(TypedText.clean(" Main\u200b  Library\u00a0")).isEqualTo("Main Library");
     }
 
     @Test
-    void aKeyIsItsOwnKey() {
+    void keyNormalizationIsIdempotent() {
         for (String name : new String[] {"Stra\u00dfe", "\u01c5", "\u0130I\u0131", "\u1e9e", "\u03c2\u03c3"}) {
             assertThat(TypedText.key(TypedText.key(name))).isEqualTo(TypedText.key(name));
         }
