@@ -6,14 +6,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Runs axe-core, once for each screen that this JVM sees. */
+/** Runs the axe-core accessibility check, skipping screens that have already passed in this JVM. */
 final class Barriers {
 
     private static final String AXE = Page.resource("/axe.min.js");
 
     /**
-     * Describes all that axe's result depends on: the markup, the window, the theme, and the state of each element. It
-     * first waits for transitions, because nobody reads a colour that is still changing.
+     * A script that serializes everything that axe's result depends on: the markup, the window, the theme and each
+     * element's state. It first waits for transitions to end, because intermediate colours don't matter.
      */
     private static final String SCREEN = """
             const changes = document.getAnimations().filter(each => each.effect.getComputedTiming().endTime < Infinity);
@@ -30,7 +30,7 @@ final class Barriers {
             return violations.flatMap(({ id, nodes }) => nodes.map(at => `${id}: ${at.html} ${at.failureSummary}`));
             """;
 
-    /** The digests of the screens that had no barrier. */
+    /** The hashes of the screens that had no violations. */
     private static final Set<UUID> PASSED = ConcurrentHashMap.newKeySet();
 
     private Barriers() {}

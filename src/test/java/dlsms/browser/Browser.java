@@ -21,42 +21,46 @@ import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.CapabilityType;
 
-/** A real Chromium without a screen. It connects to nothing but this machine. */
+/** A real headless Chromium. It connects only to this machine. */
 public final class Browser implements AutoCloseable {
 
     private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
 
     /**
-     * Chromium without its own windows. Each start takes a third of the processor time. The script in /usr/bin would
-     * stand between it and the driver, which could then not kill it.
+     * Chromium's headless shell, which starts in a third of the full browser's CPU time. This is the binary itself,
+     * because the driver could not kill it through the wrapper script in /usr/bin.
      */
     private static final Path SHELL = Path.of("/usr/lib/chromium/chromium-headless-shell");
 
     private static final Path WHOLE = Path.of("/usr/bin/chromium");
 
-    /** Debian's script for the whole browser has the same limit. Below it a page can lack memory. */
+    /** The minimum free space in /dev/shm, as in Debian's wrapper script. With less, a page can run out of memory. */
     private static final long SHARED_MEMORY_BYTES_MIN = 4_080_218_931L;
 
     private final ChromeDriver driver;
     private final Page page;
     private final Presses presses;
 
-    /** @param profile an empty folder */
+    /** @param profile an empty folder for the browser's profile */
     public Browser(Path profile, int width, int height) {
         this(profile, width, height, 1);
     }
 
-    /** @param pixelRatio 2: sharp pictures. Drawing takes four times as long */
+    /** @param pixelRatio the device pixel ratio; 2 gives sharp screenshots, but rendering takes four times as long */
     public Browser(Path profile, int width, int height, double pixelRatio) {
         this(SHELL, profile, new Window(width, height, pixelRatio), Map.of());
     }
 
-    /** The whole Chromium, because the smaller one shows no notifications. */
+    /** Starts the full Chromium, because the headless shell shows no notifications. */
     public static Browser withNotifications(Path profile, int width, int height) {
         return new Browser(WHOLE, profile, new Window(width, height, 1), Map.of());
     }
 
-    /** @param ticket variables with which it finds a ticket of Kerberos, which it shows to Apache */
+    /**
+     * Starts a browser that presents a Kerberos ticket to Apache.
+     *
+     * @param ticket the environment variables that locate the ticket
+     */
     public static Browser withTicket(Path profile, int width, int height, Map<String, String> ticket) {
         return new Browser(SHELL, profile, new Window(width, height, 1), ticket);
     }
@@ -81,7 +85,7 @@ public final class Browser implements AutoCloseable {
         options.setBinary(program.toFile());
         options.setCapability(CapabilityType.BROWSER_NAME, program.equals(SHELL) ? "chrome-headless-shell" : "chrome");
         if (Path.of("/dev/shm").toFile().getUsableSpace() < SHARED_MEMORY_BYTES_MIN) {
-            options.addArguments("--disable-dev-shm-usage"); // files below /tmp instead
+            options.addArguments("--disable-dev-shm-usage"); // uses files in /tmp instead
         }
         options.addArguments(
                 "--headless=new",
@@ -89,18 +93,18 @@ public final class Browser implements AutoCloseable {
                 "--disable-gpu",
                 "--in-process-gpu", // fewer processes to start, and fewer messages between them
                 "--enable-features=NetworkServiceInProcess2",
-                "--force-prefers-reduced-motion", // no frames for transitions
+                "--force-prefers-reduced-motion", // avoids rendering transitions
                 "--disable-quic",
                 "--no-first-run",
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
-                "--disable-renderer-backgrounding", // the page has the same priority all the time
+                "--disable-renderer-backgrounding", // keeps the page's priority constant
                 "--lang=en-GB",
                 "--auth-server-allowlist=127.0.0.1",
                 "--user-data-dir=" + profile,
                 "--window-size=" + window.width() + "," + window.height());
-        // A window is never narrower than 500 pixels.
+        // Emulate a device, because a real window cannot be narrower than 500 pixels.
         options.setExperimentalOption(
                 "mobileEmulation",
                 Map.of(
@@ -122,7 +126,7 @@ public final class Browser implements AutoCloseable {
 
     /**
      * Opens a page and waits until it has loaded. The driver sometimes returns while the previous document is still
-     * there, so that document is marked.
+     * shown, so this method marks that document and waits for it to disappear.
      */
     public void open(URI address) {
         String here = (String) page.evaluate("window.isLeft = true; location.href.split('#')[0]");
@@ -138,7 +142,7 @@ public final class Browser implements AutoCloseable {
         return new Element(driver, page, css);
     }
 
-    /** Waits until the visible text of one of these elements contains this text. */
+    /** Waits until the visible text of an element that matches the selector contains the given text. */
     public void await(String css, String text) {
         page.until("""
                 const [css, text] = arguments;
@@ -147,7 +151,7 @@ public final class Browser implements AutoCloseable {
                 """, css, text);
     }
 
-    /** Returns the visible text of each of these elements. */
+    /** Returns the visible text of each element that matches the selector. */
     public List<String> texts(String css) {
         return ((List<?>) page.until("return all(arguments[0]).map(textOf)", css))
                 .stream().map(Object::toString).toList();
@@ -163,17 +167,20 @@ public final class Browser implements AutoCloseable {
                 "need(await (() => {" + script + "\n})() === true, () => `this is not true: ${arguments[0]}`)", script);
     }
 
-    /** Changes the time after which waits fail, for tests that expect a failure. */
+    /** Sets the timeout of waits, for tests that expect a failure. */
     void waitAtMost(Duration limit) {
         page.waitAtMost(limit);
     }
 
-    /** Clicks an element as a person does. Fails if it stays covered or disabled, or if the page ignores the click. */
+    /**
+     * Clicks an element with real input events. Fails if it stays covered or disabled, or if the page ignores the
+     * click.
+     */
     public void press(String css) {
         presses.click("find(arguments[0])", css);
     }
 
-    /** Presses the button or link with exactly this text; if a dialog is open, the one in the dialog. */
+    /** Clicks the button or link with exactly this text. If a dialog is open, searches only the dialog. */
     public void pressText(String text) {
         presses.click("""
                 need([...(document.querySelector('dialog[open]') ?? document).querySelectorAll('button, a')]
@@ -187,7 +194,7 @@ public final class Browser implements AutoCloseable {
         presses.key(() -> keys(Keys.ENTER));
     }
 
-    /** Waits as long as people need to see what has changed. */
+    /** Waits about as long as a person needs to notice a change. */
     public void rest() {
         run("await new Promise(resolve => setTimeout(resolve, 600))");
     }
@@ -196,7 +203,7 @@ public final class Browser implements AutoCloseable {
         return (String) page.until("return textOf(document.body)");
     }
 
-    /** Errors and warnings of the page, such as what its security policy forbids. */
+    /** Returns the console's errors and warnings, such as violations of the content security policy. */
     public List<String> complaints() {
         return driver.manage().logs().get(LogType.BROWSER).getAll().stream()
                 .filter(entry -> entry.getLevel().intValue() >= java.util.logging.Level.WARNING.intValue())
@@ -204,12 +211,12 @@ public final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    /** What keeps people from using the page who can't see it well, or use no mouse: as axe-core names it. */
+    /** Returns the page's accessibility violations, as reported by axe-core. */
     public List<String> barriers() {
         return Barriers.of(page);
     }
 
-    /** A picture of the page, for people who look at what a test has seen. Maven makes none, to save a minute. */
+    /** Saves a screenshot for manual inspection. Maven builds skip screenshots, which saves a minute. */
     public void picture(Path file) {
         try {
             Files.createDirectories(file.getParent());
@@ -227,12 +234,12 @@ public final class Browser implements AutoCloseable {
         driver.quit();
     }
 
-    /** Types a text in place of a field's text. */
+    /** Replaces the text of a field by typing. */
     public void fill(String css, String text) {
         new Element(driver, page, css).fill(text);
     }
 
-    /** Sets a field that cannot be typed into as it is written, such as a date or a time. */
+    /** Sets the value of a field whose text cannot simply be typed, such as a date or a time. */
     public void set(String css, String value) {
         page.until("""
                 find(arguments[0]);
@@ -243,14 +250,14 @@ public final class Browser implements AutoCloseable {
                 """, css, value);
     }
 
-    /** Presses keys, wherever the page's focus is. */
+    /** Sends keys to the focused element. */
     public void keys(CharSequence... keys) {
         new Actions(driver).sendKeys(keys).perform();
     }
 
-    /** As with a finger, which rests for a moment before it moves something. */
+    /** Drags an element, holding it briefly first as a finger would. */
     public void drag(String css, int right, int down) {
-        // The place where it is dropped has to be within the window as well.
+        // Centre the element, because the drop position must also be within the window.
         page.until("find(arguments[0]).scrollIntoView({ block: 'center' })", css);
         new Actions(driver)
                 .clickAndHold(new Element(driver, page, css).webElement())
@@ -260,30 +267,32 @@ public final class Browser implements AutoCloseable {
                 .perform();
     }
 
-    /** What a script in the page returns. */
+    /** Runs a script in the page, and returns its result. */
     public Object ask(String script, Object... arguments) {
         return page.run(script, arguments);
     }
 
-    /** Runs a script in the page; it may wait for something. @return what it returns */
+    /**
+     * Runs a script in the page, and returns its result or, if it throws, the error as text. It may use {@code await}.
+     */
     public Object run(String script, Object... arguments) {
         return page.run("try {" + script + "\n} catch (error) { return 'failed: ' + error; }", arguments);
     }
 
-    /** Another window, of the same page. */
+    /** Resizes the viewport without reloading the page. */
     public void resize(int width, int height) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
     }
 
-    /** Whether somebody has to scroll sideways. */
+    /** Returns whether the page scrolls horizontally. */
     public boolean isWiderThanWindow() {
         return Boolean.TRUE.equals(
                 page.evaluate("document.documentElement.scrollWidth > document.documentElement.clientWidth"));
     }
 
-    /** What comes out of the printer. */
+    /** Prints the page to a PDF file. */
     public void print(Path file) {
         var pdf = driver.executeCdpCommand("Page.printToPDF", Map.of("preferCSSPageSize", true))
                 .get("data");
@@ -294,12 +303,16 @@ public final class Browser implements AutoCloseable {
         }
     }
 
-    /** Sends a command of the browser's own protocol, such as for a slow network. */
+    /** Sends a DevTools protocol command, for example to simulate a slow network. */
     public Map<String, Object> tell(String command, Map<String, Object> parameters) {
         return driver.executeCdpCommand(command, parameters);
     }
 
-    /** Opens another tab, which is shown from now on. @return the one that was shown until now */
+    /**
+     * Opens a new tab and switches to it.
+     *
+     * @return the handle of the previous tab
+     */
     public String anotherTab() {
         String before = driver.getWindowHandle();
         driver.switchTo().newWindow(WindowType.TAB);
@@ -316,7 +329,7 @@ public final class Browser implements AutoCloseable {
         driver.navigate().back();
     }
 
-    /** As on a device whose owner likes dark pages. */
+    /** Switches to the dark colour scheme. */
     public void goDark() {
         var dark = Map.of("name", "prefers-color-scheme", "value", "dark");
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));

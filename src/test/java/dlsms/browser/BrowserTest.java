@@ -14,7 +14,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks that {@link Browser} notices what would stop a person, on a page with the real guard against double taps. */
+/**
+ * Checks that {@link Browser} fails wherever a real user would be blocked. The test page uses the real double-tap
+ * guard.
+ */
 @NeedsBrowser
 class BrowserTest {
 
@@ -49,7 +52,7 @@ class BrowserTest {
     @BeforeEach
     void showButton() {
         browser.waitAtMost(Duration.ofSeconds(20));
-        browser.open(node.uri("/taps.js")); // any document of the node without scripts of its own
+        browser.open(node.uri("/taps.js")); // any document of the node that runs no scripts
         browser.ask(PAGE);
     }
 
@@ -58,7 +61,7 @@ class BrowserTest {
     }
 
     @Test
-    void nextButtonAtTheSamePlaceIsPressedOnceAndNeverTooSoon() {
+    void consecutivePressesAtTheSamePlaceAreAllAccepted() {
         browser.ask("""
                 button.onclick = () => taps.write(async () => {
                   await fetch('/v1/sessions', { method: 'POST' });
@@ -76,8 +79,9 @@ class BrowserTest {
     }
 
     @Test
-    void swallowedClickFails() {
-        browser.ask("button.onclick = () => { taps.write(() => new Promise(() => {})); }"); // the guard never opens
+    void pressFailsIfThePageIgnoresTheClick() {
+        // the write never ends, so the guard keeps blocking
+        browser.ask("button.onclick = () => { taps.write(() => new Promise(() => {})); }");
         browser.press("button");
         assertThatThrownBy(() -> browser.press("button")).hasMessageContaining("swallowed a deliberate press");
         assertThatThrownBy(() -> browser.pressText("First")).hasMessageContaining("swallowed a deliberate press");
@@ -85,7 +89,7 @@ class BrowserTest {
     }
 
     @Test
-    void swallowedEnterFails() {
+    void enterFailsIfThePageIgnoresIt() {
         browser.ask("button.focus(); button.onclick = () => { taps.write(() => new Promise(() => {})); }");
         browser.enter();
         assertThatThrownBy(browser::enter).hasMessageContaining("swallowed a deliberate press");
@@ -93,7 +97,7 @@ class BrowserTest {
     }
 
     @Test
-    void coveredButtonFails() {
+    void pressingACoveredButtonFails() {
         browser.ask(COVER + "document.body.append(cover)");
         browser.waitAtMost(Duration.ZERO);
         assertThatThrownBy(() -> browser.press("button")).hasMessageContaining("is covered by <aside");
@@ -102,14 +106,14 @@ class BrowserTest {
     }
 
     @Test
-    void disabledButtonFails() {
+    void pressingADisabledButtonFails() {
         browser.ask("button.disabled = true");
         browser.waitAtMost(Duration.ZERO);
         assertThatThrownBy(() -> browser.press("button")).hasMessageContaining("is disabled");
     }
 
     @Test
-    void clickThatMissesPressesNothingElseAndIsRepeated() {
+    void missedClickIsRetriedWithoutPressingAnotherElement() {
         browser.ask(COVER + """
                 addEventListener('pointerdown', () => document.body.append(cover), { once: true });
                 addEventListener('pointerup', () => setTimeout(() => cover.remove(), 100));
@@ -129,7 +133,7 @@ class BrowserTest {
     }
 
     @Test
-    void screenIsCheckedForBarriersAgainWhenItsThemeChanges() {
+    void accessibilityIsRecheckedWhenTheThemeChanges() {
         browser.ask("""
                 document.title = 'Test';
                 document.documentElement.lang = 'en';
@@ -144,7 +148,7 @@ class BrowserTest {
     }
 
     @Test
-    void waitContinuesInTheNextDocument() {
+    void waitContinuesAcrossANavigation() {
         browser.ask("setTimeout(() => location.assign('/staff'), 300)");
         browser.find("input[name=student_id]");
     }

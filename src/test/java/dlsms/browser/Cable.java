@@ -8,10 +8,10 @@ import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Between the browser and the node; it can be pulled. */
+/** A TCP proxy between the browser and a node, which tests can disconnect to simulate a network failure. */
 public final class Cable implements AutoCloseable {
 
-    private final ServerSocket door = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+    private final ServerSocket listener = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> ends = ConcurrentHashMap.newKeySet();
     private final int port;
     private volatile boolean isPulled;
@@ -23,13 +23,13 @@ public final class Cable implements AutoCloseable {
     }
 
     public URI uri(String path) {
-        return URI.create("http://127.0.0.1:" + door.getLocalPort() + path);
+        return URI.create("http://127.0.0.1:" + listener.getLocalPort() + path);
     }
 
     private void accept() {
-        while (!door.isClosed()) {
+        while (!listener.isClosed()) {
             try {
-                Socket near = door.accept();
+                Socket near = listener.accept();
                 if (isDeaf) {
                     ends.add(near);
                     continue;
@@ -43,7 +43,7 @@ public final class Cable implements AutoCloseable {
                     pull();
                 }
             } catch (IOException e) {
-                // The door is closed, which ends the loop, or the browser has gone.
+                // Either the listener was closed, which ends the loop, or the browser disconnected.
             }
         }
     }
@@ -53,7 +53,7 @@ public final class Cable implements AutoCloseable {
                 to) {
             from.getInputStream().transferTo(to.getOutputStream());
         } catch (IOException e) {
-            // The cable was pulled.
+            // The connection was closed by pull() or by either side.
         }
     }
 
@@ -65,7 +65,7 @@ public final class Cable implements AutoCloseable {
         ends.clear();
     }
 
-    /** From now on everybody is let in, and nobody is answered. */
+    /** Makes the proxy accept connections but never respond. */
     public void deafen() throws IOException {
         isDeaf = true;
         pull();
@@ -79,7 +79,7 @@ public final class Cable implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
         pull();
     }
 }

@@ -5,10 +5,10 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.RoutingContext;
 
 /**
- * Makes repeated page loads cheap. A node tells browsers to revalidate every script and style on each load, and the
- * service worker stores each of them again, which is two thirds of a load's processor time. With this handler, browsers
- * keep these files and get a service worker that does nothing. Tests of loading, offline use, notifications and the
- * university's sign-in {@linkplain WebNode#servePagesUnchanged turn it off}.
+ * Speeds up repeated page loads. A node makes browsers revalidate every script and style on each load, and the service
+ * worker stores them again, which takes two thirds of a load's CPU time. With this handler, browsers cache these files
+ * and get an empty service worker. Tests of loading, offline use, notifications and university sign-in {@linkplain
+ * WebNode#servePagesUnchanged turn it off}.
  */
 public final class CachedPages implements Handler<RoutingContext> {
 

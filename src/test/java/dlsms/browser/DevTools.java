@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A connection to one tab with Chromium's DevTools protocol. A command costs a fraction of one that goes through
- * Selenium and chromedriver. Only the test's thread sends commands.
+ * A DevTools protocol connection to one Chromium tab. Commands are much cheaper than through Selenium and chromedriver.
+ * Only the test's thread may send commands.
  */
 final class DevTools implements WebSocket.Listener, AutoCloseable {
 
@@ -33,7 +33,7 @@ final class DevTools implements WebSocket.Listener, AutoCloseable {
 
     private long lastId;
 
-    /** The browser's error for a command. */
+    /** Thrown when the browser returns an error for a command. */
     static final class Refused extends RuntimeException {
 
         private static final long serialVersionUID = 1;

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Taps or presses Enter twice. A busy machine may deliver the second tap so late that the page would rightly take it as
- * intended. Its timestamp is therefore limited, and the page judges by that.
+ * Taps or presses Enter twice in quick succession. A busy machine may deliver the second event so late that the page
+ * would treat it as deliberate. The page goes by the event's timestamp, so this class caps that timestamp.
  */
 public final class DoubleTaps {
 
-    /** The pages ignore a second tap for 400 ms. */
+    /** The longest gap between the taps. The pages ignore a second tap for 400 ms. */
     private static final long GAP_MILLIS_MAX = 300;
 
     private static final String CENTER = """
@@ -25,7 +25,7 @@ public final class DoubleTaps {
 
     private DoubleTaps() {}
 
-    /** Taps the same place twice, whatever is there at the second tap. */
+    /** Taps the same position twice, even if another element is there for the second tap. */
     public static void tap(Browser browser, String css, int millisBetween) {
         browser.find(css);
         var center = (List<?>) browser.ask(CENTER, css);

@@ -11,7 +11,7 @@ import org.openqa.selenium.chrome.ChromeDriver;
 /** The first visible element that matches a selector. Each method looks it up again, because pages replace elements. */
 public final class Element {
 
-    /** Focuses a field and selects its text. Returns false for a field that needs keys, such as a date. */
+    /** A script that focuses a field and selects its text. Returns false if the field needs key events, as dates do. */
     private static final String SELECT_TEXT = """
             const field = find(arguments[0]);
             if (!/^(text|textarea|password|search|email|url|tel|number)$/.test(field.type)) {
@@ -67,7 +67,9 @@ public final class Element {
         return webElement().getScreenshotAs(OutputType.BYTES);
     }
 
-    /** Focuses the element and types. Enter or the space key alone is a deliberate press. */
+    /**
+     * Focuses the element and types. A single Enter or Space counts as a deliberate press, which the page must accept.
+     */
     public void sendKeys(CharSequence... keys) {
         Runnable send = () -> use(element -> element.sendKeys(keys));
         if (keys.length == 1 && List.of(Keys.ENTER, Keys.SPACE).contains(keys[0])) {
@@ -77,7 +79,7 @@ public final class Element {
         }
     }
 
-    /** Replaces the text of a field. Ordinary text is entered at once, because each key costs a frame. */
+    /** Replaces the text of a field. Plain text is inserted in one step, because each key press costs a frame. */
     void fill(String text) {
         String plain = text.split("[\\n\\t\\p{Co}]", 2)[0]; // Selenium's keys are in Unicode's private use area
         if (plain.isEmpty() || !Boolean.TRUE.equals(page.until(SELECT_TEXT, css))) {
@@ -101,7 +103,7 @@ public final class Element {
         });
     }
 
-    /** Repeats the action if the page replaces the element meanwhile. */
+    /** Runs an action on the element, and retries if the page replaces the element meanwhile. */
     private void use(Consumer<WebElement> action) {
         long deadline = page.deadline();
         while (true) {

@@ -10,26 +10,26 @@ import java.util.regex.Pattern;
 import org.awaitility.core.ConditionTimeoutException;
 import org.openqa.selenium.JavascriptException;
 
-/** Runs scripts in the current tab, waits there, and sends input to it. */
+/** Runs scripts, waits for conditions and sends input in the current tab. */
 final class Page implements AutoCloseable {
 
     private static final String HELPERS = resource("/browser/waits.js") + resource("/browser/presses.js");
 
-    /** The errors of a script whose document was replaced while it ran. */
+    /** Matches the errors that occur when a navigation interrupts a script. */
     private static final Pattern NAVIGATED = Pattern.compile("navigated|context|Promise was collected|active page");
 
     private final String address;
     private final Map<String, DevTools> tabs = new HashMap<>();
 
     private DevTools tab;
-    private Duration patience = Duration.ofSeconds(20);
+    private Duration timeout = Duration.ofSeconds(20);
 
     /** @param address the browser's host and port for the DevTools protocol */
     Page(String address) {
         this.address = address;
     }
 
-    /** Makes a tab the current one. A new tab gets the tests' scripts, for all its future documents too. */
+    /** Makes a tab the current one. On first use, installs the test helper scripts for all of its documents. */
     void use(String handle) {
         if (!tabs.containsKey(handle)) {
             var added = new DevTools(address, handle);
@@ -49,12 +49,12 @@ final class Page implements AutoCloseable {
     }
 
     void waitAtMost(Duration limit) {
-        patience = limit;
+        timeout = limit;
     }
 
-    /** Returns the value of {@link System#nanoTime} at which a wait that begins now fails. */
+    /** Returns the {@link System#nanoTime} at which a wait that starts now times out. */
     long deadline() {
-        return System.nanoTime() + patience.toNanos();
+        return System.nanoTime() + timeout.toNanos();
     }
 
     /** Clicks at a point of the window. Both events are sent at once, so that the page rarely changes between them. */
@@ -66,7 +66,7 @@ final class Page implements AutoCloseable {
         pressed.join();
     }
 
-    /** Enters text into the focused field in one input event, as a phone's keyboard does with a word. */
+    /** Inserts text into the focused field with one input event, as a phone's keyboard inserts a word. */
     void insert(String text) {
         tab.call("Input.insertText", Map.of("text", text));
     }
@@ -78,8 +78,8 @@ final class Page implements AutoCloseable {
     }
 
     /**
-     * Runs the body of a function until none of its calls of {@code need} or {@code find} fails (waits.js), and returns
-     * its result. The wait continues in the next document.
+     * Retries a function body until all its {@code need} and {@code find} calls (waits.js) succeed, and returns its
+     * result. The wait continues across navigations.
      */
     Object until(String body, Object... arguments) {
         String wait = """
@@ -87,15 +87,15 @@ final class Page implements AutoCloseable {
                   const { all, isShown, textOf, need, find, until } = testWaits;
                   return until(() => (async function () {%s
                   }).apply(window, %s), %d);
-                })()""".formatted(body, DevTools.JSON.toJson(arguments), patience.toMillis());
+                })()""".formatted(body, DevTools.JSON.toJson(arguments), timeout.toMillis());
         var result = (Map<?, ?>) evaluate(wait);
         if (result.get("missing") instanceof String reason) {
-            throw new ConditionTimeoutException("After %d s, %s".formatted(patience.toSeconds(), reason));
+            throw new ConditionTimeoutException("After %d s, %s".formatted(timeout.toSeconds(), reason));
         }
         return result.get("value");
     }
 
-    /** Returns the value of an expression, or of its promise. If the document is replaced, it runs in the new one. */
+    /** Evaluates an expression, awaiting it if it is a promise. If the page navigates, retries in the new document. */
     Object evaluate(String expression) {
         long deadline = deadline();
         while (true) {

@@ -3,18 +3,18 @@ package dlsms.browser;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Makes deliberate presses with real input events, and fails if the page ignores one. See also presses.js. */
+/** Clicks and presses keys with real input events, and fails if the page ignores a press. See also presses.js. */
 final class Presses {
 
     private enum Outcome {
         ACCEPTED,
         /** The page ignored a deliberate press. */
         SWALLOWED,
-        /** The page changed between aiming and pressing, and rightly ignored the press. */
+        /** The page changed just before the press, so its double-tap guard correctly ignored the press. */
         TOO_SOON,
-        /** The target moved between aiming and pressing. The click was cancelled. */
+        /** The target moved after it was located, so the click was cancelled. */
         MISSED,
-        /** The browser made no click: the target was replaced or disabled meanwhile, or a key was not on a button. */
+        /** The browser fired no click, because the target was replaced or disabled, or no button had the focus. */
         NO_CLICK
     }
 
@@ -27,7 +27,7 @@ final class Presses {
     /**
      * Waits until an element is enabled and not covered, and clicks it.
      *
-     * @param element an expression for {@link Page#until} that finds the element by {@code arguments[0]}
+     * @param element an expression for {@link Page#until} that finds the element named by {@code arguments[0]}
      */
     void click(String element, String name) {
         press(name, () -> {
@@ -39,7 +39,7 @@ final class Presses {
         });
     }
 
-    /** Sends Enter or the space key. */
+    /** Sends Enter or Space as a deliberate press. */
     void key(Runnable send) {
         press("the focused element", () -> {
             page.until("testPresses.aimKey()");
@@ -53,7 +53,7 @@ final class Presses {
         return Outcome.valueOf((String) page.evaluate("testPresses.outcome()"));
     }
 
-    /** Repeats an attempt only if the page changed during it. */
+    /** Attempts a press, and retries only if the page changed during the attempt. */
     private void press(String name, Supplier<Outcome> attempt) {
         long deadline = page.deadline();
         for (Outcome outcome = attempt.get(); outcome != Outcome.ACCEPTED; outcome = attempt.get()) {

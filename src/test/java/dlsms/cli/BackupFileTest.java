@@ -23,7 +23,7 @@ class BackupFileTest {
     private Path folder;
 
     @Test
-    void itStandsThereOnceItIsWholeAndForItsOwnerOnly() throws IOException {
+    void backupFileAppearsOnlyWhenCompleteAndIsOwnerOnly() throws IOException {
         Path file = folder.resolve("state.backup");
         try (var backup = new BackupFile(file, false)) {
             backup.write(bytes("one "));
@@ -37,9 +37,9 @@ class BackupFileTest {
         assertThat(files()).containsExactly(file);
     }
 
-    /** A name that was given is on the disk only once the folder is. */
+    /** A rename is durable only after the folder has been synced. */
     @Test
-    void itsFolderIsSyncedAfterItHasItsName() {
+    void folderIsSyncedAfterTheRename() {
         Path file = folder.resolve("state.backup");
         List<Path> synced = new ArrayList<>();
         try (var backup = new BackupFile(file, false, names -> {
@@ -53,7 +53,7 @@ class BackupFileTest {
     }
 
     @Test
-    void whatBreaksOffLeavesNothingAndHarmsNothing() throws IOException {
+    void abortedBackupKeepsThePreviousFileAndLeavesNoTemporaryFile() throws IOException {
         Path file = Files.writeString(folder.resolve("state.backup"), "the one before");
         try (var backup = new BackupFile(file, true)) {
             backup.write(bytes("half"));
@@ -63,7 +63,7 @@ class BackupFileTest {
     }
 
     @Test
-    void whatIsNotAsItShouldBeIsNotKept() throws IOException {
+    void backupThatFailsVerificationIsDeleted() throws IOException {
         Path file = folder.resolve("state.backup");
         try (var backup = new BackupFile(file, false)) {
             backup.write(bytes("half"));
@@ -76,7 +76,7 @@ class BackupFileTest {
     }
 
     @Test
-    void aFileThatIsThereStaysUnlessItIsToBeReplaced() throws IOException {
+    void existingFileIsReplacedOnlyWithForce() throws IOException {
         Path file = Files.writeString(folder.resolve("state.backup"), "the one before");
 
         assertThatExceptionOfType(FatalCondition.class)
@@ -92,7 +92,7 @@ class BackupFileTest {
     }
 
     @Test
-    void aFolderThatIsNotThereIsSaid() {
+    void missingFolderIsReported() {
         assertThatExceptionOfType(FatalCondition.class)
                 .isThrownBy(() -> new BackupFile(folder.resolve("no/such/file"), false))
                 .matches(failure -> failure.exitCode() == ExitCode.DISK_FAILED);

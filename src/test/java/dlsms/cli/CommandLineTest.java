@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** CommandList that end before they reach a cluster. */
+/** Tests commands that finish without reaching a cluster. */
 class CommandLineTest {
 
     private final StringWriter out = new StringWriter();
@@ -37,9 +37,9 @@ class CommandLineTest {
                 .execute(asked);
     }
 
-    /** Whoever makes a release writes its number in two places. */
+    /** The version number is written in two places, which a release must keep in sync. */
     @Test
-    void theVersionIsThatOfTheBuild() throws IOException {
+    void versionMatchesThePom() throws IOException {
         String pom = Files.readString(Path.of("pom.xml"));
         String version = pom.replaceFirst("(?s).*?<version>([^<]+)<.*", "$1");
         assertThat("DL-SMS " + version).startsWith(Main.VERSION);
@@ -67,7 +67,7 @@ class CommandLineTest {
                 "seat add --branch Main",
                 "submit x --token-file no/such/file"
             })
-    void aMistakeIsOneLineAndExitCode2(String arguments) {
+    void usageErrorPrintsOneLineAndExitsWith2(String arguments) {
         int exitCode = run(arguments.isEmpty() ? new String[0] : arguments.split(" "));
 
         assertThat(exitCode).as(err.toString()).isEqualTo(2);
@@ -99,8 +99,8 @@ class CommandLineTest {
                 "retention 36501",
                 "retention always"
             })
-    void soItIsWithMembersAndData(String arguments) {
-        aMistakeIsOneLineAndExitCode2(arguments);
+    void usageErrorInMemberAndDataCommandsExitsWith2(String arguments) {
+        usageErrorPrintsOneLineAndExitsWith2(arguments);
     }
 
     @ParameterizedTest
@@ -122,8 +122,8 @@ class CommandLineTest {
                 "completion",
                 "completion fish"
             })
-    void soItIsWithSeatsReservationsAndUsers(String arguments) {
-        aMistakeIsOneLineAndExitCode2(arguments);
+    void usageErrorInSeatReservationAndUserCommandsExitsWith2(String arguments) {
+        usageErrorPrintsOneLineAndExitsWith2(arguments);
     }
 
     @ParameterizedTest
@@ -136,15 +136,15 @@ class CommandLineTest {
         "seat list --brnch Main, --branch",
         "node --idd n1, --id"
     })
-    void aSlipIsAnsweredWithWhatWasMeant(String arguments, String meant) {
-        aMistakeIsOneLineAndExitCode2(arguments);
+    void typoGetsASuggestion(String arguments, String meant) {
+        usageErrorPrintsOneLineAndExitsWith2(arguments);
 
         assertThat(err.toString()).contains("did you mean '" + meant + "'?");
     }
 
     @Test
-    void whereNothingIsLikeItNothingIsSuggested() {
-        aMistakeIsOneLineAndExitCode2("xyz");
+    void unknownCommandWithoutACloseMatchGetsNoSuggestion() {
+        usageErrorPrintsOneLineAndExitsWith2("xyz");
 
         assertThat(err.toString()).contains("'xyz'").doesNotContain("did you mean");
     }
@@ -152,7 +152,7 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "--help", "-h", "--version", "--help status", "seat --help", "seat list --help", "sttus"})
-    void onlyWhatTheArgumentsNeedSaysTheSameAsAllCommands(String arguments) {
+    void lazilyBuiltCommandLinePrintsTheSameAsTheFullOne(String arguments) {
         String[] words = arguments.isEmpty() ? new String[0] : arguments.split(" ");
         int code = run(words);
         String said = out.toString() + err;
@@ -176,7 +176,7 @@ class CommandLineTest {
         "reservation ca, cancel",
         "status --js, --json"
     })
-    void bashCompletesWhatIsBegun(String typed, String completed) throws Exception {
+    void bashCompletesCommandsAndOptions(String typed, String completed) throws Exception {
         Path script = folder.resolve("completion");
         assertThat(run("completion", "bash")).isZero();
         Files.writeString(script, out.toString());
@@ -198,12 +198,12 @@ class CommandLineTest {
     @EnabledIf("hasZsh")
     @ParameterizedTest
     @CsvSource({"reservation canc, reservation cancel", "seat list --br, seat list --branch"})
-    void zshCompletesWhatIsBegun(String typed, String completed) throws Exception {
+    void zshCompletesCommandsAndOptions(String typed, String completed) throws Exception {
         Path script = folder.resolve("completion");
         assertThat(run("completion", "zsh")).isZero();
         Files.writeString(script, out.toString());
 
-        // Only a terminal has keys: zsh gives another zsh one. What is typed comes back, too, so "ready" is in two
+        // Completion needs a terminal, so zpty runs a second zsh in one. Input is echoed, so "ready" is typed in two
         // parts.
         var zsh = new ProcessBuilder("timeout", "60", "zsh", "-f", "-c", """
             zmodload zsh/zpty
@@ -226,7 +226,7 @@ class CommandLineTest {
     }
 
     @Test
-    void helpIsAskedForAsElsewhere() {
+    void helpCommandPrintsTheSameAsTheHelpOption() {
         assertThat(run("log", "tail", "--help")).isZero();
         String said = out.toString();
         out.getBuffer().setLength(0);
@@ -236,7 +236,7 @@ class CommandLineTest {
     }
 
     @Test
-    void everyCommandHelps() {
+    void helpOptionWorksForCommands() {
         for (String command : List.of(
                 "", "node", "status", "log tail", "submit", "staff add", "seat add", "wait", "member add", "backup")) {
             assertThat(run((command + " --help").strip().split(" "))).isZero();
@@ -255,7 +255,7 @@ class CommandLineTest {
                 "--id n1 --grpc-port x",
                 "--id n1 --sample-data=maybe"
             })
-    void aNodeThatIsStartedSaysTheSameAsTheCommandAmongTheOthers(String arguments) {
+    void standaloneNodeCommandPrintsTheSameAsTheSubcommand(String arguments) {
         int amongOthers = run(("node " + arguments).split(" "));
         String said = out.toString() + err;
         out.getBuffer().setLength(0);
@@ -272,7 +272,7 @@ class CommandLineTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"--id n1", "--sample-data --id n1 --peers n1@h:1,n2@h:2 --grpc-port 0", "--id @x --data a=b"})
-    void plainOptionsAreReadAsTheyWouldBeAmongOthers(String arguments) {
+    void fastOptionParserAgreesWithPicocli(String arguments) {
         String[] words = arguments.split(" ");
 
         assertThat(NodeCommand.plainOptions(words))
@@ -294,13 +294,13 @@ class CommandLineTest {
                 "--sample-data --sample-data",
                 "--id -x"
             })
-    void whatIsNotPlainIsForTheCommandToJudge(String arguments) {
+    void fastOptionParserLeavesUnusualArgumentsToPicocli(String arguments) {
         assertThat(NodeCommand.plainOptions(arguments.split(" "))).isEmpty();
     }
 
-    /** A node that refuses connections, and one that never answers, are tried until the time is over. */
+    /** The command retries until its timeout, both if the node refuses connections and if it never responds. */
     @Test
-    void whoReachesNoNodeReadsHowToNameOne() throws IOException {
+    void unreachableNodeErrorMentionsTheNodesOption() throws IOException {
         try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             for (int port : new int[] {1, silent.getLocalPort()}) {
                 long began = System.nanoTime();
@@ -315,8 +315,8 @@ class CommandLineTest {
     }
 
     @Test
-    void aClusterThatIsNotThereIsExitCode9() {
-        // Port 1 is nobody's.
+    void unreachableClusterExitsWith9() {
+        // Nothing listens on port 1.
         assertThat(run("status", "--nodes", "127.0.0.1:1")).isEqualTo(9);
         assertThat(out.toString()).contains("unreachable");
         assertThat(run("submit", "x", "--nodes", "127.0.0.1:1", "--timeout", "1"))
@@ -329,7 +329,7 @@ class CommandLineTest {
     }
 
     @Test
-    void theNewestTokenAndTheClustersNodesAreFound() throws Exception {
+    void newestTokenAndNodeAddressesAreFoundInDataFolders() throws Exception {
         Path cluster = Files.createDirectories(folder.resolve("data/cluster/n1"));
         Path node = Files.createDirectories(folder.resolve("data/n7"));
         Files.writeString(cluster.resolve("operator-token"), "older\n");

@@ -6,9 +6,9 @@ import java.io.StringWriter;
 import java.util.List;
 
 /**
- * Runs a command of {@code bin/dlsms} in the test's JVM, which saves the start of a JVM for each call. It is for
- * commands that call nodes, and the arguments must name the nodes and the token. Commands that open a data folder lock
- * it and may change its owner, so they need a process: use {@link Tool}.
+ * Runs a {@code bin/dlsms} command in the test's JVM, to avoid starting a JVM for each call. Use it for commands that
+ * call nodes, with arguments that name the nodes and the token. Commands that open a data folder lock it and may change
+ * its owner, so they need their own process: use {@link Tool}.
  */
 public final class EmbeddedTool {
 

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What staff type about seats, reservations and users, on a real node. */
+/** Tests the staff's commands for seats, reservations and users, on a real node. */
 class LibraryCommandsTest {
 
-    private static final int SEATS = 50; // of the sample data
+    private static final int SEATS = 50; // in the sample data
 
     @TempDir
     private static Path folder;
@@ -39,7 +39,7 @@ class LibraryCommandsTest {
         node = new NodeAtHand(folder, Map.of());
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> json("seat", "list").getAsJsonArray().size() == SEATS);
-        // The rules of the sample data come when the new cluster's level allows them.
+        // Wait for the sample rules, which are set only after the new cluster has raised its level.
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> node.type("rules", "list", "--json").out().contains("offer_minutes"));
     }
@@ -64,7 +64,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void seatsAreListedByWhatTheyHave() {
+    void seatListFiltersByBranchAndFeatures() {
         assertThat(node.type("seat", "list").out().lines())
                 .hasSize(1 + ids(json("seat", "list")).size())
                 .first()
@@ -87,7 +87,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void namesAreKeptForSomeDaysAndAYearIsReported() {
+    void retentionCommandSetsNameRetentionAndReportCoversAYear() {
         await().atMost(Duration.ofSeconds(60))
                 .untilAsserted(() -> assertThat(node.type("retention", "900", "--keep-names", "30")
                                 .out()
@@ -104,7 +104,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void aSeatAndABranchAreChanged() {
+    void seatChangeCommandUpdatesASeat() {
         String[] change = {
             "seat",
             "change",
@@ -139,7 +139,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void aBranchIsNamed() {
+    void branchChangeCommandRenamesABranch() {
         json("branch", "change", "Main Library", "--name", "Old Library", "--contact", "Desk 1");
         assertThat(node.type("branch", "list").out()).contains("Main Library", "Old Library", "Desk 1");
         assertThat(json("branch", "change", "Main Library", "--name-de", "Altbau")
@@ -173,18 +173,18 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void aGroupHasItsSeatsEveryWeek() {
+    void severalSeatsAreReservedWeekly() {
         Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(4, ChronoUnit.DAYS);
         String until = Times.format(start.plusSeconds(3_600));
         String[] typed = {"make", "S2021003", "5", "6", "--from", Times.format(start), "--to", until, "--weeks", "2"};
         String[] command =
                 Stream.concat(Stream.of("reservation"), Stream.of(typed)).toArray(String[]::new);
         assertThat(json(command).getAsJsonArray()).hasSize(4);
-        assertThat(node.type(command).code()).isNotZero(); // they are taken
+        assertThat(node.type(command).code()).isNotZero(); // the seats are now taken
     }
 
     @Test
-    void somebodySitsDownAndLeavesForAWhile() {
+    void userSitsDownTakesABreakAndChecksOut() {
         String until = Times.format(Instant.now().plusSeconds(3_600));
         String id = json("reservation", "sit", "S2021004", "12", "--to", until)
                 .getAsJsonObject()
@@ -197,7 +197,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void whoWaitsIsToldOfAFreeSeatAndReadsIt() {
+    void waitlistCommandsShowTheOfferAndItsNotice() {
         Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(4, ChronoUnit.DAYS);
         String[] wish = {
             "waitlist", "join", "S2021003", "--branch", "Main Library", "--from", Times.format(start), "--to"
@@ -255,7 +255,7 @@ class LibraryCommandsTest {
         "reservation cancel 999, Reservation not found",
         "seat list --from 2030-01-01T10:00 --to 2030-01-01T09:00, End time must be after start time"
     })
-    void whatTheClusterRefusesIsOneLineAndExitCode8(String command, String reason) {
+    void refusalPrintsOneLineAndExitsWith8(String command, String reason) {
         NodeAtHand.Said said = node.type(command.split(" "));
 
         assertThat(said.code()).isEqualTo(8);
@@ -264,7 +264,7 @@ class LibraryCommandsTest {
     }
 
     @Test
-    void commandsThatChangeTheClusterAnswerInJsonToo() {
+    void clusterCommandsSupportJsonOutput() {
         int seat = json("seat", "add", "--branch", "Annex", "--area", "Attic")
                 .getAsJsonObject()
                 .get("id")

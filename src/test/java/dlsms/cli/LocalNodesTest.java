@@ -12,14 +12,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator's token is found where a node has left it, be it in a folder of nodes or in that of one. */
+/** Checks that the operator's token is found in a node's data folder, or in a folder that contains several nodes. */
 class LocalNodesTest {
 
     @TempDir
     Path temporary;
 
     @Test
-    void theNewestTokenIsFoundInAFolderOfNodesAndInThatOfOne() throws IOException {
+    void newestTokenIsFoundInSingleNodeAndMultiNodeFolders() throws IOException {
         Path ofNodes = temporary.resolve("data");
         Path ofOne = temporary.resolve("dlsms");
         var here = new LocalNodes(List.of(ofNodes, ofOne, temporary.resolve("nowhere")));
@@ -32,7 +32,7 @@ class LocalNodesTest {
     }
 
     @Test
-    void aNodeThatHasNoTokenYetIsNoMistakeButAFolderThatIsNotThereIs() throws IOException {
+    void missingTokenIsAllowedButAMissingFolderIsAnError() throws IOException {
         Path node = Files.createDirectories(temporary.resolve("n1"));
         assertThat(LocalNodes.tokenIn(node)).isEmpty();
         token(node, "mine", 1_000);

@@ -15,7 +15,7 @@ class ManPagesTest {
     private Path folder;
 
     @Test
-    void eachCommandAndOptionThatHelpShowsHasItsLines() throws IOException {
+    void manPagesCoverEveryVisibleCommandAndOption() throws IOException {
         ManPages.main(new String[] {folder.toString()});
         CommandLine all = Main.commandLine();
         assertThat(Files.readString(folder.resolve("dlsms.1"))).contains("\n.B seat\n", ".TH DLSMS 1 ");
@@ -25,12 +25,12 @@ class ManPagesTest {
             if (!isHidden(command)) {
                 String text = Files.readString(page);
                 assertThat(text).doesNotContain("${", "%n", "@|");
-                assertThatItShows(text, command);
+                assertDocumented(text, command);
             }
         }
     }
 
-    private static void assertThatItShows(String page, CommandLine command) {
+    private static void assertDocumented(String page, CommandLine command) {
         for (var option : command.getCommandSpec().options()) {
             if (!option.hidden() && !option.longestName().matches("--(help|version)")) {
                 assertThat(page).contains(option.longestName().replace("-", "\\-"));
@@ -38,7 +38,7 @@ class ManPagesTest {
         }
         command.getSubcommands().values().stream()
                 .filter(part -> !isHidden(part))
-                .forEach(part -> assertThatItShows(page, part));
+                .forEach(part -> assertDocumented(page, part));
     }
 
     private static boolean isHidden(CommandLine command) {

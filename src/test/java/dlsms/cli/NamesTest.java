@@ -12,14 +12,14 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that comes back under another address is found at once, in a process that has looked for it before. */
+/** Checks that DNS results are not cached, so that a node that restarts at a new address is found immediately. */
 class NamesTest {
 
     @TempDir
     Path folder;
 
     @Test
-    void aNameIsLookedUpEachTime() throws Exception {
+    void hostNameIsResolvedOnEveryLookup() throws Exception {
         String hosts = folder.resolve("hosts").toString();
         Process process = ChildProcess.start(Asker.class, 32, hosts);
         try (var said = process.inputReader()) {
@@ -29,9 +29,9 @@ class NamesTest {
         }
     }
 
-    /** Else each start looks into all libraries, and nobody would notice. */
+    /** If the file lacked a property, Main would set it, which makes the JVM search all libraries at each start. */
     @Test
-    void theScriptsTellTheJvmTheSame() throws IOException {
+    void securityFileDisablesTheSameDnsCachesAsMain() throws IOException {
         var told = new Properties();
         try (var file = Files.newBufferedReader(Path.of("compose/image/names.security"))) {
             told.load(file);
@@ -40,7 +40,7 @@ class NamesTest {
         assertThat(told.values()).containsOnly("0");
     }
 
-    /** Looks for a name before it is there, when it is, and after it has moved. */
+    /** Resolves a host name before it exists, once it exists, and after its address has changed. */
     static final class Asker {
 
         private Asker() {}

@@ -24,14 +24,14 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A real node in this process with the sample data, and what a person types about it. */
+/** A real in-process node with the sample data, against which tests run CLI commands. */
 final class NodeAtHand implements AutoCloseable {
 
     private final Path data;
     private final Server server;
     private final String address;
 
-    /** @param more options besides the usual ones */
+    /** @param more node options in addition to the defaults */
     NodeAtHand(Path folder, Map<NodeOption, String> more) {
         data = folder.resolve("n1");
         Map<NodeOption, String> options = new TreeMap<>(Map.of(
@@ -53,7 +53,7 @@ final class NodeAtHand implements AutoCloseable {
 
     record Said(int code, String out, String err) {
 
-        /** On both ways. */
+        /** Returns standard output followed by standard error. */
         String text() {
             return out + err;
         }
@@ -76,7 +76,7 @@ final class NodeAtHand implements AutoCloseable {
         return URI.create("http://" + server.readyLine().replaceFirst(".* http=([^ ]+).*", "$1") + path);
     }
 
-    /** @return the new reservation's number */
+    /** Creates a reservation, and returns its number. */
     int reserve(int user, int seat, Instant start, Instant end) {
         var settings = ClientSettings.of(List.of(NodeAddress.parse(address)));
         try (var client = new LibraryClient(settings.withToken(() -> LocalNodes.tokenIn(data)))) {

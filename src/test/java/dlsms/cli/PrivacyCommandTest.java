@@ -20,7 +20,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator answers a data protection officer, and a person who asks for their data. */
+/** Tests the commands that print the record of processing activities and export a user's data. */
 class PrivacyCommandTest {
 
     private static NodeAtHand start(Path folder, Map<NodeOption, String> options) {
@@ -31,7 +31,7 @@ class PrivacyCommandTest {
     }
 
     @Test
-    void theRecordFollowsTheSettingsAndAPersonGetsAFile(@TempDir Path folder) throws Exception {
+    void privacyRecordReflectsTheSettingsAndUserDataIsExported(@TempDir Path folder) throws Exception {
         try (var node = start(folder, Map.of())) {
             assertThat(node.type("privacy").out())
                     .startsWith("# Record of processing activities")
@@ -69,9 +69,9 @@ class PrivacyCommandTest {
                 .isEqualTo(ExitCode.ALREADY_THERE.number());
     }
 
-    /** All servers are one socket of this test, which hangs up. */
+    /** Every configured server points to one test socket, which closes each connection. */
     @Test
-    void theRecordNamesEachServerWithoutItsPassword(@TempDir Path folder) throws Exception {
+    void privacyRecordListsEachServerWithoutItsPassword(@TempDir Path folder) throws Exception {
         try (var socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             Thread.startVirtualThread(() -> hangUp(socket));
             String at = "127.0.0.1:" + socket.getLocalPort();
@@ -105,7 +105,7 @@ class PrivacyCommandTest {
                 socket.accept().close();
             }
         } catch (java.io.IOException e) {
-            // The test is over.
+            // The socket was closed at the end of the test.
         }
     }
 
@@ -123,7 +123,7 @@ class PrivacyCommandTest {
     }
 
     @Test
-    void theOptionsOfAllNodesCountAndAMissingNodeIsNamed() {
+    void privacyRecordMergesAllNodesAndWarnsAboutAMissingNode() {
         var off = DataPlace.newBuilder().setId("backups");
         var on = off.clone().setOn(true).addAddresses("n2: /backups").setWhat("All data.");
         var node = PrivacyRecord.newBuilder().addAllNodes(List.of("n1", "n2", "n3"));

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node with a real PostgreSQL, and what an operator types about it. */
+/** Tests the {@code projection} commands on a node with a real PostgreSQL. */
 class ProjectionCommandTest {
 
     private static final String WAITS =
@@ -23,17 +23,17 @@ class ProjectionCommandTest {
     @TempDir
     Path folder;
 
-    private static void untilType(NodeAtHand node, String text, String... words) {
+    private static void awaitOutput(NodeAtHand node, String text, String... words) {
         await().atMost(Duration.ofSeconds(60))
                 .until(() -> node.type(words).text().contains(text));
     }
 
     @Test
     @Tier.All
-    void anOperatorSeesHowFarPostgresIsComparesItAndHasItRebuilt() throws SQLException {
+    void operatorCanInspectVerifyAndRebuildTheProjection() throws SQLException {
         try (var postgres = RealPostgres.start("projection-command")) {
             try (var node = new NodeAtHand(folder, Map.of(NodeOption.POSTGRES, postgres.uri()))) {
-                untilType(node, "projecting", "projection", "status");
+                awaitOutput(node, "projecting", "projection", "status");
                 await().atMost(Duration.ofSeconds(60))
                         .until(() -> postgres.value("SELECT count(*) FROM users")
                                 .filter("10"::equals)
@@ -56,7 +56,7 @@ class ProjectionCommandTest {
                 assertThat(different.code()).isEqualTo(10);
 
                 assertThat(node.type("projection", "rebuild").code()).isZero();
-                untilType(node, "the same at index", "projection", "verify");
+                awaitOutput(node, "the same at index", "projection", "verify");
             }
         }
     }
@@ -83,9 +83,9 @@ class ProjectionCommandTest {
     }
 
     @Test
-    void aNodeWithoutPostgresSaysSo() {
+    void projectionCommandsReportThatPostgresIsNotConfigured() {
         try (var node = new NodeAtHand(folder, Map.of())) {
-            untilType(node, "off", "projection", "status");
+            awaitOutput(node, "off", "projection", "status");
             assertThat(node.type("projection", "rebuild").text()).contains("without --postgres");
             assertThat(node.type("projection", "verify").code()).isEqualTo(8);
         }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ReportCommandTest {
 
     @Test
-    void longLoansAreShownWhereABranchHasThem() {
+    void reportShowsLoansOnlyIfTheBranchHasAny() {
         var report = BranchReport.newBuilder().addAreas(AreaReport.newBuilder().setArea("Attic"));
         assertThat(ReportCommand.text(report.build())).doesNotContainIgnoringCase("lent");
         report.getAreasBuilder(0).setLentSeats(2).setPastLentMinutes(600);

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Staff try, set, list and remove rules with dates and lists, on a real node. */
+/** Tests the commands that try, set, list and remove booking rules with dates and lists, on a real node. */
 class RulesCommandTest {
 
     private static final String WINTER = "\"first_day\": \"2027-01-18\", \"last_day\": \"2027-02-12\"";
@@ -25,9 +25,9 @@ class RulesCommandTest {
     private Path folder;
 
     @Test
-    void onePlaceHasRulesForSeveralPeriods() throws IOException {
+    void branchCanHaveRulesForSeveralPeriods() throws IOException {
         try (var node = new NodeAtHand(folder, Map.of())) {
-            // The rules of the sample data come when the new cluster's level allows them.
+            // Wait for the sample rules, which are set only after the new cluster has raised its level.
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> node.type("rules", "list").out().contains("offer_minutes"));
             assertThat(typed(node, "try", RULES)).contains("would have been refused");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An administrator hears of wrong settings and ending certificates before anybody tries to sign in. */
+/** Checks that administrators learn of wrong sign-in settings and expiring certificates before users are affected. */
 class SignInCommandTest {
 
     @TempDir
@@ -59,7 +59,7 @@ class SignInCommandTest {
     }
 
     @Test
-    void theCommandSaysWhatIsWrongAndEndsWithTen() throws Exception {
+    void signInTestReportsAWrongSecretAndExitsWith10() throws Exception {
         assertThat(test(StrictAccounts.SECRET).code()).isZero();
         NodeAtHand.Said wrong = test("another");
         assertThat(wrong.code()).isEqualTo(10);
@@ -67,7 +67,7 @@ class SignInCommandTest {
     }
 
     @Test
-    void aNodeWithoutTlsWatchesTheCertificateInFront() {
+    void nodeWithoutTlsExportsTheProxyCertificatesExpiry() {
         var front =
                 Map.of(NodeOption.FRONT_CERTIFICATE, keys.resolve("node.crt").toString());
         try (var node = new NodeAtHand(folder, front)) {

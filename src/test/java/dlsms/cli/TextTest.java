@@ -12,7 +12,7 @@ import dlsms.wire.library.SnapshotProgress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What commands print. */
+/** Tests the text and JSON output of commands. */
 class TextTest {
 
     private static final NodeAddress ADDRESS = new NodeAddress("127.0.0.1", 9091);
@@ -55,7 +55,7 @@ class TextTest {
     }
 
     @Test
-    void whoDoesNotVoteIsShownAsWhatItIs() {
+    void statusShowsLearnersAndNonMembers() {
         var learner = GetStatusResponse.newBuilder().setNodeId("n6").setRole("follower");
         assertThat(StatusTable.of(List.of(answered(learner.clone().addMembers(member("n6", "learner")))), false))
                 .contains("  learner  ");
@@ -64,7 +64,7 @@ class TextTest {
     }
 
     @Test
-    void howFarPostgresIsBehindIsShownInEntriesAndSeconds() {
+    void statusShowsThePostgresLagInEntriesAndSeconds() {
         var leader = GetStatusResponse.newBuilder().setNodeId("n1").setRole("leader");
         var behind = ProjectionStatus.newBuilder().setState("away").setLagMillis(12_345);
         assertThat(StatusTable.of(List.of(answered(leader.clone().setProjection(behind))), false))
@@ -84,7 +84,7 @@ class TextTest {
     }
 
     @Test
-    void theTableHasALineForEachNodeAndNoSpaceAtItsEnds() {
+    void statusTableHasOneLinePerNodeWithoutTrailingSpaces() {
         List<String> lines =
                 StatusTable.of(List.of(LEADER, SILENT), false).lines().toList();
 
@@ -96,19 +96,19 @@ class TextTest {
     }
 
     @Test
-    void hashesStandThereOnRequest() {
+    void statusShowsHashesOnlyOnRequest() {
         assertThat(StatusTable.of(List.of(LEADER), true)).contains("STATE HASH", "00ff", "11ee");
         assertThat(StatusTable.of(List.of(LEADER), false)).doesNotContain("HASH", "00ff");
     }
 
     @Test
-    void jsonEscapesWhatWouldBreakIt() {
+    void statusJsonEscapesQuotesAndNewlines() {
         assertThat(Json.text(StatusJson.of(List.of(SILENT))))
                 .isEqualTo("[{\"address\":\"127.0.0.1:9091\",\"reachable\":false,"
                         + "\"error\":\"un\\\"reach\\u000aable\"}]");
     }
 
-    /** Scripts may compare it, so it stays as the first release wrote it. */
+    /** Scripts may compare this output, so it must stay the same as in the first release. */
     @Test
     void onlyControlCharactersQuotesAndBackslashesAreEscapedInJson() {
         String text = "a\\n\"/<>&='\b\t\n\f\r\u001b\u007f\u00e9\u2028\u2029";
@@ -119,7 +119,7 @@ class TextTest {
     }
 
     @Test
-    void jsonHasEachFigureAndThePeers() {
+    void statusJsonContainsIndexesMembersAndPeers() {
         assertThat(Json.text(StatusJson.of(List.of(LEADER))))
                 .contains("\"node\":\"n1\"", "\"last\":12", "\"commit\":11", "\"applied\":10")
                 .contains("\"base\":5,", "\"disk\":\"good\"", "\"outside\":false")

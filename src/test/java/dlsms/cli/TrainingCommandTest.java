@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 class TrainingCommandTest {
 
-    /** Founders wait for each other without end, and the installation of a package waits for the run. */
+    /** Otherwise the other founding nodes would wait forever, and so would the package installation. */
     @Test
-    void aNodeThatCantStartEndsTheRun() {
+    void trainingRunFailsIfANodeCannotStart() {
         var waiting = new CompletableFuture<Integer>();
         var failed = CompletableFuture.<Integer>failedFuture(new IOException("port 4711 is in use"));
         assertThatThrownBy(() -> TrainingCommand.all(List.of(waiting, failed)))
@@ -20,7 +20,7 @@ class TrainingCommandTest {
     }
 
     @Test
-    void resultsComeInTheOrderOfTheTasks() throws Exception {
+    void resultsAreReturnedInTaskOrder() throws Exception {
         var late = new CompletableFuture<Integer>();
         var second = CompletableFuture.completedFuture(2);
         Thread.ofVirtual().start(() -> late.complete(1));

@@ -23,9 +23,9 @@ class TrainingRushTest {
     private static final int ROUNDS = 5;
     private static final int LAST_SAMPLE_STUDENT = 10;
 
-    /** The trial run ignores calls that fail. So only this test notices if a caller no longer fits the API. */
+    /** The training run ignores failed calls, so only this test detects a caller that no longer matches the API. */
     @Test
-    void everyCallerGetsItsSeats(@TempDir Path folder) throws Exception {
+    void everyTrainingCallerCompletesAllRounds(@TempDir Path folder) throws Exception {
         var options = Map.of(
                 NodeOption.ID, "n1",
                 NodeOption.DATA, folder.resolve("n1").toString(),

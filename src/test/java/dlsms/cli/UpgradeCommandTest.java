@@ -16,7 +16,7 @@ class UpgradeCommandTest {
     }
 
     @Test
-    void anUpgradeCanBeHeldUntilTheClusterHasTheNewestLevelOfAnyNode() {
+    void levelCountsAsRaisedOnceItEqualsTheNewestKnownLevel() {
         assertThat(UpgradeCommand.isRaised(List.of(node(0, 0), node(0, 1)))).isFalse();
         assertThat(UpgradeCommand.isRaised(List.of(node(1, 1), node(1, 2)))).isFalse();
         assertThat(UpgradeCommand.isRaised(List.of(node(0, 1), node(1, 1)))).isTrue();

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An operator adds a webhook to a real node, sees that its receiver fails, and sends the messages again. */
+/** Tests how an operator adds a webhook to a real node, sees its receiver fail, and resends the messages. */
 class WebhookCommandTest {
 
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private final List<String> acceptedIds = new CopyOnWriteArrayList<>();
     private volatile int status = 503;
@@ -50,7 +50,7 @@ class WebhookCommandTest {
         receiver.start();
         url = "http://127.0.0.1:" + receiver.getAddress().getPort() + "/seats";
         node = new NodeAtHand(folder, Map.of(NodeOption.WEBHOOK_HOSTS, "127.0.0.1"));
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> node.type("user", "find", "Jack").out().contains("S2021010"));
     }
 
@@ -60,10 +60,10 @@ class WebhookCommandTest {
         receiver.stop(0);
     }
 
-    /** Messages are made only from the leader's first look on, so the first reservation may come too early. */
+    /** Reserves repeatedly, because the leader creates no messages for events before its first poll. */
     private void reserveUntilAMessageFails() {
         var hours = new AtomicInteger(2);
-        await().atMost(PATIENCE).pollInterval(Duration.ofMillis(500)).until(() -> {
+        await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(500)).until(() -> {
             Instant start = Instant.now().truncatedTo(ChronoUnit.HOURS).plus(hours.incrementAndGet(), ChronoUnit.HOURS);
             node.reserve(2, 1, start, start.plus(1, ChronoUnit.HOURS));
             return node.type("status").text().contains("messages to people wait");
@@ -71,14 +71,14 @@ class WebhookCommandTest {
     }
 
     @Test
-    void withCommands() {
+    void operatorManagesAWebhookFromTheCommandLine() {
         assertThat(node.type("webhook", "add", "sms", url).text()).startsWith("whsec_");
         assertThat(node.type("webhook", "test", "sms").code()).isEqualTo(10);
         reserveUntilAMessageFails();
         assertThat(node.type("message", "list").out()).contains("RESERVED", "503");
 
         status = 204;
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .until(() -> node.type("message", "retry").code() == 0
                         && !acceptedIds.isEmpty()
                         && node.type("message", "list").out().contains("\n0 waiting"));
@@ -86,7 +86,7 @@ class WebhookCommandTest {
         assertThat(node.type("webhook", "replay", "sms", "--from", "2025-01-01T00:00")
                         .code())
                 .isZero();
-        await().atMost(PATIENCE).until(() -> Collections.frequency(acceptedIds, acceptedIds.getFirst()) > 1);
+        await().atMost(TIMEOUT).until(() -> Collections.frequency(acceptedIds, acceptedIds.getFirst()) > 1);
         assertThat(node.type("webhook", "test", "sms").code()).isZero();
         assertThat(node.type("webhook", "list").out()).contains(url);
         node.type("webhook", "remove", "sms");
@@ -94,7 +94,7 @@ class WebhookCommandTest {
     }
 
     @Test
-    void statusNamesAWebhookThatIsSwitchedOff() {
+    void statusReportsADisabledWebhook() {
         node.type("webhook", "add", "sms", url);
         reserveUntilAMessageFails();
         status = 410;
@@ -104,7 +104,7 @@ class WebhookCommandTest {
 
     @Test
     @NeedsBrowser
-    void onThePage(@TempDir Path profile) {
+    void operatorManagesAWebhookOnTheStaffPage(@TempDir Path profile) {
         NodeAtHand.Said changed = node.type("user", "change", "S2021001", "--role", "operator");
         assertThat(changed.code()).as(changed.text()).isZero();
         try (var browser = new Browser(profile, 1280, 820)) {
@@ -125,7 +125,7 @@ class WebhookCommandTest {
 
             status = 204;
             browser.pressText("Send again now");
-            await().atMost(PATIENCE).until(() -> !acceptedIds.isEmpty());
+            await().atMost(TIMEOUT).until(() -> !acceptedIds.isEmpty());
         }
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A node that has too much to do, and says when to come again. */
+/** Tests the client against an overloaded node that suggests a retry delay. */
 class BusyNodeTest {
 
     private static final Duration HINT = Duration.ofMillis(300);
@@ -49,7 +49,7 @@ class BusyNodeTest {
     }
 
     @Test
-    void aCallComesAgainWhenItWasToldToAndNotBefore() {
+    void clientWaitsForTheSuggestedDelayBeforeRetrying() {
         node.refusals = List.of(busy(RetryInfo.newBuilder()
                 .setRetryDelay(com.google.protobuf.Duration.newBuilder().setNanos((int) HINT.toNanos()))
                 .build()));
@@ -64,7 +64,7 @@ class BusyNodeTest {
 
     @Test
     @Timeout(60)
-    void whoCannotWaitSoLongIsToldAtOnce() {
+    void callFailsImmediatelyIfTheRetryDelayExceedsItsTimeout() {
         node.refusals = List.of(busy(RetryInfo.newBuilder()
                 .setRetryDelay(com.google.protobuf.Duration.newBuilder().setSeconds(3_600))
                 .build()));
@@ -80,9 +80,9 @@ class BusyNodeTest {
         assertThat(node.asked).hasSize(1);
     }
 
-    /** Another limit, which time does not lift. */
+    /** A refusal without a retry delay means a limit that waiting does not resolve. */
     @Test
-    void whoIsNotToldToComeAgainDoesNot() {
+    void busyErrorWithoutARetryDelayIsNotRetried() {
         node.refusals = List.of(busy());
 
         try (var client = client(Duration.ofSeconds(30))) {
@@ -112,7 +112,7 @@ class BusyNodeTest {
         return StatusProto.toStatusRuntimeException(status.build());
     }
 
-    /** Refuses twice, then does as it is told. */
+    /** A fake node that refuses the first two calls and accepts all later ones. */
     private static final class BusyNode extends OperationServiceGrpc.OperationServiceImplBase {
 
         private final List<Long> asked = new CopyOnWriteArrayList<>();

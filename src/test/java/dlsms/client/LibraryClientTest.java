@@ -55,13 +55,13 @@ class LibraryClientTest {
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Nobody listens there. */
+    /** An address on which nothing listens. */
     private static final NodeAddress DOWN = new NodeAddress("127.0.0.1", 1);
 
     private final List<Server> servers = new ArrayList<>();
     private final List<Seen> seen = new CopyOnWriteArrayList<>();
 
-    /** A call that has arrived somewhere. */
+    /** A call that one of the fake nodes received. */
     private record Seen(int node, String requestId, String authorization) {}
 
     @AfterEach
@@ -70,7 +70,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void anUnavailableNodeIsPassedOverWithTheSameRequestId() {
+    void unavailableNodeIsSkippedAndTheRequestIdIsReused() {
         NodeAddress failing = node(attempt -> Optional.of(Status.UNAVAILABLE));
         NodeAddress answering = node(attempt -> Optional.empty());
 
@@ -82,7 +82,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void aCallThatIsCutOffGoesToTheNextNodeWithTheSameRequestId() {
+    void interruptedCallIsRetriedOnTheNextNodeWithTheSameRequestId() {
         NodeAddress killed = node(attempt -> Optional.of(Status.UNKNOWN.withDescription("channel closed")));
         NodeAddress answering = node(attempt -> Optional.empty());
 
@@ -93,7 +93,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void aFaultOfTheServiceIsNotTakenForABrokenConnection() {
+    void applicationErrorIsNotRetried() {
         NodeAddress faulty =
                 node(attempt -> Optional.of(Status.UNKNOWN.withDescription("Application error processing RPC")));
 
@@ -105,7 +105,7 @@ class LibraryClientTest {
 
     @Test
     @Timeout(60)
-    void aNodeThatHangsIsLeftBeforeTheAttemptEnds() throws IOException {
+    void hangingNodeIsSkippedBeforeTheAttemptTimesOut() throws IOException {
         try (var hanging = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
             var first = new NodeAddress("127.0.0.1", hanging.getLocalPort());
             NodeAddress answering = node(attempt -> Optional.empty());
@@ -118,9 +118,9 @@ class LibraryClientTest {
         }
     }
 
-    /** A process that ends would wait for it. */
+    /** A leftover thread would delay the exit of the process. */
     @Test
-    void theThreadOfTheConnectionsEndsWithTheClient() {
+    void closingTheClientStopsItsIoThread() {
         NodeAddress answering = node(attempt -> Optional.empty());
         Set<Thread> others = Thread.getAllStackTraces().keySet();
         List<Thread> own;
@@ -136,7 +136,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void theNodeThatAnsweredIsAskedFirstTheNextTime() {
+    void lastSuccessfulNodeIsTriedFirst() {
         NodeAddress failing = node(attempt -> Optional.of(Status.UNAVAILABLE));
         NodeAddress answering = node(attempt -> Optional.empty());
 
@@ -149,7 +149,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void aNodeThatRecoversIsAskedAgain() {
+    void unavailableNodeIsRetriedUntilItRecovers() {
         NodeAddress node = node(attempt -> attempt < 4 ? Optional.of(Status.UNAVAILABLE) : Optional.empty());
 
         try (var client = client(node)) {
@@ -162,7 +162,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void aRefusalIsNotTriedElsewhere() {
+    void refusalIsNotRetriedOnAnotherNode() {
         NodeAddress refusing = node(attempt -> Optional.of(Status.INVALID_ARGUMENT.withDescription("too long")));
         NodeAddress answering = node(attempt -> Optional.empty());
 
@@ -178,7 +178,7 @@ class LibraryClientTest {
 
     @Test
     @Timeout(60)
-    void nobodyThereIsSaidWhenTheTimeIsOver() {
+    void unreachableClusterIsReportedAfterTheTimeout() {
         var settings = ClientSettings.of(List.of(DOWN)).withTimeout(Duration.ofSeconds(3));
 
         try (var client = new LibraryClient(settings)) {
@@ -191,7 +191,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void theTokenIsShown() {
+    void tokenIsSentAsABearerHeader() {
         NodeAddress node = node(attempt -> Optional.empty());
 
         try (var client = new LibraryClient(ClientSettings.of(List.of(node)).withToken(() -> Optional.of("secret")))) {
@@ -201,7 +201,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void addressesAreReadAsPeopleWriteThem() {
+    void nodeAddressesAreParsedAndValidated() {
         assertThat(NodeAddress.parseAll("h1:1, [::1]:9091"))
                 .containsExactly(new NodeAddress("h1", 1), new NodeAddress("[::1]", 9091));
         for (String wrong : List.of("", "h1", "h1:", ":1", "h1:0", "h1:65536", "h1:1,")) {
@@ -212,7 +212,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void aChangeOfMembersGoesToTheOneThatLeads() {
+    void memberChangeIsSentToTheLeader() {
         NodeAddress follower = operator(new Operators(notLeader(), List.of()));
         NodeAddress leader = operator(new Operators(Optional.empty(), List.of()));
 
@@ -223,7 +223,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void aRefusedChangeIsNotTriedElsewhere() {
+    void refusedMemberChangeIsNotRetriedOnAnotherNode() {
         var refused = Status.FAILED_PRECONDITION.withDescription("n9 is too far behind");
         NodeAddress refusing = operator(new Operators(Optional.of(refused.asRuntimeException()), List.of()));
         NodeAddress leader = operator(new Operators(Optional.empty(), List.of()));
@@ -237,7 +237,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void nobodyThatLeadsIsSaidInTime() {
+    void missingLeaderIsReportedWithinTheTimeout() {
         NodeAddress follower = operator(new Operators(notLeader(), List.of()));
         var settings = ClientSettings.of(List.of(follower)).withTimeout(Duration.ofSeconds(3));
 
@@ -249,7 +249,7 @@ class LibraryClientTest {
     }
 
     @Test
-    void aBackupComesPieceByPiece() {
+    void backupIsStreamedInPieces() {
         NodeAddress node = operator(new Operators(Optional.empty(), List.of("one ", "two")));
         var file = new StringBuilder();
 
@@ -287,7 +287,11 @@ class LibraryClientTest {
         }
     }
 
-    /** @param failure of each attempt, counted from 0; absent: it answers */
+    /**
+     * Starts a fake node.
+     *
+     * @param failure maps each attempt's number, from 0, to its error, or to empty for success
+     */
     private NodeAddress node(Function<Integer, Optional<Status>> failure) {
         int number = servers.size();
         return listening(NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))

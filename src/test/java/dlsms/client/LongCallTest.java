@@ -24,10 +24,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The timeout counts for the whole call, not for each try. */
+/** Checks that the client's timeout applies to the whole call, not to each attempt. */
 class LongCallTest {
 
-    /** Longer than any single try used to be. */
+    /** How long the fake node takes to respond, which is longer than the usual timeout of a first attempt. */
     private static final int WORK_SECONDS = 5;
 
     private final AtomicInteger asked = new AtomicInteger();
@@ -56,7 +56,7 @@ class LongCallTest {
     }
 
     @Test
-    void anImportIsSentOnce() {
+    void longCallIsSentOnlyOnce() {
         try (var client = client(node())) {
             client.callLong(OperationServiceGrpc.getSubmitOperationMethod(), OperationRequest.getDefaultInstance());
         }
@@ -64,7 +64,7 @@ class LongCallTest {
     }
 
     @Test
-    void aNodeThatHangsIsStillLeft() throws IOException {
+    void longCallSkipsAHangingNode() throws IOException {
         try (var hanging = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
                 var client = client(new NodeAddress("127.0.0.1", hanging.getLocalPort()), node())) {
             client.callLong(OperationServiceGrpc.getSubmitOperationMethod(), OperationRequest.getDefaultInstance());
@@ -73,7 +73,7 @@ class LongCallTest {
     }
 
     @Test
-    void anyCallGetsTheTimeItNeeds() {
+    void slowOrdinaryCallSucceedsAfterRetries() {
         try (var client = client(node())) {
             client.call(OperationServiceGrpc.getSubmitOperationMethod(), OperationRequest.getDefaultInstance());
         }

@@ -31,14 +31,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The clients have an hour: what they are told here, they are told without waiting for its end. */
+/** Checks that the client reports a lost majority immediately, without waiting for its one-hour timeout. */
 @Timeout(60)
 class LostMajorityTest {
 
     private static final String SENTENCE = "2 of 5 nodes answer, 3 are needed";
     private static final Map<String, String> DETAILS = Map.of("answering", "2", "needed", "3", "voters", "5");
 
-    /** Nobody listens there. */
+    /** An address on which nothing listens. */
     private static final NodeAddress DOWN = new NodeAddress("127.0.0.1", 1);
 
     private final List<Server> servers = new ArrayList<>();
@@ -50,7 +50,7 @@ class LostMajorityTest {
     }
 
     @Test
-    void whenNoNodeKnowsBetterTheCallerIsToldWithoutWaiting() {
+    void clientFailsImmediatelyIfNoNodeHasAMajority() {
         NodeAddress one = node("a", error("NO_MAJORITY", "Not done: "));
         NodeAddress other = node("b", error("NO_MAJORITY", "Not done: "));
 
@@ -71,7 +71,7 @@ class LostMajorityTest {
     }
 
     @Test
-    void aNodeThatIsCutOffFromTheRestDoesNotSpeakForThem() {
+    void clientTriesOtherNodesAfterAnIsolatedNode() {
         NodeAddress alone = node("alone", error("NO_MAJORITY", "Not done: "));
         NodeAddress well = node("well");
 
@@ -88,7 +88,7 @@ class LostMajorityTest {
     }
 
     @Test
-    void whatMayHaveBeenDoneBeforeIsNotSaidToBeUndone() {
+    void unknownOutcomeStaysUnknownAfterLaterRefusals() {
         NodeAddress first = node(
                 "a", error("OUTCOME_UNKNOWN", "It may have been done or not: "), error("NO_MAJORITY", "Not done: "));
 
@@ -113,7 +113,11 @@ class LostMajorityTest {
                 .build());
     }
 
-    /** @param errors what it says, the last one for ever; none: it does all that it is asked */
+    /**
+     * Starts a fake node.
+     *
+     * @param errors the errors to return in order, repeating the last one; if there are none, every call succeeds
+     */
     private NodeAddress node(String name, StatusRuntimeException... errors) {
         var node = new Node(name, new ArrayList<>(List.of(errors)));
         try {
@@ -161,7 +165,7 @@ class LostMajorityTest {
             }
         }
 
-        /** It answers what the others fail with. */
+        /** Returns the probe service, which reports a failure in its response instead of as a gRPC error. */
         OperationServiceGrpc.OperationServiceImplBase probe() {
             return new OperationServiceGrpc.OperationServiceImplBase() {
                 @Override

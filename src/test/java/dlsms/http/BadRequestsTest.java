@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is wrong with a request is said, with its name and place; nothing of it is a fault of the node. */
+/** Checks that an invalid request gets a client error that names the problem and its location. */
 class BadRequestsTest {
 
     private static WebNode node;
@@ -49,7 +49,7 @@ class BadRequestsTest {
             {"seat_id":[3]}                      | seat_id must be a single value
             {"seat_id":3}                        | start_time is missing
             """)
-    void aBodyThatIsWrong(String body, String text) {
+    void invalidBodyIsRefusedWithAnExplanation(String body, String text) {
         HttpResponse<String> response = node.send(post(node.by(ALICE, "/v1/reservations"), body));
 
         assertThat(response.statusCode()).isEqualTo(400);
@@ -73,7 +73,7 @@ class BadRequestsTest {
             POST | /v1/reservations/1                   | 405 | METHOD_NOT_ALLOWED
             PUT  | /v1/reservations/1                   | 405 | METHOD_NOT_ALLOWED
             """)
-    void aPathThatIsWrong(String verb, String path, int status, String reason) throws Exception {
+    void invalidPathQueryOrVerbIsRefused(String verb, String path, int status, String reason) throws Exception {
         JsonObject problem = json(raw(verb + " " + path + " HTTP/1.1\r\nHost: a\r\nConnection: close\r\n"
                 + "Authorization: Bearer " + node.token(ALICE, dlsms.core.seat.value.Role.STUDENT) + "\r\n\r\n"));
         assertThat(problem.get("status").getAsInt()).isEqualTo(status);
@@ -89,7 +89,7 @@ class BadRequestsTest {
         return WebNode.json(response);
     }
 
-    /** What java's client would not send. */
+    /** Sends a raw request that Java's HTTP client would refuse to send. */
     private static String raw(String request) throws IOException {
         try (var socket =
                 new Socket(InetAddress.getLoopbackAddress(), node.uri("/").getPort())) {
@@ -99,7 +99,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void numbersAndTextsStandForEachOther() {
+    void numbersAndStringsAreInterchangeableInJson() {
         String body = "{\"seat_id\":\"3\",\"user\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(ALICE, Instant.now(), Instant.now().plusSeconds(600));
         JsonObject reserved = json(node.send(post(node.by(ALICE, "/v1/reservations"), body)));
@@ -122,7 +122,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void anotherVerbIsToldWhichOnesThereAre() {
+    void unsupportedVerbGetsAnAllowHeader() {
         HttpResponse<String> response =
                 node.send(node.by(ALICE, "/v1/reservations/1").PUT(HttpRequest.BodyPublishers.noBody()));
         assertThat(response.statusCode()).isEqualTo(405);
@@ -130,7 +130,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void aTimeThatIsNoneIsNamed() {
+    void invalidTimeIsRefusedWithItsFieldName() {
         String body = "{\"seat_id\":3,\"start_time\":\"soon\"}";
         JsonObject problem = json(node.send(post(node.by(ALICE, "/v1/reservations"), body)));
         assertThat(problem.get("detail").getAsString())
@@ -142,14 +142,14 @@ class BadRequestsTest {
     }
 
     @Test
-    void anotherTypeThanJsonIsRefused() {
+    void nonJsonContentTypeIsRefused() {
         HttpResponse<String> response = node.send(
                 node.by(ALICE, "/v1/reservations").POST(HttpRequest.BodyPublishers.ofString("{\"seat_id\":3}")));
         assertThat(response.statusCode()).isEqualTo(415);
     }
 
     @Test
-    void aDeepOrLongBodyIsRefused() {
+    void deeplyNestedOrOversizedBodyIsRefused() {
         assertThat(node.send(post(node.by(ALICE, "/v1/reservations"), "{\"seat_id\":" + "[".repeat(200_000)))
                         .statusCode())
                 .isEqualTo(400);
@@ -159,7 +159,7 @@ class BadRequestsTest {
     }
 
     @Test
-    void numbersAndTextsStandForEachOtherAndADayEndsAt24() {
+    void quotedSeatIdAndAnEndTimeOf2400AreAccepted() {
         String body = "{\"seat_id\":\"4\",\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         String day = node.one.clock.now().toString().substring(0, 10);
         HttpResponse<String> response =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** Requests that are cut off, too long, or of another kind than they say. The log tells of none of them. */
+/** Tests requests that are truncated, too long or mislabelled. None of them may log a warning. */
 class BrokenRequestsTest {
 
     private static final String FORM = "application/x-www-form-urlencoded";
@@ -72,7 +72,7 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void halfARequestEndsWithItsConnection() throws Exception {
+    void partialRequestIsReleasedWhenItsConnectionCloses() throws Exception {
         try (Socket socket = begin(head("Content-Length: 100") + "{\"seat_id\":")) {
             await().until(() -> node.bytesHeld() > 0);
             socket.shutdownOutput();
@@ -82,7 +82,7 @@ class BrokenRequestsTest {
 
     @Test
     @Timeout(60)
-    void aHeadWithoutAnEndIsCutOffThoughItGoesOn() throws Exception {
+    void endlessHeaderIsCutOffEvenIfBytesKeepArriving() throws Exception {
         try (Socket socket = begin("GET /v1/branches HTTP/1.1\r\nHost: a\r\nX-Long: ")) {
             await().atMost(Duration.ofMinutes(1)).until(() -> isCutOff(socket));
         }
@@ -98,7 +98,7 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void aBodyWithoutAnEndIsCutOffWhereItIsTooLong() throws Exception {
+    void chunkedBodyIsRefusedAtTheSizeLimit() throws Exception {
         try (Socket socket = begin(head("Transfer-Encoding: chunked\r\nConnection: close"))) {
             byte[] chunk = ("10000\r\n" + " ".repeat(1 << 16) + "\r\n").getBytes(StandardCharsets.US_ASCII);
             for (int sent = 0; sent <= HttpPort.REQUEST_BYTES_MAX; sent += 1 << 16) {
@@ -108,13 +108,13 @@ class BrokenRequestsTest {
             assertThat(socket.getInputStream().readNBytes(refused.length()))
                     .asString()
                     .isEqualTo(refused);
-            // The caller still has the connection.
+            // The memory must be released although the connection is still open.
             await().until(() -> node.bytesHeld() == 0);
         }
     }
 
     @Test
-    void whoWaitsForLeaveToSendTheBodyIsGivenIt() throws Exception {
+    void expectHeaderGetsA100Continue() throws Exception {
         Socket socket = begin(head("Expect: 100-continue\r\nConnection: close\r\nContent-Length: 2"));
         var first = new byte["HTTP/1.1 100 ".length()];
         assertThat(socket.getInputStream().readNBytes(first, 0, first.length)).isEqualTo(first.length);
@@ -124,7 +124,7 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void aFormIsNotTakenApart() {
+    void formEncodedBodyIsNotParsedAsAForm() {
         var asked = node.by(ALICE, "/v1/branches").header("Content-Type", FORM);
         assertThat(node.send(asked.method("GET", BodyPublishers.ofString("a=b")))
                         .statusCode())
@@ -139,7 +139,7 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void noDepthIsTooMuch() {
+    void extremelyNestedJsonIsRefused() {
         String deep = "{\"more\":" + "[".repeat(400_000) + "]".repeat(400_000) + "}";
         assertThat(node.send(post(node.request("/auth/login"), deep)).statusCode())
                 .isEqualTo(400);
@@ -148,7 +148,7 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void aTextThatIsNotInUtf8IsRefusedNotAltered() {
+    void bodyThatIsNotUtf8IsRefused() {
         var request = node.by(ALICE, "/v1/reservations/1:cancel").header("Content-Type", "application/json");
         byte[] latin = "{\"reason\":\"Müller\"}".getBytes(StandardCharsets.ISO_8859_1);
         HttpResponse<String> response = node.send(request.POST(BodyPublishers.ofByteArray(latin)));
@@ -157,7 +157,7 @@ class BrokenRequestsTest {
     }
 
     @Test
-    void whatIsNowhereIsNotFoundWhateverTheVerb() {
+    void postToAnUnknownPathGets404AndPostToAPageGets405() {
         assertThat(node.send(post(node.by(ALICE, "/v1/reservation"), "{}")).statusCode())
                 .isEqualTo(404);
         HttpResponse<String> page = node.send(post(node.request("/staff"), "{}"));

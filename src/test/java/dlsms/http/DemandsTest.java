@@ -25,10 +25,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The server demands what the OpenAPI document calls required, and nothing else. */
+/** Checks that the server requires exactly the fields that the OpenAPI document marks as required. */
 class DemandsTest {
 
-    /** JSON by field, or by method and field; texts of their own stand for the others. */
+    /** Sample JSON values, keyed by field or by method and field. Other fields get a generated string. */
     private static final Map<String, String> SAMPLES = new HashMap<>(Map.of(
             "seat_id", "3",
             "reservation_id", "1",
@@ -77,7 +77,7 @@ class DemandsTest {
 
     @ParameterizedTest
     @MethodSource("methods")
-    void whatIsRequiredIsEnough(HttpBinding binding) {
+    void requiredFieldsAreSufficient(HttpBinding binding) {
         HttpResponse<String> response = ask(binding, Optional.empty());
         assertThat(response.body())
                 .as(binding.name())
@@ -86,11 +86,11 @@ class DemandsTest {
 
     @ParameterizedTest
     @MethodSource("methods")
-    void whatIsRequiredIsDemanded(HttpBinding binding) {
+    void requestWithoutARequiredFieldIsRefused(HttpBinding binding) {
         for (FieldDescriptor left : required(binding)) {
             HttpResponse<String> response = ask(binding, Optional.of(left));
             boolean isRefused = response.statusCode() >= 400 && response.statusCode() <= 404;
-            // An import tells in its answer what is wrong with the table.
+            // An import reports problems in its response body, not by its status.
             assertThat(isRefused || response.body().contains("\"done\":false"))
                     .as(binding.name() + " without " + left.getName() + ": " + response.body())
                     .isTrue();

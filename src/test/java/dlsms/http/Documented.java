@@ -14,14 +14,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** The OpenAPI document, and whether an answer is as it says. */
+/** Validates responses against the OpenAPI document. */
 final class Documented {
 
     static final JsonObject DOCUMENT = JsonParser.parseString(OpenApi.text()).getAsJsonObject();
 
     private Documented() {}
 
-    /** Looks at an answer of v1. What is said outside the document, such as 304, is passed by. */
+    /** Validates a response of the v1 API. Ignores responses that the document doesn't cover, such as 304. */
     static void check(HttpRequest request, HttpResponse<String> response) {
         String type = response.headers().firstValue("Content-Type").orElse("").replaceAll(";.*", "");
         if (response.body().isEmpty() || !response.uri().getPath().startsWith("/v1/")) {
@@ -107,7 +107,7 @@ final class Documented {
         return schema.has("required") ? schema.getAsJsonArray("required") : new JsonArray();
     }
 
-    /** Something that fits a field. */
+    /** Returns a sample value for a field. */
     static JsonElement sample(String field, Map<String, String> samples) {
         return Optional.ofNullable(samples.get(field))
                 .<JsonElement>map(JsonParser::parseString)

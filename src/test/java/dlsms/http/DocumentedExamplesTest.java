@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program in docs/api/api.md runs as it stands there. */
+/** Checks that the example program in docs/api/api.md runs unchanged. */
 class DocumentedExamplesTest {
 
     @TempDir

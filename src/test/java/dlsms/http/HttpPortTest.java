@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class HttpPortTest {
 
-    /** All on one would be served, too, but thousands of watchers only half as quickly. */
+    /** One event loop would also work, but would serve thousands of watchers at half the speed. */
     @Test
     void connectionsAreSharedByTwoEventLoops() throws Exception {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A branch "Lane" for tests over HTTP. Requests may have single quotes for double ones. */
+/** A fixture for HTTP tests in the branch "Lane". Request bodies may use single quotes instead of double quotes. */
 public final class LaneLibrary {
 
     private final WebNode node;
@@ -20,7 +20,7 @@ public final class LaneLibrary {
         this.node = node;
     }
 
-    /** Fails if the request is refused. */
+    /** Posts a request as staff, and fails the test if it is refused. */
     public JsonObject staff(String path, String body) {
         var response = node.send(post(node.byStaff(path), body.replace('\'', '"')));
         assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
@@ -47,7 +47,11 @@ public final class LaneLibrary {
         staff("/v1/bookingRules:set", "{'branch':'Lane'," + fields + "}");
     }
 
-    /** Reserves three hours. @param more further fields, each after a comma */
+    /**
+     * Reserves a seat for three hours.
+     *
+     * @param more additional JSON fields, each preceded by a comma
+     */
     public JsonObject reserve(int student, int seat, Duration ahead, String more) {
         Instant start = node.one.clock.now().plus(ahead);
         return by(
@@ -57,7 +61,7 @@ public final class LaneLibrary {
                         .formatted(seat, start, start.plus(Duration.ofHours(3)), more));
     }
 
-    /** Reserves three hours from now, and returns the reservation's path. */
+    /** Reserves a seat for the next three hours, and returns the reservation's path. */
     public String reserve(int student, int seat) {
         return path(reserve(student, seat, Duration.ZERO, ""));
     }
@@ -78,7 +82,7 @@ public final class LaneLibrary {
         assertThat(node.send(change).statusCode()).isEqualTo(200);
     }
 
-    /** Moves the node's clock, and waits until a reservation has this status. */
+    /** Advances the node's clock, and waits until the reservation has the given status. */
     public void after(int minutes, String reservation, String status) {
         node.one.clock.forward(Duration.ofMinutes(minutes));
         await("status " + status)
@@ -87,14 +91,14 @@ public final class LaneLibrary {
                 .until(() -> said(json(node.send(node.byStaff(reservation)))).equals(status));
     }
 
-    /** The kinds of a student's notices. */
+    /** Returns the kinds of a student's notices. */
     public List<String> notices(int student) {
         return get(student, "/v1/users/me/notices").getAsJsonArray("notices").asList().stream()
                 .map(each -> each.getAsJsonObject().get("kind").getAsString())
                 .toList();
     }
 
-    /** The reason of a refusal, the effect of a passage, or the status of a reservation. */
+    /** Returns the refusal's reason, the gate passage's effect or the reservation's status, or else "done". */
     public static String said(JsonObject answer) {
         return Stream.of("reason", "effect", "status")
                 .filter(answer::has)

@@ -15,7 +15,7 @@ class LazyValueTest {
     private final AtomicInteger made = new AtomicInteger();
 
     @Test
-    void nothingIsMadeBeforeSomebodyAsks() {
+    void valueIsComputedOnFirstUse() {
         var once = new LazyValue<>(made::incrementAndGet);
 
         assertThat(made).hasValue(0);
@@ -23,7 +23,7 @@ class LazyValueTest {
     }
 
     @Test
-    void thoseWhoAskTogetherGetTheSame() throws Exception {
+    void concurrentCallersGetTheSameValue() throws Exception {
         var asked = new CountDownLatch(ASKING);
         var once = new LazyValue<>(() -> {
             await(asked);

@@ -7,7 +7,7 @@ import ch.qos.logback.core.read.ListAppender;
 import org.awaitility.Awaitility;
 import org.slf4j.LoggerFactory;
 
-/** Collects the log lines of the product, from level INFO on, until it is closed. */
+/** Collects the application's log lines at level INFO and above, until it is closed. */
 public final class LogWatch implements AutoCloseable {
 
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
@@ -15,14 +15,14 @@ public final class LogWatch implements AutoCloseable {
     public LogWatch() {
         lines.start();
         ours().addAppender(lines);
-        ours().setLevel(Level.INFO); // tests usually log warnings only
+        ours().setLevel(Level.INFO); // tests log only warnings by default
     }
 
     private static Logger ours() {
         return (Logger) LoggerFactory.getLogger("dlsms");
     }
 
-    /** Waits for a line that begins with one text and contains another. */
+    /** Waits for a log line that starts with {@code begin} and contains {@code part}. */
     public void await(String begin, String part) {
         Awaitility.await()
                 .until(() -> lines.list.stream()

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each test has a node of its own, with the sample data. */
+/** A base class that starts a new node with the sample data for each test. */
 public abstract class OnOneNode {
 
     public WebNode node;

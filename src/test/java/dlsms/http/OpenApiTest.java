@@ -21,14 +21,14 @@ class OpenApiTest {
     private static final JsonObject DOCUMENT =
             JsonParser.parseString(OpenApi.text()).getAsJsonObject();
 
-    /** bin/check has a public validator look at it, and the pages' scripts checked with its types. */
+    /** Writes the document for bin/check, which validates it and type-checks the page scripts against it. */
     @BeforeAll
-    static void keep() throws IOException {
+    static void writeDocument() throws IOException {
         Files.writeString(Path.of("target/openapi.json"), OpenApi.text());
     }
 
     @Test
-    void everyMethodStandsAtItsPath() {
+    void everyMethodIsDocumentedAtItsPath() {
         assertThat(HttpBinding.all())
                 .hasSizeGreaterThan(30)
                 .allSatisfy(binding -> assertThat(DOCUMENT.getAsJsonObject("paths")
@@ -41,7 +41,7 @@ class OpenApiTest {
     }
 
     @Test
-    void whatIsNotInTheBodyStandsInTheQuery() {
+    void fieldsOutsideTheBodyAreDocumentedAsParameters() {
         JsonObject change = DOCUMENT.getAsJsonObject("paths")
                 .getAsJsonObject("/v1/reservations/{reservation_id}")
                 .getAsJsonObject("patch");
@@ -52,7 +52,7 @@ class OpenApiTest {
     }
 
     @Test
-    void everyReferenceLeadsToASchema() {
+    void everySchemaReferenceResolves() {
         var references = new ArrayList<String>();
         collect(DOCUMENT, references);
         assertThat(references)
@@ -63,7 +63,7 @@ class OpenApiTest {
     }
 
     @Test
-    void itSaysWhatProgramsNeedToKnow() {
+    void documentListsRequiredFieldsHeadersAndStatusCodes() {
         JsonObject schemas = DOCUMENT.getAsJsonObject("components").getAsJsonObject("schemas");
         assertThat(required(schemas.getAsJsonObject("Reservation")))
                 .contains("id", "status", "start_time", "end_time")

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests as programs and people write them mean what they meant, or are told what is wrong. */
+/** Checks that common variations in requests are either understood or refused with an explanation. */
 class PlainRequestsTest {
 
     private static final String SEATS = "/v1/branches/Main%20Library/seats";
@@ -46,7 +46,7 @@ class PlainRequestsTest {
     }
 
     @Test
-    void eachAnswerSaysWhenItWasGiven() {
+    void everyResponseHasADateHeader() {
         for (String path : List.of("/", "/v1/branches", "/v1/nowhere", "/seats")) {
             ZonedDateTime date = get(path)
                     .headers()
@@ -63,7 +63,7 @@ class PlainRequestsTest {
     }
 
     @Test
-    void addressesThatWereReleasedLeadSomewhere() throws Exception {
+    void releasedUrlsStillExist() throws Exception {
         String addresses = Files.readAllLines(Path.of("src/test/resources/released.txt")).stream()
                 .filter(line -> line.startsWith("addresses "))
                 .findFirst()
@@ -76,7 +76,7 @@ class PlainRequestsTest {
 
     @ParameterizedTest
     @CsvSource({"/staff/, /staff", "/hall/?screen=1, /hall?screen=1", "/api/, /api", "/s/3/, /s/3"})
-    void aPageIsFoundWithASlashBehindIt(String asked, String page) {
+    void pageUrlWithATrailingSlashRedirects(String asked, String page) {
         HttpResponse<String> response = get(asked);
         assertThat(response.statusCode()).isEqualTo(302);
         assertThat(response.headers().firstValue("Location")).hasValue(page);
@@ -85,13 +85,13 @@ class PlainRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/v1/branches/", SEATS + "/", "/v1/seats/3/", "/seats/", "/seats/3/", "/v1/openapi.json/"})
-    void aMethodIsFoundWithASlashBehindIt(String path) {
+    void apiPathMayHaveATrailingSlash(String path) {
         assertThat(get(path).statusCode()).isEqualTo(200);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"33.0", "3.3e1", "33", "\"33\"", "\"33.0\""})
-    void aWholeNumberIsOneHoweverItIsWritten(String number) {
+    void integerIsAcceptedInAnyJsonNotation(String number) {
         assertThat(json(tried("{\"seat_id\":%s,%s}".formatted(number, tomorrow())))
                         .get("seat_id")
                         .getAsInt())
@@ -100,7 +100,7 @@ class PlainRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"33.5", "1e99", "1e999999999", "3.3e0"})
-    void whatIsNoWholeNumberIsRefused(String number) {
+    void fractionalOrHugeNumberIsRefusedAsAnInteger(String number) {
         HttpResponse<String> response = tried("{\"seat_id\":%s,%s}".formatted(number, tomorrow()));
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(json(response).get("detail").getAsString()).startsWith("seat_id is not a whole number");
@@ -118,7 +118,7 @@ class PlainRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"+01:00", "+0100", "+01", "%2B01:00"})
-    void aPlusInAQueryIsThatOfTheTimeZone(String zone) {
+    void plusSignInAQueryTimeIsReadAsAZoneOffset(String zone) {
         var hour = DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:00:00");
         ZonedDateTime from = node.one.clock.now().plus(1, ChronoUnit.DAYS).atZone(ZoneOffset.ofHours(1));
         String window =
@@ -149,7 +149,7 @@ class PlainRequestsTest {
     }
 
     @Test
-    void aCompressedBodyHasTheSameLimit() {
+    void sizeLimitAppliesToTheDecompressedBody() {
         byte[] zeros = Gzip.compressed(new byte[200 * HttpPort.REQUEST_BYTES_MAX]);
         assertThat(zeros.length).isLessThan(HttpPort.REQUEST_BYTES_MAX);
         assertThat(node.send(encoded("gzip", zeros)).statusCode()).isEqualTo(413);
@@ -164,7 +164,7 @@ class PlainRequestsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"-", "%2E%2E"})
-    void whatMeansAllBranchesIsNoNewOne(String branch) {
+    void reservedNamesCannotBecomeBranches(String branch) {
         HttpResponse<String> response =
                 node.send(post(node.byStaff("/v1/branches/" + branch + "/seats"), "{\"area\":\"Hall\"}"));
         assertThat(response.statusCode()).isBetween(400, 404);

@@ -10,7 +10,11 @@ public final class RawHttp {
 
     private RawHttp() {}
 
-    /** @param request complete, in UTF-8, with {@code Connection: close} @return the whole answer */
+    /**
+     * Sends a request, and returns the raw response.
+     *
+     * @param request the complete request, including {@code Connection: close}; it is sent as UTF-8
+     */
     public static String send(int port, String request) throws IOException {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A request that is sent again with its key is done once, and the answer says so. */
+/** Checks that a request that is repeated with the same idempotency key runs once and is marked as replayed. */
 class RepeatedRequestsTest extends OnOneNode {
 
     private static boolean isReplayed(HttpResponse<String> answer) {
@@ -28,7 +28,7 @@ class RepeatedRequestsTest extends OnOneNode {
     }
 
     @Test
-    void aRepeatedChangeSaysThatWhatItShowsMayBeAnotherOnes() {
+    void repeatedUpdateReturnsTheCurrentRecordAndIsMarkedAsReplayed() {
         assertThat(isReplayed(label("first", "A"))).isFalse();
         assertThat(isReplayed(label("second", "B"))).isFalse();
 
@@ -42,7 +42,7 @@ class RepeatedRequestsTest extends OnOneNode {
     }
 
     @Test
-    void aRetrySucceedsAlthoughTheFirstAttemptRemovedTheStudentId() {
+    void retryByStudentIdSucceedsAfterTheFirstAttemptRemovedThatId() {
         Supplier<HttpResponse<String>> rename = () -> node.send(node.byStaff("/v1/users/student:S2021009")
                 .header("Content-Type", "application/json")
                 .header("Idempotency-Key", "rename")
@@ -63,7 +63,7 @@ class RepeatedRequestsTest extends OnOneNode {
     }
 
     @Test
-    void aRepeatedCodeIsGoodForAsLongAsTheFirstTime() {
+    void repeatedCodeRequestReturnsTheSameCodeAndExpiry() {
         Supplier<HttpResponse<String>> code =
                 () -> node.send(post(node.byStaff("/v1/users/2:createCode").header("Idempotency-Key", "k"), ""));
         String first = code.get().body();
@@ -72,7 +72,7 @@ class RepeatedRequestsTest extends OnOneNode {
     }
 
     @Test
-    void whoRepeatsSettingAPasswordIsAnsweredAgain() {
+    void repeatedPasswordChangeSucceedsAgain() {
         String code = json(node.send(post(node.byStaff("/v1/users/student:S2021002:createCode"), "")))
                 .get("code")
                 .getAsString();
@@ -103,7 +103,7 @@ class RepeatedRequestsTest extends OnOneNode {
         assertThat(twice(mine, change.formatted("correct horse"))).containsExactly(401, 401);
     }
 
-    /** The statuses of a request that is sent again with its key. */
+    /** Sends a request twice with the same idempotency key, and returns both status codes. */
     private List<Integer> twice(Supplier<HttpRequest.Builder> request, String body) {
         String key = UUID.randomUUID().toString();
         return Stream.generate(request)

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The pages and the API as browsers reach them from other machines. */
+/** Tests the pages and the API over HTTPS, as browsers on other machines use them. */
 class SecureHttpTest {
 
     private static final String SIGN_IN = "{\"student_id\":\"S2021001\",\"password\":\"password123\",\"cookie\":true}";
@@ -58,7 +58,7 @@ class SecureHttpTest {
     }
 
     @Test
-    void browsersSpeakHttp2AndStaySecure() throws Exception {
+    void httpsSupportsHttp2AndSetsHstsAndSecureCookies() throws Exception {
         var page = send(Version.HTTP_2, HttpRequest.newBuilder(uri("/")));
         assertThat(page.version()).isEqualTo(Version.HTTP_2);
         assertThat(page.headers().firstValue("Strict-Transport-Security")).contains("max-age=31536000");
@@ -73,9 +73,9 @@ class SecureHttpTest {
                 .isEmpty();
     }
 
-    /** Browsers from before 2023 name only their page's origin, and may send each cookie in a field of its own. */
+    /** Browsers from before 2023 send only the Origin header, and may send each cookie in a separate header field. */
     @Test
-    void oldBrowsersMakeChangesOverHttp2() throws Exception {
+    void originCheckWorksForOldBrowsersOverHttp1AndHttp2() throws Exception {
         for (Version version : List.of(Version.HTTP_2, Version.HTTP_1_1)) {
             String cookie = send(version, signIn())
                     .headers()
@@ -107,16 +107,16 @@ class SecureHttpTest {
     }
 
     @Test
-    void renewedKeysAreUsedWithoutARestart() throws Exception {
-        var before = shown();
+    void renewedCertificateIsUsedWithoutARestart() throws Exception {
+        var before = serverCertificate();
         issue(Instant.now());
         keys.look(Instant.now());
         node.port().renew(keys.now().callers().managers());
-        await().until(() -> !shown().equals(before));
-        assertThat(shown()).isEqualTo(keys.now().callers().chain().getFirst());
+        await().until(() -> !serverCertificate().equals(before));
+        assertThat(serverCertificate()).isEqualTo(keys.now().callers().chain().getFirst());
     }
 
-    private X509Certificate shown() throws Exception {
+    private X509Certificate serverCertificate() throws Exception {
         var answer = send(Version.HTTP_1_1, HttpRequest.newBuilder(uri("/")));
         return (X509Certificate) answer.sslSession().orElseThrow().getPeerCertificates()[0];
     }

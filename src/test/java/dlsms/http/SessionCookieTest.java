@@ -37,7 +37,7 @@ class SessionCookieTest {
     }
 
     @Test
-    void scriptsDontSeeTheToken() {
+    void sessionTokenIsHiddenFromScripts() {
         HttpResponse<String> response = signIn();
         assertThat(json(response).get("token").getAsString()).isEmpty();
         assertThat(response.headers().firstValue("Set-Cookie").orElseThrow())
@@ -46,14 +46,14 @@ class SessionCookieTest {
     }
 
     @Test
-    void theCookieIsASession() {
+    void sessionCookieAuthenticatesRequests() {
         HttpResponse<String> me = node.send(node.request("/v1/sessions/current").header("Cookie", cookie()));
         assertThat(json(me).getAsJsonObject("user").get("student_id").getAsString())
                 .isEqualTo("S2021001");
     }
 
     @Test
-    void aPageOfAnotherSiteChangesNothing() {
+    void crossSiteWritesWithTheCookieAreRefused() {
         String cookie = cookie();
         String wait = "{\"branch\":\"Main Library\"}";
         var own = node.request("/v1/waitlist").header("Cookie", cookie).header("Sec-Fetch-Site", "same-origin");
@@ -69,7 +69,7 @@ class SessionCookieTest {
     }
 
     @Test
-    void onlyPagesOfKnownSitesAreAnswered() {
+    void corsAllowsOnlyConfiguredOrigins() {
         var friend = node.send(node.request("/v1/openapi.json").header("Origin", WebNode.FRIEND));
         var stranger = node.send(node.request("/v1/openapi.json").header("Origin", "https://elsewhere.example"));
 
@@ -86,7 +86,7 @@ class SessionCookieTest {
     }
 
     @Test
-    void whoSignsOutHasNoCookie() {
+    void signOutDeletesTheCookie() {
         var out = node.request("/v1/sessions/current")
                 .header("Cookie", cookie())
                 .header("Sec-Fetch-Site", "same-origin")

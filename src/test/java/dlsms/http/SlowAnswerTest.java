@@ -33,7 +33,7 @@ class SlowAnswerTest {
     private final CompletableFuture<SlowAnswer> answer = new CompletableFuture<>();
     private InputStream body;
 
-    /** Asks, and waits for the first blank. */
+    /** Sends a request, and waits for the first keep-alive space. */
     @BeforeEach
     void ask() throws Exception {
         Router router = Router.router(vertx);
@@ -62,7 +62,7 @@ class SlowAnswerTest {
     }
 
     @Test
-    void blanksComeBeforeWhatTakesLong() throws Exception {
+    void slowResponseIsPrecededByKeepAliveSpaces() throws Exception {
         answer.get().send(BRANCH);
         answer.get().end(new DirectCalls.End(Optional.empty(), "", false));
 
@@ -71,7 +71,7 @@ class SlowAnswerTest {
     }
 
     @Test
-    void whatFailsAfterABlankBreaksOff() throws Exception {
+    void failureAfterAKeepAliveSpaceAbortsTheResponse() throws Exception {
         answer.get().end(new DirectCalls.End(Optional.of(Problem.of(new Failure.NotNow("away"))), "", false));
 
         assertThatThrownBy(() -> body.readAllBytes()).isInstanceOf(IOException.class);

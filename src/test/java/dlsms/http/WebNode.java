@@ -51,13 +51,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One node that answers on an HTTP port of this machine, as the product does, and a client. */
+/** A single node with a real HTTP port on loopback, and an HTTP client for it. */
 public final class WebNode implements AutoCloseable {
 
     public static final int ALICE = 1;
     public static final int BOB = 2;
 
-    /** Another site, whose pages may call. */
+    /** The origin of another site that CORS allows. */
     public static final String FRIEND = "https://app.example.org";
 
     public final OneNode one;
@@ -93,7 +93,7 @@ public final class WebNode implements AutoCloseable {
         port.currentRouter().route().order(StaticPages.ORDER - 1).handler(cachedPages);
     }
 
-    /** Serves the pages without the shortcuts of {@link CachedPages}. Call it before a browser opens one. */
+    /** Serves the pages without the shortcuts of {@link CachedPages}. Call this before a browser opens a page. */
     public void servePagesUnchanged() {
         cachedPages.turnOff();
     }
@@ -102,12 +102,12 @@ public final class WebNode implements AutoCloseable {
         return new WebNode(OneNode.withSampleData(folder));
     }
 
-    /** All that happens goes to PostgreSQL, too. */
+    /** Starts a node that also projects its events to PostgreSQL. */
     public static WebNode withPostgres(Path folder, PostgresUrl url) throws IOException {
         return new WebNode(OneNode.withPostgres(folder, url));
     }
 
-    /** Where students sign in with the university's account. */
+    /** Starts a node at which students sign in with their university account. */
     public static WebNode of(Path folder, int listen, UniversityClient university) throws IOException {
         var accounts = Optional.of(new UniversityAccounts(university));
         return of(folder, listen, new Access.SignIn(accounts, Optional.empty(), PasswordUse.STAFF));
@@ -119,7 +119,7 @@ public final class WebNode implements AutoCloseable {
         return node;
     }
 
-    /** As after the first start: no seat, and no account but those that a test makes. */
+    /** Starts a node with no seats and no accounts, as after a first start. */
     public static WebNode empty(Path folder) throws IOException {
         return new WebNode(OneNode.empty(folder));
     }
@@ -133,7 +133,7 @@ public final class WebNode implements AutoCloseable {
         }
     }
 
-    /** A state of three pieces. */
+    /** A fake backup of three pieces. */
     private static final class Pieces implements Backups.Source {
 
         private int left = 3;
@@ -148,12 +148,11 @@ public final class WebNode implements AutoCloseable {
         public void close() {}
     }
 
-    /** Of requests that are on their way, and of answers. */
+    /** Returns the bytes that are buffered for requests in progress and their responses. */
     public long bytesHeld() {
         return api.bytesHeld();
     }
 
-    /** The port that browsers use. */
     public HttpPort port() {
         return port;
     }
@@ -162,17 +161,17 @@ public final class WebNode implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + port.port() + path);
     }
 
-    /** A request by nobody in particular. */
+    /** Returns an unauthenticated request. */
     public HttpRequest.Builder request(String path) {
         return HttpRequest.newBuilder(uri(path)).version(HttpClient.Version.HTTP_1_1);
     }
 
-    /** A request by a student. */
+    /** Returns a request with a student's token. */
     public HttpRequest.Builder by(int student, String path) {
         return request(path).header("Authorization", "Bearer " + token(student, Role.STUDENT));
     }
 
-    /** A request by an operator. */
+    /** Returns a request with a staff token that belongs to no account. */
     public HttpRequest.Builder byStaff(String path) {
         return request(path).header("Authorization", "Bearer " + token(0, Role.STAFF));
     }
@@ -181,7 +180,7 @@ public final class WebNode implements AutoCloseable {
         return tokens.issue(new Actor(new UserId(user), role, "somebody"), "").orElseThrow();
     }
 
-    /** Gives the browser the cookie of a new session. */
+    /** Sets the cookie of a new session in the browser. */
     public void giveSession(Browser browser, int user, Role role) {
         String url = uri("/").toString();
         browser.tell(
@@ -189,7 +188,9 @@ public final class WebNode implements AutoCloseable {
                 Map.of("name", SessionCookie.NAME, "value", token(user, role), "url", url, "httpOnly", true));
     }
 
-    /** The path of a link in a mail to a user who has never signed out everywhere. */
+    /**
+     * Returns the path of an action link, as in an email. It is valid only if the user has never signed out everywhere.
+     */
     public String link(int user, ActionLink.Action action, int target, Instant moment) {
         var links = new ActionLinks(() -> one.secrets().get().getFirst());
         var link = new ActionLink(
@@ -197,7 +198,7 @@ public final class WebNode implements AutoCloseable {
         return links.path(link, new User(link.user(), "", "", "", Role.STUDENT, Instant.EPOCH, AccountStanding.NEW));
     }
 
-    /** Each answer is compared with the API's description. */
+    /** Sends a request, and validates the response against the OpenAPI document. */
     public HttpResponse<String> send(HttpRequest.Builder request) {
         HttpResponse<String> response = send(request, BodyHandlers.ofString());
         Documented.check(request.build(), response);
@@ -232,7 +233,7 @@ public final class WebNode implements AutoCloseable {
         return JsonParser.parseString(response.body()).getAsJsonObject();
     }
 
-    /** What a node does first of all when it is stopped. */
+    /** Refuses new calls, which is the first step of a node's shutdown. */
     public void stops() {
         port.refuseNewCalls();
     }
@@ -247,7 +248,7 @@ public final class WebNode implements AutoCloseable {
         one.close();
     }
 
-    /** Marks a user's address, as the leader does when a mail is returned. */
+    /** Marks a user's email address as bounced, as the leader does after a bounce report. */
     public void bounce(int user, String email) {
         var mark = new SeatCommand.MarkAddress(new UserId(user), email, true);
         one.gateway

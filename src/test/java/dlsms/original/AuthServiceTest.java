@@ -43,7 +43,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void loginGivesATokenThatOpensWhatIsTheUsers() {
+    void loginReturnsATokenForTheUsersOwnData() {
         LoginResponse alice = login("S2021001", "password123");
 
         assertThat(alice.getUserId()).isEqualTo(1);
@@ -55,7 +55,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void whoeverGivesAWrongPasswordOrAnUnknownIdIsToldTheSame() {
+    void wrongPasswordAndUnknownIdGetTheSameError() {
         RefusedCall.of(() -> login("S2021001", "password124"))
                 .is(Code.UNAUTHENTICATED, "CREDENTIALS_WRONG", "Invalid credentials");
         RefusedCall.of(() -> login("S9999999", "password123"))
@@ -64,7 +64,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void whoTypesTheirIdInAnotherWayLogsInToo() {
+    void loginNormalizesTheTypedIdAndPassword() {
         for (String typed : List.of("s2021001", "S2021001 ", "\uff332021001", "\ufeffS2021001")) {
             assertThat(login(typed, "password123").getUserId()).as(typed).isEqualTo(1);
         }
@@ -74,7 +74,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void registeringLogsIn() {
+    void registrationReturnsAValidToken() {
         RegisterResponse carol = register("S3000001", "correct horse", "Carol", "");
 
         assertThat(carol.getUserId()).isGreaterThan(10);
@@ -102,7 +102,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void whatCannotBeAnAccountIsRefusedBeforeAnythingIsDone() {
+    void invalidRegistrationIsRefused() {
         assertThat(RefusedCall.of(() -> register("", "correct horse", "Eve", "")))
                 .extracting(RefusedCall::code, refusal -> refusal.details().get("field"))
                 .containsExactly(Code.INVALID_ARGUMENT, "student_id");
@@ -120,14 +120,14 @@ class AuthServiceTest {
     }
 
     @Test
-    void verifyNeverFails() {
+    void verifyReportsInvalidTokensWithoutAnError() {
         assertThat(verify("")).isEqualTo(VerifyResponse.getDefaultInstance());
         assertThat(verify("a.b.c")).isEqualTo(VerifyResponse.getDefaultInstance());
         assertThat(verify("x".repeat(1 << 20)).getValid()).isFalse();
     }
 
     @Test
-    void withoutAGoodTokenTheRestIsClosed() {
+    void missingExpiredOrForgedTokenIsRefused() {
         var branches = GetBranchesRequest.getDefaultInstance();
         String good = loopback.tokens
                 .issue(new Actor(new UserId(1), Role.STUDENT, ""), "S2021001")
@@ -159,7 +159,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void theRoleCountsAsItIsInTheStateAndNotAsTheTokenSays() {
+    void storedRoleOverridesTheRoleInTheToken() {
         var status = GetStatusRequest.getDefaultInstance();
         int desk = loopback.staff()
                 .operator()
@@ -173,7 +173,7 @@ class AuthServiceTest {
         RefusedCall.of(() -> withToken(Loopback.ALICE, Role.STAFF).operator().getStatus(status))
                 .is(Code.PERMISSION_DENIED, "NOT_ALLOWED", "Not allowed for this user");
         assertThat(withToken(desk, Role.STUDENT).operator().getStatus(status)).isNotNull();
-        // One of the staff whom this node has not heard of yet.
+        // A staff account that this node has not applied yet: the token's role is used.
         assertThat(withToken(desk + 1_000, Role.STAFF).operator().getStatus(status))
                 .isNotNull();
     }
@@ -184,7 +184,7 @@ class AuthServiceTest {
     }
 
     @Test
-    void clientsOfTheOriginalAreServedWhereThatIsAllowed(@TempDir Path folder) {
+    void callsWithoutATokenAreServedIfConfigured(@TempDir Path folder) {
         try (var open = Loopback.thatAllowsUnauthenticated(folder)) {
             var branches = GetBranchesRequest.getDefaultInstance();
 

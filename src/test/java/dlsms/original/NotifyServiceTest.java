@@ -44,7 +44,7 @@ class NotifyServiceTest {
     }
 
     @Test
-    void whoeverWaitsForASeatSeesItsBranch() {
+    void waitlistEntryForASeatIncludesItsBranch() {
         WaitlistEntry entry = add(forSeat(Loopback.ALICE).setDesiredTime("2026-12-01T10:00:00+01:00"));
 
         assertThat(entry.getUserId()).isEqualTo(Loopback.ALICE);
@@ -55,7 +55,7 @@ class NotifyServiceTest {
     }
 
     @Test
-    void entriesComeNewestFirst() {
+    void waitlistEntriesAreListedNewestFirst() {
         WaitlistEntry first = add(forSeat(Loopback.ALICE));
         WaitlistEntry second = add(forBranch(Loopback.ALICE));
         GetUserWaitlistResponse shown = ofAlice(alice);
@@ -66,7 +66,7 @@ class NotifyServiceTest {
     }
 
     @Test
-    void whatCannotBeWaitedForIsRefused() {
+    void invalidWaitlistRequestsAreRefused() {
         RefusedCall.of(() -> add(AddToWaitlistRequest.newBuilder().setUserId(Loopback.ALICE)))
                 .is(Code.INVALID_ARGUMENT, "SEAT_OR_BRANCH_NEEDED", "Either seat_id or branch must be provided");
         assertThat(RefusedCall.of(() -> add(forSeat(Loopback.ALICE).setDesiredTime("soon"))))
@@ -85,7 +85,7 @@ class NotifyServiceTest {
     }
 
     @Test
-    void anEntryIsRemovedByWhoseItIs() {
+    void studentsCanRemoveOnlyTheirOwnWaitlistEntries() {
         WaitlistEntry entry = add(forSeat(Loopback.ALICE));
 
         assertThat(RefusedCall.of(() -> remove(bob, entry.getId())).code()).isEqualTo(Code.PERMISSION_DENIED);
@@ -101,7 +101,7 @@ class NotifyServiceTest {
     }
 
     @Test
-    void theOldestForTheSeatIsToldThenTheOldestForItsBranch() {
+    void usersWaitingForTheSeatAreNotifiedBeforeThoseWaitingForItsBranch() {
         add(forBranch(Loopback.ALICE));
         loopback.staff().waitlist().addToWaitlist(forSeat(Loopback.BOB).build());
 

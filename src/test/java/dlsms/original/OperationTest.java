@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The operator's probe in both packages, and the operator's service. */
+/** Tests the operator's probe operation in both proto packages, and the operator service. */
 class OperationTest {
 
     private static Loopback loopback;
@@ -46,7 +46,7 @@ class OperationTest {
     }
 
     @Test
-    void aProbeIsAnsweredWithItsPlaceInTheLog() {
+    void probeReturnsItsLogIndex() {
         Caller staff = loopback.staff();
         OperationResponse hello = submit(staff, "hello", "");
         long index = staff.index();
@@ -58,7 +58,7 @@ class OperationTest {
     }
 
     @Test
-    void aRepeatedProbeIsAnsweredWithTheFirstPlace() {
+    void repeatedProbeReturnsTheFirstLogIndex() {
         OperationResponse first = submit(loopback.staff(), "once", "probe-7");
 
         assertThat(submit(loopback.staff(), "once", "probe-7")).isEqualTo(first);
@@ -68,7 +68,7 @@ class OperationTest {
     }
 
     @Test
-    void ofTheRaftServiceOnlyTheProbeAnswersHere() {
+    void publicRaftServiceImplementsOnlyTheProbe() {
         var raft = RaftServiceGrpc.newBlockingStub(loopback.staff().channel());
         var response = raft.submitOperation(dlsms.wire.raft.OperationRequest.newBuilder()
                 .setOperation("raft probe")
@@ -87,7 +87,7 @@ class OperationTest {
     }
 
     @Test
-    void itIsForStaff() {
+    void studentsCannotUseTheProbeOrOperatorMethods() {
         var alice = loopback.student(Loopback.ALICE);
         assertThat(RefusedCall.of(() -> submit(alice, "x", "")).code()).isEqualTo(Code.PERMISSION_DENIED);
         assertThat(RefusedCall.of(() -> alice.operator().getStatus(GetStatusRequest.getDefaultInstance()))
@@ -102,7 +102,7 @@ class OperationTest {
     }
 
     @Test
-    void operatorsSeeHowTheNodeStandsAndWhatItsLogHolds() {
+    void operatorsCanReadTheNodeStatusAndTheLog() {
         submit(loopback.staff(), "look for me", "");
         GetStatusResponse status = loopback.staff()
                 .operator()
@@ -128,7 +128,7 @@ class OperationTest {
     }
 
     @Test
-    void aNodeAloneCannotHandOver() {
+    void leadershipTransferToAnUnknownNodeIsRefused() {
         assertThat(RefusedCall.of(() -> loopback.staff()
                                 .operator()
                                 .transferLeadership(TransferLeadershipRequest.newBuilder()
@@ -139,7 +139,7 @@ class OperationTest {
     }
 
     @Test
-    void staffLetStaffIn() {
+    void staffCanAddAStaffAccount() {
         int id = loopback.staff().operator().addStaff(staffRequest("desk")).getUserId();
         String token = loopback.nobody()
                 .auth()
@@ -155,10 +155,10 @@ class OperationTest {
     }
 
     @Test
-    void withoutALeaderTheProbeSaysSoAndTheRestIsUnavailable(@TempDir Path folder) {
+    void probeReportsThatThereIsNoLeader(@TempDir Path folder) {
         try (var alone = Loopback.withoutQuorum(folder)) {
             Caller hasty = alone.nobody().with("grpc-timeout", "3S");
-            // The node answers just before the deadline, and a busy machine may delay that.
+            // Retry, because the node responds just before the deadline and a busy machine may be late.
             OperationResponse response = await().ignoreExceptionsMatching(
                             error -> Status.fromThrowable(error).getCode() == Status.Code.DEADLINE_EXCEEDED)
                     .until(() -> submit(hasty, "x", ""), Objects::nonNull);

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the original system's clients are told when something is wrong: always {@code {"error": "..."}}. */
+/** Tests the error responses of the original system's REST API, which are always {@code {"error": "..."}}. */
 class OriginalErrorsTest {
 
-    /** Of Alice, for today. */
+    /** The id of Alice's reservation, which starts in an hour. */
     private static final int RESERVED = 1;
 
     private static WebNode node;
@@ -68,7 +68,7 @@ class OriginalErrorsTest {
         POST | /reservations | {"seat_id": | 401 | Authentication token required
         GET | /notifications/stream || 401 | Authentication token required
         """)
-    void whoIsNotSignedIn(String verb, String path, String body, int status, String text) {
+    void unauthenticatedRequestsGetTheOriginalErrors(String verb, String path, String body, int status, String text) {
         assertError(node.send(with(node.request(path), verb, body)), status, text);
     }
 
@@ -92,12 +92,12 @@ class OriginalErrorsTest {
         GET | /nowhere || 404 | Not found
         PUT | /reservations/1 || 405 | Method not allowed
         """)
-    void whatCannotBeDone(String verb, String path, String body, int status, String text) {
+    void invalidRequestsGetTheOriginalErrors(String verb, String path, String body, int status, String text) {
         assertError(node.send(with(node.by(ALICE, path), verb, body)), status, text);
     }
 
     @Test
-    void aValueThatIsNoneIsNamed() {
+    void invalidQueryValueIsNamedInTheError() {
         assertError(node.send(node.by(ALICE, "/seats?start_time=soon")), 400, Times.problem("start_time"));
         assertError(
                 node.send(node.by(ALICE, "/reservations/mine?status=LOST")),
@@ -106,7 +106,7 @@ class OriginalErrorsTest {
     }
 
     @Test
-    void aSeatThatIsTakenIsAConflict() {
+    void reservingATakenSeatReturnsAConflict() {
         String slot = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(
                         node.one.clock.now().plusSeconds(3_600),
@@ -118,7 +118,7 @@ class OriginalErrorsTest {
     }
 
     @Test
-    void othersReservationsAreNobodysBusiness() {
+    void studentsCannotAccessOtherUsersReservations() {
         String path = "/reservations/" + RESERVED;
         assertError(node.send(node.by(BOB, path)), 403, "Not allowed for this user");
         assertError(node.send(node.by(BOB, path).DELETE()), 403, "Not allowed for this user");
@@ -126,13 +126,13 @@ class OriginalErrorsTest {
     }
 
     @Test
-    void anotherVerbIsToldWhichOnesThereAre() {
+    void unsupportedVerbGetsAnAllowHeader() {
         HttpResponse<String> response = node.send(with(node.by(ALICE, "/reservations/1"), "PATCH", "{}"));
         assertThat(response.headers().firstValue("Allow")).hasValue("DELETE, GET");
     }
 
     @Test
-    void aListGoesOnlySoDeep() {
+    void listOffsetIsLimited() {
         assertError(
                 node.send(node.byStaff("/reservations?offset=10000")),
                 400,

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class OriginalMessagesTest {
 
     @Test
-    void aLentSeatHasAStatusThatTheOriginalKnows() {
+    void lentSeatIsOccupiedInTheOriginalApi() {
         var seat = new Seat(new SeatId(1), "Main", "Attic", false, false, false, "", SeatDetails.USUAL);
         var view = new Seats.SeatView(seat, Seats.Status.LENT, false, Optional.empty());
         assertThat(OriginalMessages.seat(view).getStatus()).isEqualTo("OCCUPIED");

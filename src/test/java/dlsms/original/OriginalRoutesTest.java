@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The original system's clients find their routes, fields and texts. */
+/** Checks that the original system's REST routes, fields and texts are preserved. */
 class OriginalRoutesTest {
 
     private WebNode node;
@@ -71,7 +71,7 @@ class OriginalRoutesTest {
     }
 
     @Test
-    void whoRegistersAndLogsInGetsAToken() {
+    void registrationAndLoginReturnAToken() {
         String account = "{\"student_id\":\"S9\",\"password\":\"password123\",\"name\":\"Zoë\"}";
         JsonObject registered = answer(201, node.send(post(node.request("/auth/register"), account)));
         JsonObject loggedIn = answer(200, node.send(post(node.request("/auth/login"), account)));
@@ -85,7 +85,7 @@ class OriginalRoutesTest {
     }
 
     @Test
-    void aTokenThatIsNoneOrTooOldIsRefused() {
+    void invalidOrExpiredTokenIsRefused() {
         HttpRequest.Builder request = node.by(ALICE, "/branches");
         node.one.clock.forward(Duration.ofHours(25));
         HttpResponse<String> old = node.send(request);
@@ -97,7 +97,7 @@ class OriginalRoutesTest {
     }
 
     @Test
-    void seatsAreThoseThatAreFreeUnlessAllAreWanted() {
+    void seatListShowsOnlyFreeSeatsByDefault() {
         String window = "&start_time=" + minutes(10) + "&end_time=" + minutes(60);
         reserve(ALICE, slot(26, 10, 60));
 
@@ -108,14 +108,14 @@ class OriginalRoutesTest {
         assertThat(all.getAsJsonArray("seats").get(0).toString())
                 .isEqualTo("{\"id\":26,\"branch\":\"Science Library\",\"area\":\"Research Zone\",\"has_power\":true,"
                         + "\"has_monitor\":true,\"status\":\"AVAILABLE\",\"is_available\":false}");
-        // Only `true` is true, and what nobody knows is no filter.
+        // Any value other than "true" means false, and unknown parameters are ignored.
         assertThat(ids(get(BOB, "/seats?has_monitor=yes&branch=Science%20Library&colour=red"), "seats"))
                 .isEqualTo(ids(get(BOB, "/seats?has_monitor=false&branch=Science%20Library"), "seats"))
                 .isNotEmpty();
     }
 
     @Test
-    void aSeatSaysWhenItIsTakenAndNotByWhom() {
+    void seatShowsReservedTimesButNotUsers() {
         for (int i = 0; i < 6; i++) {
             reserve(ALICE, slot(3, 10 + 10 * i, 20 + 10 * i));
         }
@@ -137,7 +137,7 @@ class OriginalRoutesTest {
     }
 
     @Test
-    void branchesAreCounted() {
+    void branchListIncludesSeatCounts() {
         assertThat(get(ALICE, "/branches").getAsJsonArray("branches").get(0))
                 .hasToString("{\"branch\":\"Engineering Library\",\"total_seats\":13,\"power_seats\":12,"
                         + "\"monitor_seats\":8}");
@@ -170,7 +170,7 @@ class OriginalRoutesTest {
     }
 
     @Test
-    void staffSeeEverybodysReservationsPageByPage() {
+    void staffCanPageThroughAllReservations() {
         reserve(ALICE, slot(1, 10, 60));
         int cancelled = reserve(BOB, slot(2, 10, 60)).get("id").getAsInt();
         reserve(ALICE, slot(3, 10, 60));
@@ -187,7 +187,7 @@ class OriginalRoutesTest {
     }
 
     @Test
-    void whoWaitsSeesItAndCanLeave() {
+    void userCanJoinViewAndLeaveTheWaitlist() {
         JsonObject entry = answer(201, node.send(post(node.by(ALICE, "/waitlist"), "{\"branch\":\"Main Library\"}")));
         assertThat(entry.keySet()).containsExactly("id", "user_id", "seat_id", "branch", "desired_time", "created_at");
         assertThat(entry.get("seat_id").isJsonNull()).isTrue();

@@ -50,7 +50,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void aReservationIsConfirmedAndShownInFull() {
+    void newReservationIsConfirmedAndHasAllDetails() {
         Reservation made = reserve(alice, 60, 120);
         ReservationDetail shown = alice.reservations()
                 .getReservation(GetReservationRequest.newBuilder()
@@ -70,7 +70,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void theSlotIsHalfOpenAndAConflictSaysWhatIsInTheWay() {
+    void adjacentSlotsAreAllowedAndAConflictNamesTheOverlappingSlot() {
         reserve(alice, 60, 120);
         reserve(bob, 120, 180);
         reserve(bob, 30, 60);
@@ -82,7 +82,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void whatTheRulesForbidIsRefusedWithTheLimit() {
+    void ruleViolationsAreRefusedWithTheLimit() {
         assertThat(refused(Loopback.ALICE, 999, 60, 120)).startsWith("NOT_FOUND Seat not found");
         assertThat(refused(Loopback.ALICE, SEAT, 120, 120)).startsWith("FAILED_PRECONDITION ");
         assertThat(refused(Loopback.ALICE, SEAT, 120, 60)).startsWith("FAILED_PRECONDITION ");
@@ -99,7 +99,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void checkingInIsForWhoHasTheSeatNow() {
+    void checkInRequiresAConfirmedReservationThatHasStarted() {
         Reservation made = reserve(alice, 10, 60);
         RefusedCall.of(() -> checkIn(alice, made.getId()))
                 .is(Code.FAILED_PRECONDITION, "TOO_EARLY_TO_CHECK_IN", "Cannot check in before reservation start time");
@@ -117,7 +117,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void cancellingGivesTheSeatBackOnce() {
+    void cancellingFreesTheSeatAndCannotBeRepeated() {
         Reservation made = reserve(alice, 60, 120);
 
         assertThat(cancel(alice, made.getId()).getStatus()).isEqualTo("CANCELLED");
@@ -128,7 +128,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void aUsersReservationsComeNewestFirst() {
+    void usersReservationsAreListedLatestStartFirst() {
         int late = reserve(alice, 180, 240).getId();
         int early = reserve(alice, 60, 120).getId();
         int given = reserve(alice, 300, 360).getId();
@@ -151,7 +151,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void studentsActForThemselvesStaffForAnyone() {
+    void studentsActOnlyForThemselvesAndStaffForAnyone() {
         Reservation made = reserve(alice, 60, 120);
         var get = GetReservationRequest.newBuilder()
                 .setReservationId(made.getId())
@@ -184,7 +184,7 @@ class ReservationServiceTest {
     }
 
     @Test
-    void whoStaysLongerKeepsTheSeatWhereNobodyHasItNext() {
+    void reservationCanBeExtendedUpToTheNextReservation() {
         Reservation made = reserve(alice, 60, 120);
         reserve(bob, 180, 240);
         assertThat(extend(made, moments.inMinutes(180)).getEndTime()).isEqualTo(moments.inMinutes(180));

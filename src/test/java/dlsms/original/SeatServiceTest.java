@@ -42,7 +42,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void seatsComeByIdWithTheirFilters() {
+    void seatsAreFilteredAndSortedById() {
         assertThat(seats(GetSeatsRequest.newBuilder()).getSeatsList())
                 .extracting(Seat::getId)
                 .startsWith(1, 2, 3)
@@ -59,7 +59,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void withAWindowAvailableMeansFreeInAllOfIt() {
+    void availableSeatsAreFreeForTheWholeWindow() {
         reserve(20, 10, 12);
         var request = GetSeatsRequest.newBuilder()
                 .setArea("Group Study Zone")
@@ -76,7 +76,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void aSeatIsShownAsItIsNow() {
+    void getSeatReturnsTheCurrentStateOrNotFound() {
         assertThat(seat(38))
                 .isEqualTo(Seat.newBuilder()
                         .setId(38)
@@ -112,7 +112,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void availabilityIsOfTheWindowOrNow() {
+    void availabilityIsCheckedForTheWindowOrElseForNow() {
         reserve(21, 10, 12);
 
         assertThat(availability(21, moments.inHours(9), moments.inHours(10)))
@@ -129,7 +129,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void aWindowThatMakesNoSenseIsRefused() {
+    void invalidTimeWindowIsRefused() {
         assertThat(RefusedCall.of(() -> availability(21, "tomorrow", "later")))
                 .extracting(
                         RefusedCall::code,
@@ -145,7 +145,7 @@ class SeatServiceTest {
     }
 
     @Test
-    void branchesAreAlphabeticalWithCounts() {
+    void branchesAreListedAlphabeticallyWithSeatCounts() {
         assertThat(alice.seats()
                         .getBranches(GetBranchesRequest.getDefaultInstance())
                         .getBranchesList())

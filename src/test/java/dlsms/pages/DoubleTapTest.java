@@ -28,12 +28,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
-/** Taps every button of the pages twice. It finds them by itself, so it tries new ones too. */
+/** Double-taps every button on the pages. The test discovers the buttons, so it also covers new ones. */
 @NeedsBrowser
 class DoubleTapTest {
 
-    /** Keeps what the page changes in the library, and when it was tapped last. */
-    private static final String WATCH = """
+    /** A script that records the page's write requests and the time of the last tap. */
+    private static final String RECORD_WRITES = """
             window.writes = [];
             const ask = window.fetch;
             window.fetch = (path, how) => {
@@ -51,7 +51,7 @@ class DoubleTapTest {
             }, true);
             """;
 
-    /** Of buttons that differ only in a number or a day, one is enough. */
+    /** A script that collects the visible buttons, keeping only one of those that differ just in a number or a day. */
     private static final String BUTTONS = """
             const open = document.querySelector('dialog[open]') ?? document;
             const kind = each => `${each.className}:${each.ariaLabel ?? ''}:${each.innerText}`
@@ -60,7 +60,7 @@ class DoubleTapTest {
               .filter(each => !each.disabled && each.checkVisibility()).map(each => [kind(each), each]));
             """;
 
-    /** In this browser, with a cookie, as the pages do it. */
+    /** A script that signs in with a session cookie, as the pages do. */
     private static final String SIGN_IN = """
             localStorage.setItem('dlsms.signed-in', 'yes');
             localStorage.removeItem('dlsms.language');
@@ -68,7 +68,7 @@ class DoubleTapTest {
               body: JSON.stringify({ student_id: arguments[0], password: 'password123', cookie: true }) });
             """;
 
-    /** Buttons that were tried where they were first seen: menus and footers are the same on several pages. */
+    /** The buttons that have been tested. Menus and footers repeat on several pages and are tested only once. */
     private static final Set<String> TRIED = new HashSet<>();
 
     private static WebNode node;
@@ -81,7 +81,7 @@ class DoubleTapTest {
         StaffPagesTest.ask(node, post(node.byStaff("/v1/bookingRules:set"), rules));
         browser = new Browser(folder.resolve("profile"), 390, 900);
         StaffPagesTest.signIn(node, browser);
-        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", WATCH));
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", RECORD_WRITES));
     }
 
     @AfterAll
@@ -90,7 +90,7 @@ class DoubleTapTest {
         node.close();
     }
 
-    /** Alice has a seat from now on, and another one later: what follows a button is never the end of the page. */
+    /** Gives Alice a current reservation and later ones, so that there is always more content below a button. */
     private static void reserve(boolean sits) {
         String mine = "/v1/users/" + ALICE + "/reservations?upcoming_only=true&statuses=CONFIRMED&statuses=CHECKED_IN";
         for (JsonElement each : json(node.send(node.byStaff(mine))).getAsJsonArray("reservations")) {
@@ -111,7 +111,7 @@ class DoubleTapTest {
         }
     }
 
-    /** @param opens what is pressed first, to see more */
+    /** @param opens the selector of an element to press first to reveal more buttons, or "nothing" */
     private static void open(String who, String path, boolean sits, String opens) {
         reserve(sits);
         browser.open(node.uri("/icon.svg"));
@@ -119,9 +119,9 @@ class DoubleTapTest {
         show(who, path, opens);
     }
 
-    /** The page as it is at first. */
+    /** Loads the page in its initial state. */
     private static void show(String who, String path, String opens) {
-        browser.open(node.uri("/icon.svg")); // else only the part behind # would change
+        browser.open(node.uri("/icon.svg")); // forces a reload, even if only the fragment differs
         browser.open(node.uri(path));
         if (path.contains("kiosk")) {
             browser.fill("input[name=student_id]", who);
@@ -146,7 +146,7 @@ class DoubleTapTest {
         "L1, /staff#hours, false, nothing",
         "L1, /staff#today, false, .todo .name"
     })
-    void aSecondTapDoesNothingMore(String who, String path, boolean sits, String opens) {
+    void secondTapOfADoubleTapCausesNoWrite(String who, String path, boolean sits, String opens) {
         List<String> wrong = new ArrayList<>();
         open(who, path, sits, opens);
         var atFirst = (List<?>) browser.ask(BUTTONS + "return [...all.keys()]");
@@ -159,7 +159,7 @@ class DoubleTapTest {
             }
             String button = pressTwice(at, () -> show(who, path, opens));
             if (!button.isEmpty()) {
-                wrong.addAll(doneTooMuch().stream()
+                wrong.addAll(extraWrites().stream()
                         .map(each -> button + " -> " + each)
                         .toList());
                 if (Boolean.TRUE.equals(browser.ask("return writes.length > 0"))) {
@@ -171,12 +171,16 @@ class DoubleTapTest {
         assertThat(wrong).isEmpty();
     }
 
-    /** Returns the button's name; empty if there is none. @param again shows the page as it was at first */
+    /**
+     * Double-taps a button, and returns its name, or "" if there is no such button.
+     *
+     * @param again restores the page's initial state
+     */
     private static String pressTwice(int at, Runnable again) {
         try {
             return pressTwice(at);
         } catch (ConditionTimeoutException e) {
-            again.run(); // the form in the hall begins anew by itself, and then the button is gone
+            again.run(); // the kiosk resets itself when idle, which removes the button
             return pressTwice(at);
         }
     }
@@ -193,28 +197,28 @@ class DoubleTapTest {
         return button;
     }
 
-    /** Waits a moment, and lists the changes by the second tap. That tap may reach another page. */
-    private static List<?> doneTooMuch() {
+    /** Waits briefly, and returns the writes that the second tap caused. That tap may have landed on another page. */
+    private static List<?> extraWrites() {
         return (List<?>) browser.run("await new Promise(resolve => setTimeout(resolve, 400));"
                 + "if (!(window.gap <= 320)) return [];"
                 + "return writes.filter((each, at) => each.at >= tapAt || at > 0).map(each => each.what);");
     }
 
     @Test
-    void enterTwiceIsEnterOnce() {
+    void doubleEnterCountsAsOnePress() {
         open("S2021001", "/", false, ".options");
         browser.ask("document.querySelector('.mine .next').focus()");
         DoubleTaps.enter(browser, 200);
-        assertThat(doneTooMuch()).isEmpty();
+        assertThat(extraWrites()).isEmpty();
         browser.await(".mine", "Checked in");
         browser.rest();
-        browser.keys(Keys.ENTER); // whoever sees the next button can press it
+        browser.keys(Keys.ENTER); // a deliberate press on the next button must work
         browser.await(".mine", "Be back by");
     }
 
-    /** A wish that is repeated is no mistake. */
+    /** A button that is meant to be pressed repeatedly must accept both taps. */
     @Test
-    void whatIsMeantTwiceIsDoneTwice() {
+    void repeatableButtonAcceptsBothTaps() {
         open("S2021001", "/#mine", true, ".options");
         browser.ask("window.presses = 0; const one = document.createElement('button'); one.id = 'plus';"
                 + "one.textContent = '+'; one.onclick = () => { presses += 1; };"

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A student finds a seat, in a real browser. */
+/** Tests the student's seat page in a real browser. */
 @NeedsBrowser
 class FirstPageTest {
 
@@ -47,7 +47,7 @@ class FirstPageTest {
     }
 
     @Test
-    void aSeatIsFoundReservedCheckedInAndGivenBack() {
+    void studentReservesChecksInAndChecksOut() {
         signIn();
         browser.picture(PICTURES.resolve("seats.png"));
         browser.press(".sheet button.main");
@@ -62,8 +62,9 @@ class FirstPageTest {
     }
 
     @Test
-    void seatsAreShownWhereTheyStand() {
-        for (int seat = 38; seat <= 43; seat++) { // the first area's: three on each side of a table, and one apart
+    void seatsAreShownAtTheirPlanPositions() {
+        // The first area: three seats on each side of a table, one of them set apart.
+        for (int seat = 38; seat <= 43; seat++) {
             int x = seat == 43 ? 6_000 : 1_000 * ((seat - 38) % 3 + 1);
             String place = "{\"position\":{\"x\":" + x + ",\"y\":" + (seat > 40 ? 3_000 : 1_000) + "}}";
             assertThat(node.send(node.byStaff("/v1/seats/" + seat)
@@ -81,7 +82,7 @@ class FirstPageTest {
     }
 
     @Test
-    void whoLeavesForAWhileKeepsTheSeat() {
+    void studentKeepsTheSeatDuringABreak() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
         signIn();
         browser.press(".sheet button.main");
@@ -95,7 +96,7 @@ class FirstPageTest {
     }
 
     @Test
-    void whatOthersDoIsSeenAtOnce() {
+    void otherUsersReservationsAppearWithoutAReload() {
         signIn();
         Instant now = node.one.clock.now();
         String body =
@@ -107,7 +108,7 @@ class FirstPageTest {
     }
 
     @Test
-    void whoseSeatIsClosedIsTold() {
+    void studentSeesANoticeWhenTheirSeatIsClosed() {
         signIn();
         browser.press(".sheet button.main");
         browser.await(".mine", "Check in by");
@@ -145,7 +146,7 @@ class FirstPageTest {
     }
 
     @Test
-    void whoWaitsIsOfferedTheSeatThatFallsFree() {
+    void waitingStudentIsOfferedAReleasedSeat() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10}"));
         Instant now = node.one.clock.now();
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"" + now + "\",\"end_time\":\""
@@ -171,7 +172,7 @@ class FirstPageTest {
     }
 
     @Test
-    void whoIsSignedInStaysSoAndCanSignOut() {
+    void sessionSurvivesAReloadUntilSignOut() {
         signIn();
         browser.open(node.uri("/"));
         browser.find(".seat.free");
@@ -183,7 +184,7 @@ class FirstPageTest {
     }
 
     @Test
-    void aWrongPasswordIsSaid() {
+    void wrongPasswordShowsAnError() {
         browser.find("input[name=student_id]").sendKeys("S2021001");
         browser.find("input[name=password]").sendKeys("password124");
         browser.press("button.main");
@@ -191,7 +192,7 @@ class FirstPageTest {
     }
 
     @Test
-    void theApiIsShown() {
+    void apiDocumentationPageLoads() {
         browser.open(node.uri("/api"));
         browser.await(".opblock-tag-section", "SeatService");
         browser.picture(PICTURES.resolve("api.png"));
@@ -199,7 +200,7 @@ class FirstPageTest {
     }
 
     @Test
-    void whoIsSignedInTriesTheApiOnItsPage() {
+    void signedInUserCanCallTheApiFromItsDocumentationPage() {
         signIn();
         browser.open(node.uri("/api"));
         browser.press(".opblock-tag[data-tag='SeatService']");

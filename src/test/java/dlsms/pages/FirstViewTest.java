@@ -9,19 +9,19 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a slow phone the first view comes as soon as its bytes have. */
+/** Limits the download size and file count of the first view, which determine its load time on a slow phone. */
 @NeedsBrowser
 class FirstViewTest {
 
     private static final int BYTES_MAX = 100_000;
 
-    /** A browser loads six files at a time, and each round costs a slow phone 150 ms. */
+    /** A browser loads six files at a time, and each round trip costs a slow phone 150 ms. */
     private static final int FILES_MAX = 36;
 
     private static final int SEATS = 200;
 
     @Test
-    void anAreaIsSmall(@TempDir Path folder) throws Exception {
+    void firstViewOfAnAreaStaysWithinTheSizeBudget(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             alice.node.servePagesUnchanged();
             alice.newHalls(SEATS, SEATS);
@@ -41,7 +41,9 @@ class FirstViewTest {
         }
     }
 
-    /** All seats, as the browser gets them first in its stream, which has no size to ask for. */
+    /**
+     * Returns the compressed size of the seat list. The page gets this list in a stream, whose size it cannot report.
+     */
     private static long seatBytes(WebNode node) throws Exception {
         var request = node.by(WebNode.ALICE, "/v1/branches/" + StudentAtPage.BRANCH + "/seats");
         try (InputStream seats =

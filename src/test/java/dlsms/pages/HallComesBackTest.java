@@ -12,17 +12,17 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A screen that nobody looks after shows seats again after whatever happened. */
+/** Checks that an unattended hall screen recovers from outages, upgrades and expired tokens. */
 @NeedsBrowser
 class HallComesBackTest {
 
-    /** Two minutes pass at once. */
+    /** A script that advances the page's clock by two minutes. */
     private static final String TIME_PASSES = """
             const now = Date.now;
             Date.now = () => now() + 120000;
             """;
 
-    /** From now on the nodes seem to serve another version of the page. */
+    /** A script that makes the nodes appear to serve a new version of the page. */
     private static final String NEW_VERSION = """
             document.body.dataset.old = 'yes';
             const usual = fetch;
@@ -31,7 +31,7 @@ class HallComesBackTest {
             """;
 
     @Test
-    void aScreenComesBackByItself(@TempDir Path folder) throws Exception {
+    void hallScreenRecoversAfterOutages(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder.resolve("node"));
                 var cable = new Cable(node.uri("/").getPort());
                 var browser = new Browser(folder.resolve("profile"), 1280, 720)) {
@@ -51,17 +51,18 @@ class HallComesBackTest {
             browser.await(".stale h1", "Free seats at");
             assertThat(browser.barriers()).isEmpty();
             browser.picture(Path.of("target/pictures/hall-no-connection.png"));
-            node.one.clock.forward(Duration.ofHours(25)); // its token is good for a day
+            node.one.clock.forward(Duration.ofHours(25)); // the screen's token is valid for a day
             close(node, 1);
             cable.plug();
             browser.await(".area strong", "14");
             browser.awaitNo(".stale");
 
-            node.one.clock.forward(Duration.ofSeconds(2)); // tokens of the same second stay good
+            // tokens issued in the second of the erasure would stay valid
+            node.one.clock.forward(Duration.ofSeconds(2));
             erase(node, "screen-");
             cable.pull();
             cable.plug();
-            browser.press("button.main"); // it is set up anew
+            browser.press("button.main"); // set up the screen again
             browser.await(".area strong", "14");
         }
     }

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A screen in the hall shows free seats, in a real browser. */
+/** Tests the hall screen that shows free seats, in a real browser. */
 @NeedsBrowser
 class HallScreenTest {
 
     private static final Path PICTURES = Path.of("target/pictures");
 
-    /** From now on the page's clock shows another time. */
+    /** A script that shifts the page's clock. */
     private static final String SHIFT_CLOCK = """
             const Real = Date;
             const shift = arguments[0];
@@ -55,7 +55,7 @@ class HallScreenTest {
         browser.find("header time");
     }
 
-    private void takes(int seat) {
+    private void reserve(int seat) {
         Instant now = node.one.clock.now();
         String body = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(seat, now, now.plus(2, ChronoUnit.HOURS));
@@ -63,23 +63,23 @@ class HallScreenTest {
                 .isEqualTo(200);
     }
 
-    private void looksFine(String picture) {
+    private void checkLayout(String picture) {
         assertThat(browser.barriers()).isEmpty();
         browser.picture(PICTURES.resolve(picture + ".png"));
         assertThat(browser.isWiderThanWindow()).isFalse();
     }
 
     @Test
-    void aScreenIsSetUpOnceAndShowsWhatChanges() {
+    void screenIsSetUpOnceAndUpdatesLive() {
         var readingRoom = node.byStaff("/v1/branches/Science%20Library/areas/Reading%20Room")
                 .header("Content-Type", "application/json");
         node.send(readingRoom.method("PATCH", HttpRequest.BodyPublishers.ofString("{\"floor\":\"1\"}")));
         browser.open(node.uri("/hall"));
         browser.find("button.main");
-        looksFine("hall-set-up");
+        checkLayout("hall-set-up");
         setUp("/hall");
         browser.await("nav a[aria-current]", "Engineering Library");
-        looksFine("hall-first-branch");
+        checkLayout("hall-first-branch");
 
         browser.press("nav a:last-child");
         browser.await(".where", "Science Library");
@@ -89,35 +89,35 @@ class HallScreenTest {
         int seat = Integer.parseInt(node.send(node.byStaff("/v1/branches/Science%20Library/seats?area=Quiet%20Zone"))
                 .body()
                 .replaceAll("(?s).*?\"id\":([0-9]+).*", "$1"));
-        takes(seat);
+        reserve(seat);
         browser.await(".area.few strong", "1");
-        takes(seat + 1);
+        reserve(seat + 1);
         browser.await(".area.full strong", "full");
         assertThat(browser.text()).doesNotContain("Bob", "S2021002");
-        looksFine("hall");
+        checkLayout("hall");
         browser.run("document.documentElement.dir = 'rtl'");
-        looksFine("hall-rtl");
+        checkLayout("hall-rtl");
         browser.run("document.documentElement.dir = ''");
 
         browser.resize(768, 1024);
-        looksFine("hall-768");
+        checkLayout("hall-768");
         browser.resize(360, 740);
-        looksFine("hall-360");
+        checkLayout("hall-360");
         assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
-    void aPlanShowsOneArea() {
+    void screenForOneAreaShowsItsPlan() {
         setUp("/hall?branch=Main%20Library&area=Silent%20Study%20Zone&light");
         browser.find(".floor .seat.free");
         int first =
                 Integer.parseInt(node.send(node.byStaff("/v1/branches/Main%20Library/seats?area=Silent%20Study%20Zone"))
                         .body()
                         .replaceAll("(?s).*?\"id\":([0-9]+).*", "$1"));
-        takes(first);
+        reserve(first);
         browser.find(".floor .seat.taken[data-seat='" + first + "']");
         browser.await(".floor strong", "14");
-        looksFine("hall-rows-light");
+        checkLayout("hall-rows-light");
         for (int seat = 0; seat < 15; seat++) {
             String place = "{\"label\":\"A%d\",\"position\":{\"x\":%d,\"y\":%d}}"
                     .formatted(seat + 1, 1_000 + 900 * (seat % 5) + 1_200 * (seat % 5 / 3), 1_000 + 1_500 * (seat / 5));
@@ -128,14 +128,14 @@ class HallScreenTest {
                     .isEqualTo(200);
         }
         browser.await(".floor .seat", "A15");
-        looksFine("hall-plan-light");
+        checkLayout("hall-plan-light");
         browser.resize(360, 740);
-        looksFine("hall-plan-360");
+        checkLayout("hall-plan-360");
         assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
-    void afterMidnightItIsAnotherDay() {
+    void screenUsesTheNextDaysOpeningHoursAfterMidnight() {
         String today = node.one.clock.now().toString().substring(0, 10);
         String tomorrow =
                 node.one.clock.now().plus(1, ChronoUnit.DAYS).toString().substring(0, 10);
@@ -155,7 +155,7 @@ class HallScreenTest {
     }
 
     @Test
-    void manyAreasTakeTurns() {
+    void screenSplitsManyAreasIntoPages() {
         for (int area = 1; area <= 17; area++) {
             String seat =
                     "{\"area\":\"Reading Room <b>No. %d</b>\",\"features\":[\"power\",\"quiet\"]}".formatted(area);
@@ -166,9 +166,9 @@ class HallScreenTest {
         setUp("/hall?branch=Annex");
         browser.await(".turn", "/ 2");
         browser.await("h2", "Reading Room <b>No.");
-        looksFine("hall-many");
+        checkLayout("hall-many");
         browser.resize(768, 1024);
-        looksFine("hall-many-768");
+        checkLayout("hall-many-768");
         assertThat(browser.complaints()).isEmpty();
     }
 }

@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Makes the pictures of the README and docs/using/pages.md. A whole check leaves it out: run it by name after a change of the
- * pages.
+ * Generates the screenshots for the README and docs/using/pages.md. A full check skips this class, so run it by name
+ * after changing the pages.
  */
 @NeedsBrowser
 class ManualPictures {
@@ -33,38 +33,38 @@ class ManualPictures {
     private Path folder;
 
     @Test
-    void ofAStudent() throws Exception {
+    void captureStudentPages() throws Exception {
         try (var alice = new StudentAtPage(folder, 390, 2);
                 var library = onATuesday(alice)) {
             library.liveFor(Duration.ofSeconds(10));
             alice.signIn("/");
             alice.browser.find(".seat.taken");
-            keep(alice.browser, "student");
+            saveScreenshot(alice.browser, "student");
             alice.browser.press(".seat.free");
             alice.browser.press(".sheet button.main");
             alice.browser.await(".mine", "Check in by");
-            keep(alice.browser, "reserved");
+            saveScreenshot(alice.browser, "reserved");
             alice.browser.resize(1_060, 820);
-            keep(alice.browser, "seats");
+            saveScreenshot(alice.browser, "seats");
         }
     }
 
     @Test
-    void ofTheStaffAndTheHall() throws Exception {
+    void captureStaffPageAndHallScreen() throws Exception {
         try (var alice = new StudentAtPage(folder, 1_200, 2);
                 var library = onATuesday(alice)) {
             library.liveFor(Duration.ofSeconds(10));
             library.signInAsLibrarian(alice.browser);
             alice.browser.find(".block");
-            keep(alice.browser, "staff");
+            saveScreenshot(alice.browser, "staff");
             alice.open("/hall?branch=City%20Campus&area=Great%20Reading%20Room&light");
             alice.browser.press("button.main");
             alice.browser.find(".floor .seat.taken");
-            keep(alice.browser, "hall");
+            saveScreenshot(alice.browser, "hall");
         }
     }
 
-    /** Sets the clocks of node and browser to a busy morning, whenever the pictures are made. */
+    /** Sets the node's and the browser's clocks to a busy Tuesday morning, regardless of the actual time. */
     private static LivingLibrary onATuesday(StudentAtPage alice) {
         ZonedDateTime now = alice.node.one.clock.now().atZone(ZoneId.of("Europe/Berlin"));
         Duration ahead = Duration.between(
@@ -82,7 +82,7 @@ class ManualPictures {
         return new LivingLibrary(alice.node, 1, ahead);
     }
 
-    private static void keep(Browser browser, String name) throws IOException {
+    private static void saveScreenshot(Browser browser, String name) throws IOException {
         browser.rest();
         assertThat(browser.barriers()).as(name).isEmpty();
         var picture = browser.tell("Page.captureScreenshot", Map.of("format", "webp", "quality", 60));

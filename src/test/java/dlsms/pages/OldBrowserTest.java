@@ -13,11 +13,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** The pages in a browser that lacks what browsers have learned since December 2021, as docs/using/pages.md promises. */
+/** Checks that the pages work without browser features newer than December 2021, as docs/using/pages.md promises. */
 @NeedsBrowser
 class OldBrowserTest {
 
-    private static final String FORGET = """
+    private static final String REMOVE_NEW_FEATURES = """
             for (const [owner, names] of [
               [AbortSignal, ['any', 'timeout']], [URL, ['canParse', 'parse']], [Promise, ['withResolvers', 'try']],
               [Object, ['groupBy']], [Map, ['groupBy']], [Array, ['fromAsync']], [Intl, ['supportedValuesOf']],
@@ -49,7 +49,7 @@ class OldBrowserTest {
     void start(@TempDir Path folder) throws Exception {
         node = WebNode.withSampleData(folder.resolve("node"));
         browser = new Browser(folder.resolve("profile"), 1280, 820);
-        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", FORGET));
+        browser.tell("Page.addScriptToEvaluateOnNewDocument", Map.of("source", REMOVE_NEW_FEATURES));
     }
 
     @AfterEach
@@ -59,7 +59,7 @@ class OldBrowserTest {
     }
 
     @Test
-    void studentsAndScreensSeeTheSeats() {
+    void studentPageAndHallScreenWorkInAnOldBrowser() {
         browser.open(node.uri("/hall?branch=Science%20Library"));
         browser.press("button.main");
         browser.find(".area.free strong");
@@ -74,7 +74,7 @@ class OldBrowserTest {
     }
 
     @Test
-    void staffOpenEveryPageAndDialogs() {
+    void staffPagesAndDialogsWorkInAnOldBrowser() {
         StaffPagesTest.signIn(node, browser);
         for (String page : StaffPagesTest.PAGES) {
             browser.open(node.uri("/staff#" + page));

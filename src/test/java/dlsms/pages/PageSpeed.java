@@ -7,28 +7,28 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How long the student's page works for one frame, in a branch of 3,000 seats, and when a slow phone shows an area:
- * figures, no verdict. For frames the time of the processor counts, for the machine may have other work too.
+ * Prints the student page's time per frame in a branch of 3,000 seats, and its load time on a slow phone. Frames are
+ * measured in CPU time, because the machine may be busy with other work.
  */
 final class PageSpeed {
 
     private static final int FRAMES = 60;
     private static final int VIEWS = 5;
 
-    /** A large hall. A branch has several. */
+    /** The number of seats in a large hall. The branch has several such halls. */
     private static final int HALL_SEATS = 500;
 
     private PageSpeed() {}
 
     public static void main(String[] arguments) throws Exception {
-        sayFrames(Files.createTempDirectory("dlsms-pages"));
+        printFrameTimes(Files.createTempDirectory("dlsms-pages"));
         for (int view = 0; view < VIEWS; view++) {
-            sayFirstView(Files.createTempDirectory("dlsms-pages"));
+            printFirstViewTime(Files.createTempDirectory("dlsms-pages"));
         }
     }
 
-    /** Of an area with 200 seats, on a phone that knows nothing of the page and has a bad connection. */
-    private static void sayFirstView(Path folder) throws Exception {
+    /** Prints the load time of an area with 200 seats, on a phone with an empty cache and a slow connection. */
+    private static void printFirstViewTime(Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             alice.node.servePagesUnchanged();
             alice.newHalls(200, 200);
@@ -62,7 +62,7 @@ final class PageSpeed {
         }
     }
 
-    private static void sayFrames(Path folder) throws Exception {
+    private static void printFrameTimes(Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             alice.node.servePagesUnchanged();
             alice.newHalls(3_000, HALL_SEATS);
@@ -72,14 +72,18 @@ final class PageSpeed {
             alice.browser.tell("Performance.enable", Map.of("timeDomain", "threadTicks"));
             String turn =
                     "new WheelEvent('wheel', { ctrlKey: true, deltaY: frame % 40 < 20 ? -5 : 5, cancelable: true })";
-            say(alice.browser, "pan", "hall.scrollLeft = 300 + 9 * frame; hall.scrollTop = 200 + 9 * frame;");
-            say(alice.browser, "zoom", "hall.dispatchEvent(" + turn + ");");
-            say(alice.browser, "filter", "document.querySelector('.filters [aria-pressed]').click();");
+            printFrameTime(alice.browser, "pan", "hall.scrollLeft = 300 + 9 * frame; hall.scrollTop = 200 + 9 * frame;");
+            printFrameTime(alice.browser, "zoom", "hall.dispatchEvent(" + turn + ");");
+            printFrameTime(alice.browser, "filter", "document.querySelector('.filters [aria-pressed]').click();");
         }
     }
 
-    /** @param step is done in each frame */
-    private static void say(Browser browser, String name, String step) {
+    /**
+     * Prints the CPU time per frame.
+     *
+     * @param step the script to run in each frame
+     */
+    private static void printFrameTime(Browser browser, String name, String step) {
         double before = taskSeconds(browser);
         browser.ask("window.frames60 = 0; const hall = document.querySelector('.hall'); const next = () => {"
                 + " const frame = window.frames60; " + step + " window.frames60 += 1;"

@@ -11,14 +11,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The types know only that a text is somewhere: students' pages load their own texts, and no others. */
+/**
+ * The type check proves only that a text exists in some file, but the students' pages load only their own text files.
+ */
 class PageTextsTest {
 
     private static final Path PAGES = Path.of("src/main/resources/dlsms/pages");
     private static final Pattern SAID = Pattern.compile("\\b(?:say|count)\\(\\s*'([^']+)'(?:, '([^']+)')?");
 
     @Test
-    void studentsHaveAllTextsThatTheirPagesSay() throws IOException {
+    void studentTextFilesContainEveryTextThatTheirPagesUse() throws IOException {
         String texts = Files.readString(PAGES.resolve("texts/en-student.js"))
                 + Files.readString(PAGES.resolve("texts/en-booking.js"))
                 + Files.readString(PAGES.resolve("texts/en-refusals.js"));

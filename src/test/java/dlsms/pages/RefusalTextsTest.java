@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every reason for a refusal has a sentence in each language. refusals.md lists them for people who edit the texts. */
+/** Checks that every refusal reason has a text in each language. refusals.md lists the texts for editors. */
 @NeedsBrowser
 class RefusalTextsTest {
 
@@ -33,11 +33,13 @@ class RefusalTextsTest {
 
     private static final List<String> LANGUAGES = List.of("en-GB", "de", "zh");
 
-    /** A row of the table in docs/api/api.md: the reason, code, text, details, and status of HTTP. */
+    /** Matches a row of the error table in docs/api/api.md: reason, gRPC code, text, details and HTTP status. */
     private static final Pattern ROW =
             Pattern.compile("(?m)^\\| `([A-Z_]+)` \\| [A-Z_]+ \\|[^|]*\\|([^|]*)\\| \\d+ \\|$");
 
-    /** What the HTTP port says before it has found a method, and what the page says where nobody answers. */
+    /**
+     * The reasons that the HTTP port returns before it has found a method, and the page's own for a missing response.
+     */
     private static final List<String> WITHOUT_METHOD = List.of(
             "BAD_REQUEST",
             "NOT_FOUND",
@@ -47,7 +49,7 @@ class RefusalTextsTest {
             "OTHER_SITE",
             "NO_ANSWER");
 
-    /** The API's own text, which people see only where the page has none. */
+    /** A sample API error text, which users see only if the page has no text for the reason. */
     private static final String DETAIL = "a learner is far behind";
 
     private static final Map<String, String> EXAMPLES = Map.ofEntries(
@@ -92,7 +94,7 @@ class RefusalTextsTest {
             Map.entry("extension_days", "30"),
             Map.entry("open_reservations_max", "5"));
 
-    /** Where the usual example makes no sense. */
+    /** Example details for the reasons that the default examples don't fit. */
     private static final Map<String, Map<String, String>> OWN_EXAMPLES =
             Map.of("BAD_TIME", Map.of("field", "start_time"), "LIMIT_REACHED", Map.of("limit", "usersMax"));
 
@@ -104,7 +106,7 @@ class RefusalTextsTest {
             """;
 
     @Test
-    void eachReasonIsSaidInEachLanguageAsTheDocumentShowsIt(@TempDir Path folder) throws Exception {
+    void everyRefusalReasonHasTheDocumentedTextInEachLanguage(@TempDir Path folder) throws Exception {
         List<JsonObject> refused = refused();
         assertThat(refused.stream().map(each -> each.get("reason").getAsString()))
                 .containsAll(Arrays.stream(Refusal.values()).map(Enum::name).toList());
@@ -149,7 +151,7 @@ class RefusalTextsTest {
                 .toList();
     }
 
-    /** Of the details that the row names. */
+    /** Returns example values for the details that a table row lists. */
     private static Map<String, String> examples(String reason, String names) {
         Map<String, String> usual = Pattern.compile("\\w+")
                 .matcher(names)

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** A new library's first day in a real browser: the list of steps, the desk and a screen. Each test continues it. */
+/**
+ * Tests a new library's first day in a real browser: the setup checklist, the desk and a hall screen. Each test
+ * continues from the previous one.
+ */
 @NeedsBrowser
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StaffFirstDayTest {
@@ -35,7 +38,7 @@ class StaffFirstDayTest {
     private static final String LONG_BRANCH = "Bereichsbibliothek Wirtschaftswissenschaften";
     private static final String LONG_NAME = "Maximiliane Schulze-Lüdenscheidt";
 
-    /** Tells whether the middle of an element is in the window, and nothing lies over it. */
+    /** Defines a function that returns whether an element's centre is in the viewport and not covered. */
     private static final String IN_SIGHT = """
             const inSight = (each) => {
               const { x, y, width, height } = each.getBoundingClientRect();
@@ -47,7 +50,7 @@ class StaffFirstDayTest {
     private static LaneLibrary lane;
     private static Browser browser;
 
-    /** In this zone it is early afternoon, whenever the test runs. */
+    /** A time zone in which it is early afternoon when the test runs. */
     private static ZoneId zone;
 
     @BeforeAll
@@ -68,9 +71,9 @@ class StaffFirstDayTest {
 
     @Test
     @Order(1)
-    void theListShowsWhatIsDoneAndLeadsToTheRest() {
+    void setupChecklistShowsProgressAndLinksToOpenSteps() {
         browser.await(".steps", "0 of 7 done");
-        looksWell("first-steps-empty");
+        checkLayout("first-steps-empty");
         browser.find("[data-step=seats] a").sendKeys(Keys.ENTER);
         browser.await("h1", "Seats and plans");
 
@@ -89,20 +92,20 @@ class StaffFirstDayTest {
         browser.find("[data-step=hours].done");
         browser.find("[data-step=codes] input").sendKeys(Keys.SPACE);
         browser.await(".steps", "3 of 7 done");
-        looksWell("first-steps");
+        checkLayout("first-steps");
         browser.find("[data-step=sign-in] button").sendKeys(Keys.ENTER);
         browser.await("dialog li", "Sign-in with ID and password");
-        looksWell("first-steps-sign-in");
+        checkLayout("first-steps-sign-in");
         browser.keys(Keys.ESCAPE);
         browser.awaitNo("dialog");
         browser.pressText("Stop reminding me");
         browser.find(".to-steps:not(.open):focus");
-        browser.ask("localStorage.removeItem('dlsms.first-steps')"); // later the list must give way by itself
+        browser.ask("localStorage.removeItem('dlsms.first-steps')"); // a later test checks that the list hides itself
     }
 
     @Test
     @Order(2)
-    void slipsWarnOfAnAddressThatOnlyThisComputerKnows() {
+    void printedCodeSlipsWarnAboutALocalAddress() {
         browser.press("[data-step=people] a");
         browser.pressText("Add a person");
         browser.fill("dialog [name=name]", LONG_NAME);
@@ -110,7 +113,7 @@ class StaffFirstDayTest {
         browser.pressText("Add");
         browser.await("[role=alert]", "it leads to this computer only");
         browser.await(".codes li", "Trial only");
-        looksWell("slips-local");
+        checkLayout("slips-local");
         browser.fill("[name=address]", "seats\n");
         browser.await("[role=alert]", "no address of a website");
         browser.find(".title button.main:disabled");
@@ -123,7 +126,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(3)
-    void theDeskBeginsNearNowAndKeepsItsToolsInSight() {
+    void deskTimelineStartsNearNowAndKeepsItsControlsVisible() {
         addReservations();
         browser.open(node.uri("/staff"));
         browser.await(".todo", LONG_NAME);
@@ -132,7 +135,7 @@ class StaffFirstDayTest {
         browser.awaitThat(IN_SIGHT + "return document.querySelector('.grid').scrollLeft > 200"
                 + " && inSight(document.querySelector('.hours .now'))");
         assertThat(cutOff(".todo .name, .block > span, .seat-name")).isEmpty();
-        looksWell("today-near-now");
+        checkLayout("today-near-now");
 
         browser.ask("document.querySelector('.grid').scrollTo(9999, 9999); scrollTo(0, 9999)");
         assertThat(browser.ask(IN_SIGHT + "return ['#find', '.todo h2'].map((each) => document.querySelector(each))"
@@ -147,7 +150,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(4)
-    void aFoldedAreaStaysFoldedAndAClosedDayLooksClosed() {
+    void collapsedAreaStaysCollapsedAndClosedDaysAreMarked() {
         lane.staff(
                 "/v1/openingHours:set",
                 ("{'branch':'Lane','area':'Zeitschriften','time_zone':'%s',"
@@ -162,11 +165,11 @@ class StaffFirstDayTest {
         browser.await(".closed-day", "Opens again");
         assertThat(browser.texts(".grid h2 small")).containsExactly("Closed", "Closed", "8 seats");
         browser.await(".closed-day", "Open all the same: Zeitschriften");
-        looksWell("today-closed");
+        checkLayout("today-closed");
         browser.pressText("Now");
         browser.awaitNo(".closed-day");
         browser.resize(390, 844);
-        looksWell("today-phone");
+        checkLayout("today-phone");
         browser.resize(800, 1100);
         browser.picture(StaffPagesTest.PICTURES.resolve("today-tablet.png"));
         browser.resize(1280, 820);
@@ -174,24 +177,24 @@ class StaffFirstDayTest {
 
     @Test
     @Order(5)
-    void aBlindLibrarianHearsTheWayToACheckIn() {
+    void staffCanCheckInAUserWithAScreenReader() {
         browser.find("#find").sendKeys("Maximil");
         browser.awaitThat("return document.querySelector('.finder [role=status]').textContent !== ''");
-        assertThat(heard("status")).contains("1 result. Enter opens it.");
-        assertThat(heard("option")).contains(LONG_NAME + " M0");
+        assertThat(announced("status")).contains("1 result. Enter opens it.");
+        assertThat(announced("option")).contains(LONG_NAME + " M0");
         browser.enter();
         browser.find("dialog .seats-of button:focus");
-        assertThat(heard("dialog")).singleElement().asString().startsWith(LONG_NAME);
-        assertThat(heard("button")).anyMatch(each -> each.matches("Check in Seat G1 .* to be here by .*"));
+        assertThat(announced("dialog")).singleElement().asString().startsWith(LONG_NAME);
+        assertThat(announced("button")).anyMatch(each -> each.matches("Check in Seat G1 .* to be here by .*"));
         browser.enter();
         browser.awaitNo("dialog");
         browser.await(".said", "is at seat");
-        assertThat(heard("status")).contains(LONG_NAME + " is at seat G1.");
+        assertThat(announced("status")).contains(LONG_NAME + " is at seat G1.");
         browser.find("#find:focus");
 
         browser.find(".block.in");
-        assertThat(heard("heading")).contains("Today", "Due now 2");
-        assertThat(heard("button")).anyMatch(each -> each.matches("Check in: Ada Okafor Seat G2 to be here by .*"));
+        assertThat(announced("heading")).contains("Today", "Due now 2");
+        assertThat(announced("button")).anyMatch(each -> each.matches("Check in: Ada Okafor Seat G2 to be here by .*"));
         browser.find(".todo li:last-child > button:last-child").sendKeys("");
         browser.enter();
         browser.find("#find:focus");
@@ -208,17 +211,17 @@ class StaffFirstDayTest {
         assertThat(browser.texts(".menu select.branch option")).hasSize(5);
         assertThat(cutOff(".menu, .place, nav a, .grid h2 button, .seat-name")).isEmpty();
         assertThat(browser.find(".place").height()).as("two lines").isLessThan(70);
-        looksWell("today-german");
+        checkLayout("today-german");
         browser.set(".menu select.branch", "Lane");
         browser.find(".block");
 
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));
         browser.awaitThat("return getComputedStyle(document.querySelector('nav a')).fontSize === '30px'");
         browser.ask("document.getElementById('content').scrollIntoView()");
-        looksWell("today-200");
+        checkLayout("today-200");
         browser.press(".todo button.name");
         assertThat(cutOff("dialog")).isEmpty();
-        looksWell("today-200-dialog");
+        checkLayout("today-200-dialog");
         for (String page : List.of("seats", "hours", "rules", "people", "library", "start")) {
             browser.open(node.uri("/staff#" + page));
             browser.find("[aria-current][href='#" + page + "']");
@@ -236,7 +239,7 @@ class StaffFirstDayTest {
 
     @Test
     @Order(7)
-    void aPlanFillsTheScreenWithTablesAndWalls() {
+    void planOnTheHallScreenFillsTheDisplay() {
         browser.open(node.uri("/hall?branch=Lane&area=Galerie"));
         browser.press("button.main");
         browser.find(".floor .table");
@@ -269,7 +272,7 @@ class StaffFirstDayTest {
         assertThat(browser.barriers()).as(picture).isEmpty();
     }
 
-    private static void looksWell(String picture) {
+    private static void checkLayout(String picture) {
         browser.picture(StaffPagesTest.PICTURES.resolve(picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(picture).isFalse();
@@ -284,8 +287,10 @@ class StaffFirstDayTest {
                 css);
     }
 
-    /** Returns what a screen reader says of each element with this role: its name or its text, and its description. */
-    private static List<String> heard(String role) {
+    /**
+     * Returns what a screen reader announces for each element with this role: its name or text, and its description.
+     */
+    private static List<String> announced(String role) {
         var tree = new Gson()
                 .fromJson(new Gson().toJsonTree(browser.tell("Accessibility.getFullAXTree", Map.of())), Tree.class);
         return tree.nodes().stream()
@@ -313,7 +318,7 @@ class StaffFirstDayTest {
         }
     }
 
-    /** Adds five libraries. Lane has six seats at a table, 240 at long tables, and eight without a plan. */
+    /** Adds five branches. Lane has six seats at one table, 240 at long tables, and eight without a plan. */
     private static void addSeats() {
         var table = new StringBuilder("branch,area,label,plan_x,plan_y\n");
         var tables = new ArrayList<>(List.of("{'kind':'WALL','x':200,'y':200,'width':8400,'height':5900}"));
@@ -354,7 +359,7 @@ class StaffFirstDayTest {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     }
 
-    /** Three people are due now, and two come later. */
+    /** Adds three reservations that start now and two that start later. */
     private static void addReservations() {
         importTable("users", "student_id,name\nM1,Ada Okafor\nM2,Jonas Berg\nM3,Nadia Ali\nM4,Charlie Brown\n");
         var seats = WebNode.json(node.send(node.byStaff("/v1/branches/Lane/seats?area=Galerie")))

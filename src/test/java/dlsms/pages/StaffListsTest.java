@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
-/** Who waits, what was used and what happened; and the same pages in other languages. */
+/** Tests the staff's waitlist, report and activity log pages, their downloads and their translations. */
 @NeedsBrowser
 class StaffListsTest {
 
@@ -54,7 +54,7 @@ class StaffListsTest {
     }
 
     @Test
-    void whoWaitsCanBeTakenOffTheList() {
+    void staffCanRemoveAUserFromTheWaitlist() {
         browser.open(node.uri("/staff#waiting"));
         browser.await("tbody tr", "Bob Smith");
         assertThat(browser.barriers()).isEmpty();
@@ -65,16 +65,16 @@ class StaffListsTest {
     }
 
     @Test
-    void whatHappenedCanBeSearched() {
+    void activityLogCanBeSearched() {
         browser.open(node.uri("/staff#log"));
         browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
         browser.await("#log-summary", "1 event ·");
         browser.await(".happened li:only-child", "Lena Librarian");
     }
 
-    /** Spreadsheets open it in every country, and keep the zeros of an ID. */
+    /** An Excel workbook opens correctly in every locale, and keeps the leading zeros of IDs. */
     @Test
-    void whatAPageSavesIsAWorkbook() {
+    void exportedWorkbookKeepsCellsAsText() {
         String file = (String) browser.run("""
                 const { xlsx } = await import('/staff/imports/xlsx.js');
                 const file = xlsx([['student_id', 'name'], ['0042', '=1+1 <Zoë> & "Z"']]);
@@ -87,9 +87,9 @@ class StaffListsTest {
         assertThat(table.lines().getFirst().cell(name)).isEqualTo("=1+1 <Zoë> & \"Z\"");
     }
 
-    /** What it saves is what the search has left, and nothing in it is computed. */
+    /** The file contains only the search results, and no cell is treated as a formula. */
     @Test
-    void theLogCanBeSaved() {
+    void activityLogCanBeDownloaded() {
         browser.open(node.uri("/staff#log"));
         browser.fill("#content input[name=query]", "librarian UserRegistered" + Keys.ENTER);
         browser.await("#log-summary", "1 event ·");
@@ -108,14 +108,14 @@ class StaffListsTest {
     }
 
     @Test
-    void theServersAreToldInSentences() {
+    void clusterPageDescribesTheStatusInSentences() {
         browser.open(node.uri("/staff#cluster"));
         browser.await(".states li", "The only server answers.");
     }
 
-    /** A seat that is free already is offered at once. */
+    /** A seat that is already free is offered immediately. */
     @Test
-    void nobodyHasWaitedForLessThanNoTime() {
+    void immediateOfferIsReportedAsAOneMinuteWait() {
         Instant start = node.one.clock.now().plusSeconds(3_600);
         String wish = "{\"user\":\"3\",\"seat_id\":5,\"desired_time\":\"%s\",\"desired_end_time\":\"%s\"}";
         var told = StaffPagesTest.ask(
@@ -125,10 +125,10 @@ class StaffListsTest {
         node.send(node.byStaff("/v1/waitlist/" + WebNode.json(told).get("id")).DELETE());
     }
 
-    /** Each link to a file leads to one. */
+    /** Every download link must work and have a unique file name. */
     @ParameterizedTest
     @CsvSource({"seats, 1", "hours, 1", "people, 1", "reports, 6", "cluster, 1"})
-    void filesCanBeSaved(String page, long count) {
+    void downloadLinksWorkOnEachPage(String page, long count) {
         browser.open(node.uri("/staff#" + page));
         browser.find("nav a[aria-current][href='#" + page + "']");
         browser.find("#content a[download]");
@@ -146,7 +146,7 @@ class StaffListsTest {
 
     @ParameterizedTest
     @CsvSource({"de, Heute, Öffnungszeiten", "zh, 今天, 开放时间", "en, Today, Opening hours"})
-    void thePagesSpeakTheReadersLanguage(String language, String today, String hours) {
+    void staffPagesUseTheSelectedLanguage(String language, String today, String hours) {
         browser.set(".menu footer select", language);
         browser.await("nav a[href='#today']", today);
         browser.open(node.uri("/staff#hours"));

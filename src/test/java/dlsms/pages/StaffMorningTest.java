@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A librarian's first morning: an empty system gets all that a library needs, in the browser alone. */
+/** Tests how a librarian sets up an empty system using only the browser. */
 @NeedsBrowser
 class StaffMorningTest {
 
@@ -46,7 +46,7 @@ class StaffMorningTest {
 
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
-    void aLibraryIsMadeInTheBrowserAlone() {
+    void libraryCanBeSetUpEntirelyInTheBrowser() {
         time("sign in", () -> StaffPagesTest.signIn(node, browser));
         time("two areas", this::twoAreas);
         time("60 seats on a plan", this::sixtySeatsOnAPlan);
@@ -57,15 +57,15 @@ class StaffMorningTest {
     }
 
     @Test
-    void everyPageIsThereBeforeAnySeatIs() {
+    void everyStaffPageWorksWithoutSeats() {
         StaffPagesTest.signIn(node, browser);
         for (String page : StaffPagesTest.PAGES) {
             if (page.equals("approvals")) {
-                // The menu has this page only where a rule asks for approval.
+                // The menu shows this page only if a rule requires approval.
                 browser.awaitNo("nav a[href='#approvals']");
                 continue;
             }
-            turnTo(page);
+            openPage(page);
             browser.find("#content h1");
             browser.picture(StaffPagesTest.PICTURES.resolve("empty-" + page + ".png"));
             assertThat(browser.barriers()).as(page).isEmpty();
@@ -77,17 +77,17 @@ class StaffMorningTest {
         assertThat(browser.complaints()).isEmpty();
     }
 
-    /** Until then the buttons are those of the page before. */
-    private void turnTo(String page) {
+    /** Opens a page from the menu, and waits until it has replaced the previous page and its buttons. */
+    private void openPage(String page) {
         browser.press("nav a[href='#" + page + "']");
         browser.find("nav a[aria-current][href='#" + page + "']");
     }
 
     @Test
-    void theMenuNamesThePageThatIsShown() {
+    void menuHighlightsThePageThatIsShown() {
         StaffPagesTest.signIn(node, browser);
-        turnTo("seats");
-        // The dialog is drawn while the other page is on its way.
+        openPage("seats");
+        // The click redraws the page to show a dialog while the next page is still loading.
         Object named = browser.ask("location.hash = 'people'; document.querySelector('#content button').click();"
                 + "return document.querySelector('nav [aria-current]').hash;");
         assertThat(named).isEqualTo("#seats");
@@ -97,7 +97,7 @@ class StaffMorningTest {
     }
 
     @Test
-    void aPressThatMissesBecauseThePageMovedIsRepeated() {
+    void testBrowserRetriesAClickThatMissedBecauseThePageMoved() {
         StaffPagesTest.signIn(node, browser);
         browser.await("h1", "Welcome");
         browser.ask("addEventListener('mousedown', () => { document.querySelector('h1').style.height = '300px'; },"
@@ -106,7 +106,7 @@ class StaffMorningTest {
         browser.await("h1", "Seats");
     }
 
-    /** The browser's part of it: people need longer. */
+    /** Runs a step, and prints how long the browser took. A person would need longer. */
     private static void time(String step, Runnable work) {
         long begin = System.nanoTime();
         work.run();
@@ -132,7 +132,7 @@ class StaffMorningTest {
         browser.fill("dialog [name=people]", "6");
         browser.pressText("Add");
         browser.await(".area-card h2", "4 seats");
-        browser.await(".seat-chip", "G4"); // the seats come after the heading, and move the areas below them
+        browser.await(".seat-chip", "G4"); // the seats load after the heading and push later areas down
     }
 
     private void sixtySeatsOnAPlan() {
@@ -158,7 +158,7 @@ class StaffMorningTest {
     }
 
     private void openingHours() {
-        turnTo("hours");
+        openPage("hours");
         browser.find(".calendar .day");
         browser.pressText("Change");
         browser.press(".week-form button[aria-label='Monday: Add a time']");
@@ -174,7 +174,7 @@ class StaffMorningTest {
     }
 
     private void people() {
-        turnTo("people");
+        openPage("people");
         browser.pressText("Import");
         browser.find("#table").sendKeys(table().toString());
         browser.await("dialog", "500 new, 0 changed, 0 as before");

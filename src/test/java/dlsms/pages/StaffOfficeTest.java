@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** What staff change between two people at the desk: seats, plans, hours, rules and accounts. On a tablet. */
+/** Tests how staff edit seats, plans, opening hours, rules and accounts, on a tablet. */
 @NeedsBrowser
 class StaffOfficeTest {
 
@@ -59,13 +59,13 @@ class StaffOfficeTest {
         return node.send(node.byStaff("/v1/seats/" + seat)).body();
     }
 
-    /** A page as it is when it is opened. */
+    /** Opens a staff page in its initial state. */
     private static void open(String page) {
         browser.open(node.uri("/staff"));
         browser.open(node.uri("/staff#" + page));
     }
 
-    private static void looksWell(String picture) {
+    private static void checkLayout(String picture) {
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-" + picture + ".png"));
         assertThat(browser.barriers()).isEmpty();
         assertThat(browser.ask("return document.documentElement.scrollWidth <= innerWidth"))
@@ -73,14 +73,14 @@ class StaffOfficeTest {
     }
 
     @Test
-    void whoSitsOnASeatThatIsClosedMoves() {
+    void closingASeatMovesItsReservationToAnotherSeat() {
         reserve(1, 1);
         open("seats");
         browser.press(".seat-chip[aria-label^='Seat 1,']");
         browser.pressText("Close seats");
         browser.await("dialog .hit", "Alice Johnson");
         browser.fill("dialog [name=reason]", "The lamp is broken");
-        looksWell("close");
+        checkLayout("close");
         browser.pressText("Close seats");
         browser.find(".seat-chip.shut[aria-label*='The lamp is broken']");
         String reservations = node.send(node.byStaff("/v1/users/1/reservations?statuses=CONFIRMED"))
@@ -99,13 +99,13 @@ class StaffOfficeTest {
         browser.pressText("Edit");
         browser.fill("dialog [name=label]", "<b>W</b>");
         browser.press("dialog [name=window]");
-        looksWell("edit-seat");
+        checkLayout("edit-seat");
         browser.pressText("Save");
         browser.await(".seat-chip", "<b>W</b>");
         assertThat(seat(25)).contains("window");
         browser.press(".seat-chip[aria-label^='Seat <b>W</b>']");
         browser.pressText("Retire");
-        looksWell("retire");
+        checkLayout("retire");
         browser.press("dialog footer .main");
         browser.awaitNo(".seat-chip[aria-label^='Seat <b>W</b>']");
         assertThat(seat(25)).contains("\"retired\":true");
@@ -122,10 +122,10 @@ class StaffOfficeTest {
         browser.pressText("Table");
         browser.press(".tools button:nth-last-child(2)");
         browser.fill("dialog [name=text]", "<i>Maps</i>");
-        looksWell("plan-text");
+        checkLayout("plan-text");
         browser.pressText("Change");
         browser.await(".item.table text", "<i>Maps</i>");
-        looksWell("plan-keys");
+        checkLayout("plan-keys");
         browser.pressText("Save");
         browser.await(".said", "The plan is saved.");
         assertThat(seat(2)).contains("\"position\":{\"x\":1200,\"y\":600}");
@@ -134,8 +134,8 @@ class StaffOfficeTest {
     }
 
     @Test
-    void holidaysCloseTheLibrary() throws IOException {
-        // Late in the evening, what another test has reserved lasts until tomorrow.
+    void importedHolidayClosesADayThatStaffCanReopen() throws IOException {
+        // Use the day after tomorrow: late in the evening, other tests' reservations last until tomorrow.
         var day = node.one.clock.now().atZone(ZoneOffset.UTC).toLocalDate().plusDays(2);
         Path calendar = folder.resolve("holidays.ics");
         Files.writeString(
@@ -155,22 +155,22 @@ class StaffOfficeTest {
         open("hours");
         browser.pressText("Holidays");
         browser.find("#ics").sendKeys(calendar.toString());
-        looksWell("holidays");
+        checkLayout("holidays");
         browser.pressText("Import");
         browser.press(".day.shut[aria-label*=\"Founders' Day\"]");
         browser.press("dialog [value=usual]");
-        looksWell("day");
+        checkLayout("day");
         browser.pressText("Save");
         browser.awaitNo(".day.shut[aria-label*=\"Founders' Day\"]");
     }
 
     @Test
-    void rulesSayWhatTheyWouldHaveChanged() {
+    void rulesPageShowsWhatNewRulesWouldHaveRefused() {
         reserve(2, 20);
         open("rules");
         browser.fill("[name=minutes_max]", "60");
         browser.await(".effect", "would have been refused");
-        looksWell("rules-tried");
+        checkLayout("rules-tried");
         browser.pressText("Save");
         browser.await(".said", "The rules are set.");
         assertThat(node.send(node.byStaff("/v1/branches/Main%20Library/bookingRules"))
@@ -179,7 +179,7 @@ class StaffOfficeTest {
     }
 
     @Test
-    void thePagesGetNameLogoAndLinks() throws IOException {
+    void staffSetTheLibrarysNameLogoAndLinks() throws IOException {
         open("library");
         browser.fill("[name=name]", "Bibliothek <b>Mitte</b>");
         choose("huge.png", new byte[74_901]);
@@ -195,12 +195,12 @@ class StaffOfficeTest {
         browser.fill("[name=imprint_url]", "https://library.example.org/imprint");
         browser.resize(390, 844);
         refused("privacy_url", "http://library.example.org", "Check the link “Privacy”");
-        looksWell("library-refused");
+        checkLayout("library-refused");
         browser.resize(768, 1024);
         browser.fill("[name=privacy_url]", "https://library.example.org/privacy");
         browser.pressText("Save");
         browser.await(".said", "All pages show this now.");
-        looksWell("library");
+        checkLayout("library");
         assertThat(node.send(node.request("/v1/library")).body())
                 .contains("Mitte", "data:image/svg+xml;base64,", "#1d4f91", "/imprint", "/privacy");
 
@@ -224,25 +224,25 @@ class StaffOfficeTest {
     }
 
     @Test
-    void anAccountIsMadeBlockedAndErased() {
+    void staffCreateBlockAndEraseAnAccount() {
         open("people");
         browser.pressText("Add a person");
         browser.fill("dialog [name=name]", "Zoë \"Z\" <i>Zander</i>");
         browser.fill("dialog [name=student_id]", "0042");
-        looksWell("add-person");
+        checkLayout("add-person");
         browser.pressText("Add");
         browser.await(".codes", "Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Done");
         browser.pressText("Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Edit");
         browser.press("dialog [name=blocked]");
-        looksWell("edit-person");
+        checkLayout("edit-person");
         browser.pressText("Save");
         browser.await("td", "may not reserve");
         browser.pressText("Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Make a code");
         browser.find("dialog .code");
-        looksWell("code");
+        checkLayout("code");
         browser.press("dialog .close");
         browser.pressText("Zoë \"Z\" <i>Zander</i>");
         browser.pressText("Edit");

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** Staff sign in and look at every page of theirs, in a real browser. */
+/** Signs in as staff and opens every staff page, in a real browser. */
 @NeedsBrowser
 public class StaffPagesTest {
 
@@ -55,7 +55,7 @@ public class StaffPagesTest {
         node.close();
     }
 
-    /** What the node answers as soon as the machine is not too busy for it. */
+    /** Sends a request, and retries it while the node responds with 503, as it may on a busy machine. */
     public static HttpResponse<String> ask(WebNode node, HttpRequest.Builder request) {
         request.header("Idempotency-Key", UUID.randomUUID().toString());
         return Awaitility.await()
@@ -63,7 +63,7 @@ public class StaffPagesTest {
                 .until(() -> node.send(request), answer -> answer.statusCode() != 503);
     }
 
-    /** As a librarian, who is there from now on. */
+    /** Creates a librarian's account, and signs in with it. */
     public static void signIn(WebNode node, Browser browser) {
         String librarian = "{\"student_id\":\"L1\",\"password\":\"password123\",\"name\":\"Lena Librarian\"}";
         assertThat(ask(node, post(node.byStaff("/v1/users"), librarian)).statusCode())
@@ -78,7 +78,7 @@ public class StaffPagesTest {
 
     @ParameterizedTest
     @FieldSource("PAGES")
-    void everyPageCanBeUsedByEverybody(String page) {
+    void everyStaffPageIsAccessible(String page) {
         browser.open(node.uri("/staff#" + page));
         browser.find("nav a[aria-current][href='#" + page + "']");
         browser.find("#content h1");

@@ -17,13 +17,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The student's pages for a first visit, a small hall, large text, a phone held sideways and a screen reader. */
+/** Tests the student pages on a first visit, with a small plan, large text, landscape mode and a screen reader. */
 @NeedsBrowser
 class StudentAccessTest {
 
     private static final String HALL = "Reading hall";
 
-    /** Screen readers pass these by, or read their text with the control that contains it. */
+    /** The roles that screen readers skip, or whose text they read as part of the enclosing control. */
     private static final Set<String> SILENT =
             Set.of("generic", "none", "InlineTextBox", "paragraph", "LabelText", "RootWebArea", "listitem");
 
@@ -44,7 +44,7 @@ class StudentAccessTest {
     }
 
     @Test
-    void aVisitorIsWelcomedAndASmallPlanFillsThePage() {
+    void visitorSeesTheWelcomePageAndASmallPlanFillsTheWidth() {
         for (int seat = 0; seat < 6; seat++) {
             alice.newSeat(
                     HALL,
@@ -63,7 +63,7 @@ class StudentAccessTest {
         alice.check("welcome-desk");
         alice.signIn("/");
         alice.showArea(HALL);
-        browser.await(".sheet h2", "Seat A2"); // A1 is step-free
+        browser.await(".sheet h2", "Seat A2"); // A1 is step-free, so it is not suggested first
         browser.awaitThat("return document.querySelector('.room').getBoundingClientRect().width > 0.85 * innerWidth");
         assertThat(browser.ask("const box = (css) => document.querySelector(css).getBoundingClientRect();"
                         + "return box('.zoom').top >= box('.hall').bottom"))
@@ -76,7 +76,7 @@ class StudentAccessTest {
     }
 
     @Test
-    void largeTextAndAPhoneHeldSidewaysHideNothing() {
+    void nothingIsClippedWithLargeTextOrInLandscape() {
         alice.furnish(HALL);
         browser.tell("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", 32)));
         alice.open("/");
@@ -127,7 +127,7 @@ class StudentAccessTest {
     }
 
     @Test
-    void aScreenReaderHearsTheMainWayAndACancellation() throws Exception {
+    void screenReaderAnnouncesSignInReservationAndCancellation() throws Exception {
         List<String> all = new ArrayList<>();
         alice.open("/");
         browser.find(".welcome");
@@ -155,7 +155,7 @@ class StudentAccessTest {
         Files.write(Path.of("target/pictures/student-heard.txt"), all);
     }
 
-    /** Returns the accessibility tree in the order in which it is read, and adds it to a transcript. */
+    /** Returns the accessibility tree in reading order, and adds it to the transcript. */
     private List<String> hear(List<String> transcript) {
         List<?> nodes =
                 (List<?>) browser.tell("Accessibility.getFullAXTree", Map.of()).get("nodes");

@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.openqa.selenium.Keys;
 
-/** Alice with her phone, and a library of one node for her alone. */
+/** A fixture with a browser for the student Alice, and a single node of its own. */
 public final class StudentAtPage implements AutoCloseable {
 
-    /** The seats of the area that is shown first, and their branch. */
+    /** The first seat of the area that the page shows first. */
     public static final int FIRST_SEAT = 38;
 
     public static final String BRANCH = "Engineering%20Library";
@@ -46,7 +46,7 @@ public final class StudentAtPage implements AutoCloseable {
         node = WebNode.withSampleData(folder.resolve("node"));
     }
 
-    /** Opens a page, and signs in there. */
+    /** Opens a page, and signs in as Alice. */
     public void signIn(String path) {
         browser.open(node.uri(path));
         signIn("S2021001", "password123");
@@ -59,7 +59,7 @@ public final class StudentAtPage implements AutoCloseable {
         browser.find("nav");
     }
 
-    /** As on a phone that has never been here. */
+    /** Clears the browser's cache and bypasses the service worker, as on a first visit. */
     void forgetPages() {
         browser.tell("Network.enable", Map.of());
         browser.tell("Network.clearBrowserCache", Map.of());
@@ -70,7 +70,7 @@ public final class StudentAtPage implements AutoCloseable {
         browser.open(node.uri(path));
     }
 
-    /** What staff do meanwhile. */
+    /** Posts a request as staff, checks that it succeeds, and returns the response body. */
     public String staff(String path, String body) {
         var answer = node.send(post(node.byStaff(path), body));
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
@@ -85,7 +85,7 @@ public final class StudentAtPage implements AutoCloseable {
         patch("/v1/branches/" + BRANCH + "/areas/" + area.replace(" ", "%20"), change);
     }
 
-    /** Alice is called so from now on. */
+    /** Changes Alice's name. */
     void rename(String name) {
         patch("/v1/users/" + WebNode.ALICE, new Gson().toJson(Map.of("name", name)));
     }
@@ -98,7 +98,7 @@ public final class StudentAtPage implements AutoCloseable {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
     }
 
-    /** Somebody else has the seat from now on. */
+    /** Reserves the seat for another user, starting now. */
     public void othersTake(int seat, Duration howLong) {
         othersTake(seat, node.one.clock.now(), howLong);
     }
@@ -108,7 +108,7 @@ public final class StudentAtPage implements AutoCloseable {
         staff("/v1/reservations", body.formatted(WebNode.BOB, seat, start, start.plus(howLong)));
     }
 
-    /** A seat on the plan of an area of its own. */
+    /** Adds a seat at a position on an area's plan, and returns its id. */
     int newSeat(String area, String label, int x, int y, String feature) {
         var position = Map.of("x", x, "y", y);
         var seat = Map.of("area", area, "label", label, "position", position, "features", List.of(feature));
@@ -118,7 +118,7 @@ public final class StudentAtPage implements AutoCloseable {
                 .getAsInt();
     }
 
-    /** In halls of so many, one after the other. */
+    /** Adds seats, filling one hall after another with {@code inOne} seats each. */
     void newHalls(int seats, int inOne) {
         IntStream.range(0, seats).parallel().forEach(seat -> {
             int x = 400 + seat % 25 * 380;
@@ -132,7 +132,7 @@ public final class StudentAtPage implements AutoCloseable {
         browser.find(".room.plan");
     }
 
-    /** Alice's reservations that are not over, in order of time. */
+    /** Returns Alice's active reservations in chronological order. */
     public List<JsonObject> reservations() {
         String path = "/v1/users/" + WebNode.ALICE + "/reservations?statuses=CONFIRMED&statuses=CHECKED_IN";
         return json(node.send(node.byStaff(path))).getAsJsonArray("reservations").asList().stream()
@@ -140,7 +140,7 @@ public final class StudentAtPage implements AutoCloseable {
                 .toList();
     }
 
-    /** Four tables with three seats on each side, A1 to A24. They get the numbers from 51 on. */
+    /** Adds seats A1 to A24, at four tables with three seats on each side. Their ids start at 51. */
     public void furnish(String area) {
         for (int seat = 0; seat < 24; seat++) {
             int table = seat / 6;
@@ -150,7 +150,7 @@ public final class StudentAtPage implements AutoCloseable {
         }
     }
 
-    /** Moves on with the tab key until this has the focus. */
+    /** Presses Tab until an element that matches the selector has the focus. */
     public void tabTo(String css) {
         String isThere = "return document.activeElement.matches(arguments[0])";
         for (int steps = 0; !Boolean.TRUE.equals(browser.ask(isThere, css)); steps++) {
@@ -159,7 +159,7 @@ public final class StudentAtPage implements AutoCloseable {
         }
     }
 
-    /** Nothing keeps anybody from using what is shown now; a picture of it is kept. */
+    /** Takes a screenshot, and checks that the page has no accessibility violations or horizontal overflow. */
     public void check(String picture) {
         browser.picture(PICTURES.resolve(picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
@@ -168,7 +168,7 @@ public final class StudentAtPage implements AutoCloseable {
                 .isEqualTo(0L);
     }
 
-    /** From now on nobody answers, as without a network. */
+    /** Stops the node, which the page sees as a lost network. */
     void closeLibrary() {
         if (!isClosed) {
             isClosed = true;

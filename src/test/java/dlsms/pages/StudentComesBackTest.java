@@ -8,12 +8,12 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever was without a network for a moment goes on as soon as there is one. */
+/** Checks that the student pages recover as soon as a lost connection returns. */
 @NeedsBrowser
 class StudentComesBackTest {
 
     @Test
-    void theButtonsAreBackWithTheNetwork(@TempDir Path folder) throws Exception {
+    void buttonsAreEnabledAgainWhenTheNetworkReturns(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390);
                 var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
@@ -24,7 +24,8 @@ class StudentComesBackTest {
             browser.await(".mine", "Check in by");
 
             cable.pull();
-            browser.ask("dispatchEvent(new Event('online'))"); // browsers say so as soon as there is any network
+            // browsers fire this event for any network, even a useless one
+            browser.ask("dispatchEvent(new Event('online'))");
             browser.find(".mine .next:disabled");
             browser.await(".mine", "This works again as soon as the connection is back.");
             alice.check("buttons-wait");
@@ -37,7 +38,7 @@ class StudentComesBackTest {
     }
 
     @Test
-    void whatIsOldIsSaidToBeOldAndComesBackByItself(@TempDir Path folder) throws Exception {
+    void staleSeatsAreMarkedAndRefreshOnReconnect(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390);
                 var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
@@ -58,7 +59,7 @@ class StudentComesBackTest {
     }
 
     @Test
-    void thePageOfADeskWaitsToo(@TempDir Path folder) throws Exception {
+    void seatPageIsDisabledWhileOffline(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390);
                 var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
@@ -73,9 +74,9 @@ class StudentComesBackTest {
         }
     }
 
-    /** Such as a server whose disk hangs. */
+    /** This happens, for example, when the server's disk hangs. */
     @Test
-    void aServerThatNeverAnswersLeavesNoPageBlank(@TempDir Path folder) throws Exception {
+    void pagesShowAnOfflineMessageIfTheServerHangs(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390);
                 var cable = new Cable(alice.node.uri("/").getPort())) {
             alice.node.servePagesUnchanged();
@@ -98,7 +99,7 @@ class StudentComesBackTest {
             cable.plug();
             browser.find(".sheet .main");
             browser.await(".legend", "free");
-            browser.await("select.area", "Robot Lab"); // areas have their plans, too
+            browser.await("select.area", "Robot Lab"); // area details are reloaded too
         }
     }
 }

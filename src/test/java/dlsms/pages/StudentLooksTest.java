@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The student's pages on every screen, in every language, and with whatever people call things. */
+/** Tests the layout of the student pages at every screen size, in every language, and with unusual names. */
 @NeedsBrowser
 class StudentLooksTest {
 
@@ -29,7 +29,7 @@ class StudentLooksTest {
         alice.staff("/v1/bookingRules:set", "{\"away_minutes\":30,\"minutes_max\":240}");
     }
 
-    private static void lookAround(StudentAtPage alice, String name) {
+    private static void checkAllPages(StudentAtPage alice, String name) {
         var browser = alice.browser;
         alice.showArea(HALL);
         alice.check(name + "-plan");
@@ -58,14 +58,14 @@ class StudentLooksTest {
 
     @ParameterizedTest
     @ValueSource(ints = {360, 768, 1280})
-    void everyScreenIsWideEnough(int width) throws Exception {
+    void pagesFitEveryScreenWidth(int width) throws Exception {
         try (var alice = new StudentAtPage(folder, width)) {
             furnish(alice);
             alice.open("/");
             alice.browser.find("input");
             alice.check(width + "-sign-in");
             alice.signIn("/");
-            lookAround(alice, String.valueOf(width));
+            checkAllPages(alice, String.valueOf(width));
             alice.browser.ask("document.documentElement.dir = 'rtl'");
             alice.check(width + "-from-right-to-left");
         }
@@ -73,7 +73,7 @@ class StudentLooksTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"de", "zh"})
-    void inTheDarkAndInEveryLanguage(String language) throws Exception {
+    void pagesWorkInDarkModeAndInEveryLanguage(String language) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             furnish(alice);
             alice.browser.goDark();
@@ -81,12 +81,12 @@ class StudentLooksTest {
             alice.browser.press(".languages [lang=" + language + "]");
             alice.browser.find("html[lang^=" + language + "] input");
             alice.signIn("S2021001", "password123");
-            lookAround(alice, language);
+            checkAllPages(alice, language);
         }
     }
 
     @Test
-    void whatPeopleCallThingsStaysText() throws Exception {
+    void markupInNamesIsShownAsText() throws Exception {
         String nasty = "<script>document.title='x'</script> \"'&amp; 👩‍🎓 ";
         String name = nasty + "x".repeat(200 - nasty.codePointCount(0, nasty.length()));
         try (var alice = new StudentAtPage(folder, 360)) {
@@ -108,9 +108,8 @@ class StudentLooksTest {
         }
     }
 
-    /** Rooms that are drawn lie behind the seats. */
     @Test
-    void whatIsDrawnLiesBehindTheSeats() throws Exception {
+    void planShapesDoNotCoverTheSeats() throws Exception {
         String plan = "{\"plan\":{\"shapes\":["
                 + "{\"kind\":\"WALL\",\"x\":200,\"y\":100,\"width\":8600,\"height\":7600,\"text\":\"Room <b>\"},"
                 + "{\"kind\":\"LABEL\",\"x\":3500,\"y\":1500,\"width\":1000,\"height\":400,\"text\":\"Lift\"},"

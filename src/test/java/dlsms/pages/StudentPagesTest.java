@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** What students do on their pages, each from its begin to its end. */
+/** Tests complete workflows on the student pages. */
 @NeedsBrowser
 class StudentPagesTest {
 
@@ -62,7 +62,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void aSeatThatOthersHaveSoonIsHadUntilThen() {
+    void partlyFreeSeatIsReservedUntilTheNextReservation() {
         Instant soon = alice.node.one.clock.now().plusSeconds(5_400).truncatedTo(ChronoUnit.MINUTES);
         alice.othersTake(FIRST_SEAT, soon, Duration.ofHours(1));
         alice.signIn("/");
@@ -80,7 +80,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void whatStaffDoIsToldWithoutAReload() {
+    void staffActionsAppearAsNoticesWithoutAReload() {
         alice.signIn("/");
         browser.find("li[data-seat='41']");
         Instant start = alice.node.one.clock.now().plusSeconds(7_200);
@@ -95,7 +95,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void mailsComeToAConfirmedAddressAndTheirLinksDoOneThing() {
+    void studentConfirmsAnEmailAddressAndChecksInByLink() {
         String email = "alice@uni.example";
         alice.signIn("/#me");
         browser.fill(".messages [name=email]", email);
@@ -110,14 +110,14 @@ class StudentPagesTest {
         browser.awaitThat("return document.querySelector('#app:not([aria-busy]) [name=REMINDERS]')?.checked");
         alice.check("mails");
         assertThat(staffRead("/v1/users/" + ALICE)).contains(email, "reminders:mail+phone");
-        aBounceIsShownWithAWayOut(email);
+        checkBounceWarningAndRetry(email);
 
         Instant now = alice.node.one.clock.now();
         String body = "{\"user\":\"%d\",\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}";
         String made = alice.staff("/v1/reservations", body.formatted(ALICE, FIRST_SEAT, now, now.plusSeconds(3_600)));
         int reservation =
                 JsonParser.parseString(made).getAsJsonObject().get("id").getAsInt();
-        browser.run("localStorage.clear()"); // the link is opened on a device where nobody has signed in
+        browser.run("localStorage.clear()"); // as on a device where nobody is signed in
         alice.open(alice.node.link(ALICE, ActionLink.Action.CHECK_IN, reservation, now.plusSeconds(3_600)));
         browser.await(".desk h1", "38");
         alice.check("link");
@@ -128,7 +128,7 @@ class StudentPagesTest {
         assertThat(browser.complaints()).isEmpty();
     }
 
-    private void aBounceIsShownWithAWayOut(String email) {
+    private void checkBounceWarningAndRetry(String email) {
         alice.node.bounce(ALICE, email);
         browser.run("location.reload()");
         browser.await(".messages .alert", "does not know " + email);
@@ -138,7 +138,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void theLinkOfAnOfferThatIsOverSaysSoAndLeadsToOtherSeats() {
+    void expiredOfferLinkSaysSoAndLinksToOtherSeats() {
         alice.othersTake(40, Duration.ofHours(1));
         String entry = alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":40}".formatted(ALICE));
         String since = JsonParser.parseString(entry)
@@ -152,7 +152,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void oneCanWaitForACertainSeat() {
+    void studentJoinsAndLeavesTheWaitlistForASeat() {
         alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
         alice.othersTake(40, Duration.ofHours(1));
         alice.signIn("/");
@@ -165,7 +165,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void whoSitsDownAndScansHasTheSeat() {
+    void scanningAFreeSeatReservesItAndChecksIn() {
         alice.signIn("/s/" + FIRST_SEAT);
         browser.await(".state", "Free");
         alice.check("desk-free");
@@ -189,7 +189,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void theCodeOfAReservedSeatChecksIn() {
+    void scanningYourReservedSeatOffersCheckIn() {
         alice.signIn("/");
         browser.press("li[data-seat='41'] button");
         browser.press(".sheet .main");
@@ -206,7 +206,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void theCodeOfATakenSeatSaysUntilWhenAndWhereElse() {
+    void scanningATakenSeatSuggestsTheNearestFreeSeat() {
         alice.othersTake(FIRST_SEAT, Duration.ofHours(1));
         alice.signIn("/s/" + FIRST_SEAT);
         browser.await(".state", "Taken until");
@@ -220,7 +220,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void whatStandsOnTheDeskCanBeTyped() {
+    void seatLabelCanBeTypedInsteadOfScanned() {
         alice.changeSeat(3, "{\"label\":\"Q-7\"}");
         alice.signIn("/#scan");
         browser.fill("input[name=seat]", "nothing" + Keys.ENTER);
@@ -231,8 +231,8 @@ class StudentPagesTest {
     }
 
     @Test
-    void theCameraReadsTheCode() {
-        // Chromium has no such reader here, and this machine no camera: both are played.
+    void cameraScansASeatsQrCode() {
+        // Fakes the barcode detector and the camera, because the test browser has neither.
         String played = "window.BarcodeDetector = class {"
                 + " async detect() { return [{ rawValue: 'https://x/s/40' }]; } };"
                 + "navigator.mediaDevices.getUserMedia = async () => document.createElement('canvas').captureStream();";
@@ -246,7 +246,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void aFavouriteIsProposedFirst() {
+    void favouriteSeatIsSuggestedFirst() {
         alice.signIn("/");
         browser.press("li[data-seat='43'] button");
         browser.press(".star");
@@ -260,7 +260,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void whoHasFewRightsReadsWhy() {
+    void accountPageExplainsTheBookingRules() {
         alice.staff("/v1/bookingRules:set", "{\"minutes_max\":90,\"away_minutes\":20,\"ahead_days_max\":1}");
         alice.signIn("/#me");
         browser.await(".me", "You can have a seat for up to 1 h 30 min at a time.");
@@ -269,9 +269,9 @@ class StudentPagesTest {
         alice.check("me");
     }
 
-    /** What can't be set any higher is no limit, and a rule that binds nobody is not worth reading. */
+    /** A limit at its maximum value restricts nobody, so the page omits it. */
     @Test
-    void rulesThatBindNobodyAreNotNamed() {
+    void limitsAtTheirMaximumAreNotListed() {
         Map<String, Object> widest = new TreeMap<>(Map.of("branch", "Engineering Library"));
         for (BookingRule rule : BookingRule.values()) {
             boolean isLimit = rule.field().endsWith("_max") || rule == BookingRule.CHECK_IN_LATE_MINUTES;
@@ -289,10 +289,10 @@ class StudentPagesTest {
                 .isEqualTo(1L);
     }
 
-    /** People correct a mistake before the answer comes. */
+    /** Users may correct a typo and submit again before the first response arrives. */
     @ParameterizedTest
     @ValueSource(strings = {"/", "/staff"})
-    void whatIsTypedLastSignsIn(String path) {
+    void correctedPasswordSignsInWhileTheFirstAttemptIsPending(String path) {
         alice.open(path);
         browser.fill("input[name=student_id]", "S2021001");
         browser.fill("input[name=password]", "passwort123");
@@ -310,7 +310,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void thePasswordIsChangedAndForgotten() {
+    void passwordCanBeChangedAndResetWithACode() {
         alice.signIn("/#me");
         browser.press("summary");
         browser.fill("input[name=old_password]", "password123");
@@ -332,7 +332,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void aWrongPresentPasswordChangesNothing() {
+    void wrongCurrentPasswordChangesNothing() {
         alice.signIn("/#me");
         browser.press("summary");
         browser.fill("input[name=password]", "another word");
@@ -342,7 +342,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void theKeyboardIsEnough() {
+    void studentPagesWorkWithTheKeyboardOnly() {
         browser.open(alice.node.uri("/"));
         browser.find("input");
         alice.tabTo("input[name=student_id]");
@@ -365,7 +365,7 @@ class StudentPagesTest {
     }
 
     @Test
-    void withoutANetworkTheReservationIsStillThere() {
+    void reservationIsStillShownOffline() {
         alice.node.servePagesUnchanged();
         alice.signIn("/");
         browser.press(".sheet .main");

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Looks at the visits of a history's weeks, in which the clocks are changed. */
+/** Checks the visits of a generated sample history that includes a daylight saving time change. */
 class DayPlanTest {
 
     private static final LocalDate MONDAY = LocalDate.of(2027, 3, 8);
@@ -47,7 +47,7 @@ class DayPlanTest {
     }
 
     @Test
-    void noonIsBusyWeekendsAreQuietAndSomeStayAway() {
+    void noonIsBusyWeekendsAreQuietAndSomeVisitsAreNoShows() {
         long noon = seated(VISITS, at(MONDAY.plusDays(1), 13));
 
         assertThat(noon).isGreaterThan(PLACES.size() * 2L / 3);

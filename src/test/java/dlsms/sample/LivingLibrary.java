@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The library of {@code bin/dlsms-cluster up} on a test's node, whose clock it follows. */
+/** Runs the simulated sample library of {@code bin/dlsms-cluster up} on a test node, using that node's clock. */
 public final class LivingLibrary implements AutoCloseable {
 
     private final WebNode node;
@@ -23,7 +23,7 @@ public final class LivingLibrary implements AutoCloseable {
     private final int historyDays;
     private SampleLibrary sample;
 
-    /** @param ahead how far the clock is set forward before the library begins */
+    /** @param ahead how far to advance the clock before the simulation starts */
     public LivingLibrary(WebNode node, int historyDays, Duration ahead) {
         this.node = node;
         this.grpc = Loopback.beside(node.one);
@@ -44,7 +44,7 @@ public final class LivingLibrary implements AutoCloseable {
         sample.live(() -> {});
     }
 
-    /** Does what a second {@code up} does after a {@code down}. */
+    /** Simulates {@code dlsms-cluster down}, and another {@code up} after the given downtime. */
     void restartAfter(Duration down) {
         sample.close();
         node.one.clock.forward(down);
@@ -53,7 +53,7 @@ public final class LivingLibrary implements AutoCloseable {
         start();
     }
 
-    /** Lets the time pass in steps of ten seconds. */
+    /** Runs the simulation for the given time, in steps of ten seconds. */
     public void liveFor(Duration time) {
         for (long seconds = 0; seconds < time.toSeconds(); seconds += 10) {
             node.one.clock.forward(Duration.ofSeconds(10));

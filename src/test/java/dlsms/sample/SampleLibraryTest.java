@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A newcomer finds a living library at whatever hour this test runs. */
+/** Checks that the sample library shows activity at any time of day. */
 @NeedsBrowser
 class SampleLibraryTest {
 
@@ -27,7 +27,7 @@ class SampleLibraryTest {
     private WebNode node;
 
     @Test
-    void itLivesLeavesTheOriginalAloneAndDoublesNothing(@TempDir Path folder) throws Exception {
+    void sampleLibraryIsActiveKeepsTheOriginalDataAndRestartsWithoutDuplicates(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 1_200);
                 var library = new LivingLibrary(alice.node, 2, Duration.ZERO)) {
             node = alice.node;

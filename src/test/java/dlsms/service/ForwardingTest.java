@@ -36,7 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** On a follower, what the leader's side says decides whether a command is sent again. */
+/** Tests when a follower retries a forwarded command, depending on the leader's response. */
 class ForwardingTest {
 
     private static final Actor STAFF = new Actor(new UserId(0), Role.STAFF, "operator");
@@ -69,7 +69,7 @@ class ForwardingTest {
     }
 
     @Test
-    void whatSurelyWasNotDoneIsSentAgain() {
+    void commandThatTheLeaderDidNotAcceptIsRetried() {
         leader.will(NOT_TAKEN, NOT_TAKEN, DONE);
 
         assertThat(submit("")).isEqualTo(new Result.Ok<>(new Operations.Executed("x", 7, 1, "n2"), 7));
@@ -77,7 +77,7 @@ class ForwardingTest {
     }
 
     @Test
-    void whatMayHaveBeenDoneIsSentAgainOnlyWithARequestId() {
+    void commandWithAnUnknownOutcomeIsRetriedIfItHasARequestId() {
         leader.will(LINK_BROKE, DONE);
 
         assertThat(submit("probe-1")).isInstanceOf(Result.Ok.class);
@@ -87,7 +87,7 @@ class ForwardingTest {
     }
 
     @Test
-    void withoutARequestIdTheCallerIsToldThatNobodyKnows() {
+    void unknownOutcomeIsReportedIfThereIsNoRequestId() {
         leader.will(LINK_BROKE, DONE);
 
         assertThat(submit(""))
@@ -97,7 +97,7 @@ class ForwardingTest {
     }
 
     @Test
-    void aFullLeaderIsNotPressed() {
+    void commandIsNotRetriedOnABusyLeader() {
         leader.will(new ProposalOutcome.Busy("proposalsMax", 320), DONE);
 
         assertThat(submit("probe-2")).isEqualTo(new Result.Failed<>(new Failure.Busy("proposalsMax", 320), 0));
@@ -105,7 +105,7 @@ class ForwardingTest {
     }
 
     @Test
-    void whatMayHaveBeenDoneOnceIsNeverSaidToBeUndone() {
+    void unknownOutcomeStaysUnknownAfterARefusedRetry() {
         var unknown = Failure.Reason.OUTCOME_UNKNOWN;
         leader.will(LINK_BROKE, new ProposalOutcome.Busy("proposalsMax", 320));
         assertThat(submit("probe-3"))
@@ -133,7 +133,7 @@ class ForwardingTest {
         return one.upkeep.operations().submit(call, "x", "").join();
     }
 
-    /** Says what it was told to say, in that order. */
+    /** A fake leader that returns scripted outcomes in order. */
     private static final class FarLeader implements Peers {
 
         private final Deque<ProposalOutcome> answers = new ArrayDeque<>();
@@ -154,7 +154,7 @@ class ForwardingTest {
 
         @Override
         public void send(List<Envelope> messages) {
-            // It hears nothing.
+            // Raft messages are dropped.
         }
 
         @Override

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where answers go on. */
+/** Tests on which thread the callbacks of a response run. */
 class GatewayTest {
 
     private final HeldIo io = new HeldIo();
@@ -42,9 +42,9 @@ class GatewayTest {
         gateway.close();
     }
 
-    /** The loop and the watchdog answer those that they give up: what follows is not theirs to do. */
+    /** The main loop and the watchdog complete requests that they abandon, but must not run their callbacks. */
     @Test
-    void whatAnotherThreadAnswersGoesOnOnTheIoThread() {
+    void callbackMovesToTheIoThreadIfAnotherThreadCompletesTheFuture() {
         var answer = new CompletableFuture<String>();
         var followed = gateway.onIo(answer).thenApply(text -> text + " heard");
         answer.complete("given up");
@@ -54,7 +54,7 @@ class GatewayTest {
     }
 
     @Test
-    void whatTheIoThreadAnswersGoesOnAtOnce() {
+    void callbackRunsImmediatelyIfTheIoThreadCompletesTheFuture() {
         io.begin();
         var answer = new CompletableFuture<String>();
         var followed = gateway.onIo(answer);
@@ -63,9 +63,9 @@ class GatewayTest {
         assertThat(io.waiting()).isZero();
     }
 
-    /** A node that has forwarded a write may be behind, and not know it yet. */
+    /** A node that has forwarded a write may not have applied it yet. */
     @Test
-    void aWriteThatCantBeShownIsNotCalledUndone(@TempDir Path folder) {
+    void writeThatCannotBeReadBackHasAnUnknownOutcome(@TempDir Path folder) {
         try (var one = OneNode.empty(folder)) {
             var written = new Result.Ok<>("a reservation", 1_000_000);
             var call = Call.bySystem("", Duration.ofMillis(50));
@@ -78,7 +78,7 @@ class GatewayTest {
     }
 
     @Test
-    void whatFailsFailsTheSameWay() {
+    void exceptionIsPropagatedToTheCallback() {
         var answer = new CompletableFuture<String>();
         var followed = gateway.onIo(answer);
         answer.completeExceptionally(new IllegalStateException("a bug"));

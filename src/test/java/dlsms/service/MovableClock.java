@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** This machine's clocks, but the wall clock can be set forward. */
+/** The system clocks, with an adjustable offset on the wall clock. */
 public final class MovableClock implements Clock {
 
     private final AtomicLong aheadMicros = new AtomicLong();

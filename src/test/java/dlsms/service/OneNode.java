@@ -61,7 +61,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** A real node over RocksDB, with nobody around: alone it leads itself, as one of several it never gets a leader. */
+/**
+ * A real node on RocksDB without real peers. As the only member it is the leader; as one of several, it has no leader
+ * unless the test simulates one.
+ */
 public final class OneNode implements AutoCloseable {
 
     private static final AnswerCache.Settings IN_MEMORY =
@@ -82,7 +85,7 @@ public final class OneNode implements AutoCloseable {
     public final Imports imports;
     public final HoursImports hoursImports;
 
-    /** The last code that was sent to each mail address. */
+    /** The last confirmation code that was sent to each email address. */
     public final Map<String, String> emailCodes = new ConcurrentHashMap<>();
 
     public final SentNotifications notifications = new SentNotifications();
@@ -102,7 +105,12 @@ public final class OneNode implements AutoCloseable {
         this(Setup.at(folder), members, wanted, peers, IN_MEMORY);
     }
 
-    /** Where it lives. @param log what its log is, made of the one on the disk @param postgres where there is one */
+    /**
+     * The node's storage and limits.
+     *
+     * @param log wraps the on-disk log store
+     * @param postgres the database for the projection, if any
+     */
     private record Setup(
             Path folder, UnaryOperator<LogStore> log, NodeSettings.Limits limits, Optional<PostgresUrl> postgres) {
 
@@ -165,31 +173,31 @@ public final class OneNode implements AutoCloseable {
         return made;
     }
 
-    /** The same, and all that happens goes to PostgreSQL, too. */
+    /** Starts a leader with the sample data and the newest level that also projects its events to PostgreSQL. */
     public static OneNode withPostgres(Path folder, PostgresUrl url) {
         return withPostgres(folder, url, IN_MEMORY);
     }
 
-    /** Does the same with another cache than usual. */
+    /** Starts a leader that projects its events to PostgreSQL and uses the given cache settings. */
     public static OneNode withPostgres(Path folder, PostgresUrl url, AnswerCache.Settings cached) {
         var node = new OneNode(Setup.at(folder).with(url), List.of("n1"), SAMPLE, new NobodyElse(), cached);
         node.bootstrap.done().join();
         return raised(node);
     }
 
-    /** Leads itself, has the sample data and the newest level. */
+    /** Starts a leader with the sample data and the newest level. */
     public static OneNode withSampleData(Path folder) {
         return raised(ofTheFirstLevel(folder));
     }
 
-    /** Leads itself, has the newest level and nothing else: no seat and no account. */
+    /** Starts a leader with the newest level, but with no seats and no accounts. */
     public static OneNode empty(Path folder) {
         return raised(wanting(folder, new Bootstrap.InitialData(false, Optional.empty())));
     }
 
     private static OneNode raised(OneNode node) {
         var raiser = new LevelRaiser(node.gateway, TreeMap::new);
-        raiser.look(); // notes what must be known before the level is raised
+        raiser.look(); // the first poll only gathers what a raise requires
         await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(10)).until(() -> {
             raiser.look();
             return node.machine.level() == Level.NEWEST;
@@ -197,7 +205,7 @@ public final class OneNode implements AutoCloseable {
         return node;
     }
 
-    /** Leads itself and has the sample data; nobody raises its level. */
+    /** Starts a leader with the sample data that stays at the first level. */
     public static OneNode ofTheFirstLevel(Path folder) {
         var node = new OneNode(folder, List.of("n1"), SAMPLE, new NobodyElse());
         node.bootstrap.done().join();
@@ -205,8 +213,8 @@ public final class OneNode implements AutoCloseable {
     }
 
     /**
-     * The same, whose disk takes its time for each entry; so many go together at most, so that no write takes so long
-     * that the disk counts as sick.
+     * Starts a leader with the sample data whose disk delays each entry. The batch size is limited, so that no write
+     * takes long enough for the disk to count as unhealthy.
      */
     public static OneNode onSlowDisk(Path folder, SlowLog.Pace pace) {
         var usual = NodeSettings.Limits.DEFAULT;
@@ -224,14 +232,14 @@ public final class OneNode implements AutoCloseable {
         return node;
     }
 
-    /** The same, with another cache than usual. */
+    /** Starts a leader with the sample data and the given cache settings. */
     public static OneNode cached(Path folder, AnswerCache.Settings place) {
         var node = new OneNode(Setup.at(folder), List.of("n1"), SAMPLE, new NobodyElse(), place);
         node.bootstrap.done().join();
         return node;
     }
 
-    /** A cache that keeps nothing: each answer is made anew. */
+    /** Returns a cache that stores nothing, so that every answer is computed. */
     public static AnswerCache<SeatList> withoutRoom() {
         return new AnswerCache<>(NO_ROOM, new SeatListCodec(), Optional::empty, nanos -> {});
     }
@@ -246,12 +254,12 @@ public final class OneNode implements AutoCloseable {
         return node;
     }
 
-    /** One of three, the others of which are never there. */
+    /** Starts one member of a three-node cluster whose other members never respond. */
     public static OneNode withoutQuorum(Path folder) {
         return amongThree(folder, new NobodyElse());
     }
 
-    /** One of three; what it hears from the others is up to the test. */
+    /** Starts one member of a three-node cluster. The test simulates the other members. */
     public static OneNode amongThree(Path folder, Peers peers) {
         return new OneNode(
                 folder, List.of("n1", "n2", "n3"), new Bootstrap.InitialData(false, Optional.empty()), peers);
@@ -261,7 +269,7 @@ public final class OneNode implements AutoCloseable {
         return () -> machine.cluster().map(Cluster::tokenSecret).stream().toList();
     }
 
-    /** What has happened to people, read from the disk. */
+    /** Returns a reader of the users' notices on disk. */
     public PersonalNotices personalNotices() {
         return new PersonalNotices(new Outbox(database));
     }
@@ -291,7 +299,7 @@ public final class OneNode implements AutoCloseable {
 
         private final boolean connected;
 
-        /** They don't answer, though there are connections to them. */
+        /** Creates peers that are connected but never respond. */
         NobodyElse() {
             this(true);
         }
@@ -302,7 +310,7 @@ public final class OneNode implements AutoCloseable {
 
         @Override
         public void send(List<Envelope> messages) {
-            // Nobody hears it.
+            // Messages are dropped.
         }
 
         @Override

@@ -22,12 +22,12 @@ class PlainTextTest {
         "李娜, 李娜",
         "が, が"
     })
-    void peopleFindWhatTheirKeyboardLacks(String written, String typed) {
+    void normalizationIgnoresAccentsCaseAndWidth(String written, String typed) {
         assertThat(PlainText.of(written)).isEqualTo(PlainText.of(typed)).isEqualTo(PlainText.of(PlainText.of(written)));
     }
 
     @Test
-    void numbersAreInTheOrderOfTheirValues() {
+    void embeddedNumbersAreSortedNumerically() {
         var expected =
                 List.of("3", "20", "Étage 1", "étage 2", "Etage 10", "Floor 2", "Floor 2a", "Floor 010", "floor 10");
         assertThat(expected.reversed().stream().sorted(PlainText.ORDER)).containsExactlyElementsOf(expected);

@@ -16,42 +16,42 @@ class ReadinessTest {
     private final AtomicReference<NodeHealth> standing = new AtomicReference<>(GOOD);
     private final Readiness readiness = new Readiness(standing::get);
 
-    private void isWithout(Lack lack, NodeHealth now) {
+    private void assertLacks(Lack lack, NodeHealth now) {
         standing.set(now);
         assertThat(readiness.lacks()).contains(lack);
     }
 
     @Test
-    void aVoterThatHearsItsLeaderAndHasItsLogIsReady() {
+    void upToDateVoterWithALeaderIsReady() {
         assertThat(readiness.lacks()).isEmpty();
     }
 
     @Test
-    void aLearnerIsReadyForNobodyCountsOnItsVote() {
+    void learnerIsReadyWithoutAVote() {
         standing.set(new NodeHealth(false, false, true, 0, Part.LEARNS));
 
         assertThat(readiness.lacks()).isEmpty();
     }
 
     @Test
-    void aNodeSaysWhatItLacks() {
-        isWithout(Lack.LOOP, new NodeHealth(true, true, true, 0, Part.VOTES));
-        isWithout(Lack.DISK, new NodeHealth(false, true, true, 0, Part.VOTES));
-        isWithout(Lack.MEMBERSHIP, new NodeHealth(false, false, false, 0, Part.OUTSIDE));
-        isWithout(Lack.LEADER, new NodeHealth(false, false, false, 0, Part.VOTES));
-        isWithout(Lack.VOTE, new NodeHealth(false, false, true, 0, Part.RETURNS));
+    void readinessNamesTheMissingCondition() {
+        assertLacks(Lack.LOOP, new NodeHealth(true, true, true, 0, Part.VOTES));
+        assertLacks(Lack.DISK, new NodeHealth(false, true, true, 0, Part.VOTES));
+        assertLacks(Lack.MEMBERSHIP, new NodeHealth(false, false, false, 0, Part.OUTSIDE));
+        assertLacks(Lack.LEADER, new NodeHealth(false, false, false, 0, Part.VOTES));
+        assertLacks(Lack.VOTE, new NodeHealth(false, false, true, 0, Part.RETURNS));
     }
 
     @Test
-    void aFewEntriesBehindIsAsGoodAsThere() {
+    void nodeIsReadyUpToTheLagLimit() {
         standing.set(new NodeHealth(false, false, true, Readiness.BEHIND_ENTRIES_MAX, Part.VOTES));
         assertThat(readiness.lacks()).isEmpty();
 
-        isWithout(Lack.LOG, new NodeHealth(false, false, true, Readiness.BEHIND_ENTRIES_MAX + 1, Part.VOTES));
+        assertLacks(Lack.LOG, new NodeHealth(false, false, true, Readiness.BEHIND_ENTRIES_MAX + 1, Part.VOTES));
     }
 
     @Test
-    void whatOthersKnowCountsToo() {
+    void registeredConditionsAffectReadiness() {
         var missing = new AtomicBoolean(true);
         readiness.watch(Lack.ACCOUNTS, missing::get);
 
@@ -61,7 +61,7 @@ class ReadinessTest {
     }
 
     @Test
-    void aNodeThatStopsIsNotToBeCountedOn() {
+    void stoppingNodeIsNotReady() {
         readiness.stopping();
 
         assertThat(readiness.lacks()).contains(Lack.STOPPING);

@@ -49,7 +49,7 @@ class UseCasesTest {
     }
 
     @Test
-    void aReservationIsMadeSeenAndGivenBack() {
+    void reservationIsCreatedReadAndCancelled() {
         Reservation made = ok(reserve(ALICE, "", 60, 120));
 
         assertThat(made.user()).isEqualTo(ALICE.user());
@@ -62,7 +62,7 @@ class UseCasesTest {
     }
 
     @Test
-    void whatIsOverIsStillShownFromTheDisk() {
+    void finishedReservationsAreReadFromDisk() {
         ReservationId first = ok(reserve(ALICE, "", 60, 120)).id();
         ok(one.useCases.reservations().cancel(by(ALICE), first));
         ReservationId second = ok(reserve(ALICE, "", 180, 240)).id();
@@ -82,7 +82,7 @@ class UseCasesTest {
     }
 
     @Test
-    void studentsSeeAndDoTheirOwnThingsOnly() {
+    void studentsCanAccessOnlyTheirOwnReservations() {
         ReservationId id = ok(reserve(ALICE, "", 60, 120)).id();
         var reservations = one.useCases.reservations();
 
@@ -95,7 +95,7 @@ class UseCasesTest {
     }
 
     @Test
-    void aRepeatedRequestIsDoneOnceAndAnsweredAlike() {
+    void repeatedRequestRunsOnceAndGetsTheSameResponse() {
         Reservation first = ok(reserve(ALICE, "request-1", 60, 120));
         Reservation again = ok(reserve(ALICE, "request-1", 60, 120));
 
@@ -104,7 +104,7 @@ class UseCasesTest {
     }
 
     @Test
-    void aSeatIsOccupiedWhileSomebodyIsThere() {
+    void seatIsOccupiedFromCheckInUntilTheEnd() {
         ReservationId id = ok(reserve(ALICE, "", 1, 60)).id();
         one.clock.forward(Duration.ofMinutes(2));
         assertThat(seat().status()).isEqualTo(Seats.Status.AVAILABLE);
@@ -120,7 +120,7 @@ class UseCasesTest {
     }
 
     @Test
-    void whoeverDoesNotComeLosesTheSeatToWhoeverWaits() {
+    void noShowNotifiesTheUserOnTheWaitlist() {
         ReservationId id = ok(reserve(ALICE, "", 1, 60)).id();
         ok(one.useCases.waitlist().join(by(BOB), BOB.user(), new Waitlist.Wish(Optional.of(SEAT), "", "")));
         one.clock.forward(Duration.ofMinutes(17));
@@ -132,7 +132,7 @@ class UseCasesTest {
     }
 
     @Test
-    void aReadMayAskForAnIndexThatTheCallerHasSeen() {
+    void readCanRequireAMinimumLogIndex() {
         var made = (Result.Ok<Reservation>) reserve(ALICE, "", 60, 120).join();
         var stale = new Call(ALICE, "", Duration.ofSeconds(5), new Call.Freshness(true, made.index()));
         var future = new Call(ALICE, "", Duration.ofMillis(200), new Call.Freshness(false, made.index() + 1_000));
@@ -145,7 +145,7 @@ class UseCasesTest {
     }
 
     @Test
-    void theProbeSaysWhereItStands() {
+    void probeOperationReturnsItsLogIndexAndLeader() {
         var executed = ok(one.upkeep.operations().submit(by(STAFF, "probe-1"), "hello", "test"));
         var again = ok(one.upkeep.operations().submit(by(STAFF, "probe-1"), "hello", "test"));
         var noop = ok(one.upkeep.operations().submit(by(STAFF), "", ""));
@@ -158,7 +158,7 @@ class UseCasesTest {
     }
 
     @Test
-    void operatorsSeeTheLogAndHowTheNodeStands() {
+    void operatorsCanReadTheNodeStatusAndTheLog() {
         ok(one.upkeep.operations().submit(by(STAFF), "hello", "test"));
         var status = ok(one.upkeep.cluster().status(by(STAFF), true));
         var lines = ok(one.upkeep.cluster().tail(1_000));

@@ -25,7 +25,7 @@ class WithoutQuorumTest {
     private Path folder;
 
     @Test
-    void writesAndReadsEndInTimeAndSayHowMuchIsKnown() {
+    void writesAndReadsFailAtTheirDeadlineWithAReason() {
         try (var one = OneNode.withoutQuorum(folder)) {
             var patient = new Call(STAFF, "", Duration.ofHours(1), Call.Freshness.LINEARIZABLE);
             var earlier = one.useCases.reservations().cancel(patient, new ReservationId(2));
@@ -41,7 +41,7 @@ class WithoutQuorumTest {
     }
 
     @Test
-    void whereTooFewAnswerNobodyWaitsForTheEndOfHisTime() {
+    void callsFailImmediatelyIfNoMajorityIsReachable() {
         try (var one = OneNode.amongThree(folder, new OneNode.NobodyElse(false))) {
             var patient = new Call(STAFF, "", Duration.ofHours(1), Call.Freshness.LINEARIZABLE);
             var write = one.useCases.reservations().cancel(patient, new ReservationId(1));
@@ -57,7 +57,7 @@ class WithoutQuorumTest {
     }
 
     @Test
-    void whatNeedsNoLeaderIsAnsweredAtOnce() {
+    void staleReadsAndStatusWorkWithoutALeader() {
         try (var one = OneNode.withoutQuorum(folder)) {
             var stale = new Call(STAFF, "", Duration.ofSeconds(5), new Call.Freshness(true, 0));
             var filter = new Seats.Filter("", "", Optional.empty(), Optional.empty(), false, List.of(), false);

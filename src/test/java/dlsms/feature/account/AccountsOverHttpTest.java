@@ -21,7 +21,7 @@ class AccountsOverHttpTest extends OnOneNode {
     private static final String ALICES = "/v1/users/student:S2021001";
 
     @Test
-    void aMaskSaysWhichFieldsCount() {
+    void updateMaskSelectsTheFieldsToChange() {
         patch(node.byStaff(ALICES), "{\"card\":\"C-1\",\"group\":\"doctoral\"}");
         JsonObject changed = json(patch(
                 node.byStaff(ALICES), "{\"update_mask\":\"card,staffOf\",\"name\":\"Eve\",\"group\":\"masters\"}"));
@@ -39,7 +39,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void staffChangeAnAccountAndWhatIsNotGivenStays() {
+    void accountUpdateKeepsOmittedFields() {
         JsonObject changed =
                 json(patch(node.byStaff(ALICES), "{\"group\":\"Doctoral\",\"name\":\"Alice <b>\",\"blocked\":true}"));
         assertThat(changed.get("group").getAsString()).isEqualTo("doctoral");
@@ -63,7 +63,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aGroupSeesItsOwnRules() {
+    void userSeesTheBookingRulesOfTheirGroup() {
         patch(node.byStaff(ALICES), "{\"group\":\"doctoral\"}");
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"minutes_max\":60}"));
         node.send(post(
@@ -79,7 +79,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void staffOfABranchWorkThereOnly() {
+    void branchStaffHaveRightsOnlyInTheirBranch() {
         JsonObject bob = json(
                 patch(node.byStaff("/v1/users/" + WebNode.BOB), "{\"staff_of\":{\"branches\":[\"main library\"]}}"));
         assertThat(bob.get("staff_branches").toString()).isEqualTo("[\"Main Library\"]");
@@ -104,7 +104,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aMistypedStudentIdIsCorrectedAndTheLogSaysWhy() {
+    void staffCanCorrectAStudentIdUnlessItIsTaken() {
         assertThat(patch(node.byStaff(ALICES), "{\"student_id\":\"s2021002\"}").statusCode())
                 .as("that is Bob's")
                 .isEqualTo(409);
@@ -124,7 +124,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aProgramHasAKeyUntilItIsSignedOut() {
+    void apiKeyIsValidUntilItsAccountIsSignedOut() {
         var made = node.send(post(node.byStaff("/v1/apiKeys"), "{\"name\":\"Door panel\",\"days\":30}"));
         JsonObject key = json(made);
         assertThat(key.getAsJsonObject("user").get("student_id").getAsString()).isEqualTo("api:Door panel");
@@ -154,7 +154,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void rulesAreTriedOnThePastWeeksAndNotSet() {
+    void ruleTrialEvaluatesPastReservationsWithoutSettingTheRules() {
         assertThat(node.send(post(
                                 node.by(ALICE, "/v1/reservations"),
                                 "{\"seat_id\":3,\"start_time\":\"" + node.one.clock.now() + "\",\"end_time\":\""
@@ -185,7 +185,7 @@ class AccountsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void onlyStaffChangeAccountsAndOnlyThoseThereAre() {
+    void accountUpdateRequiresStaffAndValidInput() {
         assertThat(patch(node.by(ALICE, "/v1/users/me"), "{\"role\":\"STAFF\"}").statusCode())
                 .isEqualTo(403);
         assertThat(json(patch(node.byStaff("/v1/users/999"), "{\"name\":\"Nobody\"}"))

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Apache in front of a node, with the settings of package/apache. */
+/** An Apache reverse proxy in front of a node, with the configuration from package/apache. */
 final class Apache implements AutoCloseable {
 
     static final String SECRET = "of-this-test-alone-0123456789abcdef";
@@ -37,7 +37,7 @@ final class Apache implements AutoCloseable {
             "proxy_balancer",
             "lbmethod_byrequests");
 
-    /** Stands for {@code /etc/apache2/dlsms}. */
+    /** The temporary replacement for {@code /etc/apache2/dlsms}. */
     final Path folder;
 
     private final int port;
@@ -50,17 +50,17 @@ final class Apache implements AutoCloseable {
     Apache(int port) throws IOException {
         this.port = port;
         folder = Files.createTempDirectory("apache");
-        // Apache's processes run as another user, who reads some of the files.
+        // Apache runs as another user, which must be able to read some of the files.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(folder.resolve("secret.conf"), "Define DLSMS_SSO_SECRET " + SECRET);
     }
 
     /**
-     * Starts it.
+     * Starts Apache.
      *
-     * @param node port of the only node
-     * @param module the one that signs people in
-     * @param settings name of its file in package/apache
+     * @param node the port of the only node
+     * @param module the authentication module
+     * @param settings the name of the module's configuration file in package/apache
      */
     void start(int node, String module, String settings, Map<String, String> environment) throws IOException {
         Path file = Files.writeString(folder.resolve("httpd.conf"), settings(node, module, settings));
@@ -114,7 +114,7 @@ final class Apache implements AutoCloseable {
         });
     }
 
-    /** Returns its log, which says why somebody could not sign in. */
+    /** Returns Apache's error log, which explains failed sign-ins. */
     String log() throws IOException {
         Path log = folder.resolve("log");
         return Files.exists(log) ? Files.readString(log) : "";

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People come from the university's CAS server. */
+/** Tests sign-in through the university's CAS server. */
 class CasSignInTest {
 
     private static final String ADA = """
@@ -67,7 +67,7 @@ class CasSignInTest {
                         PasswordUse.STAFF));
     }
 
-    /** Another way to sign in, which these tests don't use. */
+    /** Returns a second sign-in service, which is configured but never used to sign in. */
     private UniversityAccounts otherService() {
         return new UniversityAccounts(new UniversityClient(
                 campus.address(),
@@ -97,7 +97,7 @@ class CasSignInTest {
         return answer.headers().firstValue("Location").orElseThrow();
     }
 
-    /** Begins a visit. @return the cookie that the browser keeps, and the address to which it returns */
+    /** Starts a sign-in, and returns the browser's cookie and the service URL that CAS redirects back to. */
     private String[] begin(String page) {
         var answer = node.send(node.request("/sign-in/cas?to=" + page));
         String cookie = answer.headers().firstValue("Set-Cookie").orElseThrow().split(";")[0];
@@ -111,8 +111,8 @@ class CasSignInTest {
         return node.send(node.request(address.substring(site.length())).header("Cookie", cookie));
     }
 
-    /** Follows the browser to the CAS server, which issues a ticket for the session. @return the page after that */
-    private String shown(HttpResponse<String> answer) {
+    /** Follows the redirect to the CAS server, which issues a ticket for the session, and returns the final page. */
+    private String finalPage(HttpResponse<String> answer) {
         URI server = URI.create(location(answer));
         assertThat(server.toString()).startsWith(campus.address() + "/login?gateway=true&service=");
         URI back = URI.create(location(node.send(HttpRequest.newBuilder(server))));
@@ -131,24 +131,24 @@ class CasSignInTest {
     }
 
     @Test
-    void aTicketBecomesASession() {
+    void validTicketCreatesASession() {
         String[] visit = begin("/staff");
         var answer = comeBack(visit[0], visit[1], campus.ticket(visit[1], false));
-        assertThat(shown(answer)).isEqualTo("/staff?signed-in");
+        assertThat(finalPage(answer)).isEqualTo("/staff?signed-in");
         assertThat(answer.headers().allValues("Set-Cookie")).anyMatch(each -> each.startsWith("dlsms_session="));
         assertThat(account("s2026001").get("name").getAsString()).isEqualTo("Ada Grünwald 王");
         assertThat(account("s2026001").get("role").getAsString()).isEqualTo("STAFF");
     }
 
     @Test
-    void aTicketIsGoodOnce() {
+    void ticketCanBeUsedOnlyOnce() {
         String[] visit = begin("/");
         String ticket = campus.ticket(visit[1], false);
-        assertThat(shown(comeBack(visit[0], visit[1], ticket))).isEqualTo("/?signed-in");
+        assertThat(finalPage(comeBack(visit[0], visit[1], ticket))).isEqualTo("/?signed-in");
         assertRefused(comeBack(visit[0], visit[1], ticket), "INVALID_TICKET");
     }
 
-    /** Whoever runs another site of the university knows the tickets with which people come there. */
+    /** The operator of another university site sees the tickets that its visitors bring. */
     @Test
     void aTicketForAnotherServiceIsRefused() {
         String[] visit = begin("/");
@@ -158,24 +158,24 @@ class CasSignInTest {
         assertRefused(comeBack(visit[0], visit[1], campus.ticket(other[1], false)), "INVALID_SERVICE");
     }
 
-    /** Otherwise the owner of another site could send people there, and use their tickets here. */
+    /** Trusting the Host header would let the owner of another site collect tickets and use them here. */
     @Test
-    void theSiteIsNotTakenFromTheRequest() throws IOException {
+    void serviceUrlIgnoresTheHostHeader() throws IOException {
         String request = "GET /sign-in/cas HTTP/1.1\r\nHost: blog.example.org\r\nConnection: close\r\n\r\n";
         assertThat(RawHttp.send(node.port().port(), request))
                 .contains(URLEncoder.encode(site, StandardCharsets.UTF_8))
                 .doesNotContain("blog.example.org");
     }
 
-    /** Otherwise a page could sign its readers in as somebody else. */
+    /** Accepting the ticket would let a malicious page sign its visitors in as somebody else. */
     @Test
-    void aTicketOfAnotherBrowserIsRefused() {
+    void ticketIssuedToAnotherBrowserIsRefused() {
         String[] visit = begin("/");
         assertRefused(comeBack("dlsms_visit=none", visit[1], campus.ticket(visit[1], false)), "another browser");
     }
 
     @Test
-    void inPublicPlacesEverybodyTypesThePassword() {
+    void kioskSignInAlwaysRequiresThePassword() {
         String[] visit = begin("/hall%3Fkiosk");
         assertRefused(comeBack(visit[0], visit[1], campus.ticket(visit[1], false)), "initial login");
         String[] next = begin("/hall%3Fkiosk");
@@ -184,17 +184,17 @@ class CasSignInTest {
     }
 
     @Test
-    void whoSignsOutThereIsSignedOutHere() throws IOException {
+    void signOutAtTheCasServerEndsTheLocalSession() throws IOException {
         String[] visit = begin("/");
         var answer = comeBack(visit[0], visit[1], campus.ticket(visit[1], false));
-        shown(answer);
+        finalPage(answer);
         String session = answer.headers().allValues("Set-Cookie").stream()
                 .filter(each -> each.startsWith("dlsms_session="))
                 .map(each -> each.split(";")[0])
                 .findFirst()
                 .orElseThrow();
         assertThat(status(session)).isEqualTo(200);
-        node.one.clock.forward(Duration.ofSeconds(2)); // tokens tell their time in seconds
+        node.one.clock.forward(Duration.ofSeconds(2)); // token timestamps have a resolution of one second
         assertThat(campus.signOut()).containsExactly(200, 200);
         Awaitility.await().until(() -> status(session) == 401);
     }
@@ -205,7 +205,7 @@ class CasSignInTest {
     }
 
     @Test
-    void signingOutHereLeadsThere() {
+    void localSignOutRedirectsToTheCasLogout() {
         var left = node.send(node.request("/sign-out?to=/staff").header("Cookie", "dlsms_cas=yes"));
         assertThat(location(left))
                 .isEqualTo(campus.address() + "/logout?service="
@@ -213,7 +213,7 @@ class CasSignInTest {
     }
 
     @Test
-    void theServerMayBeAway() {
+    void signInIsRefusedWhenTheCasServerIsDown() {
         String[] visit = begin("/");
         campus.close();
         assertRefused(comeBack(visit[0], visit[1], "ST-1"), "--cas does not answer");
@@ -221,7 +221,7 @@ class CasSignInTest {
 
     @Test
     @NeedsBrowser
-    void eachWayHasItsOwnButton(@TempDir Path profile) {
+    void eachSignInMethodHasItsOwnButton(@TempDir Path profile) {
         try (var browser = new Browser(profile, 390, 800)) {
             for (String page : List.of("hall?kiosk", "staff", "")) {
                 browser.open(node.uri("/" + page));
@@ -236,10 +236,10 @@ class CasSignInTest {
                 browser.picture(
                         StaffPagesTest.PICTURES.resolve("sign-in-ways-" + page.replaceAll("\\W.*", "") + ".png"));
             }
-            browser.open(node.uri("/#loans")); // a mail leads there
+            browser.open(node.uri("/#loans")); // as from a link in an email
             browser.press("a[href^='/sign-in/cas']");
             browser.await(".loans", "You have no long loan");
-            assertThat(campus.visits).hasSize(2); // the second one names the session
+            assertThat(campus.visits).hasSize(2); // the second visit gets the ticket that identifies the session
         }
     }
 }

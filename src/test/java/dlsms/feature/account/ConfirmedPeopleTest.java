@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** An ID at the university may by chance be that of somebody else's account in the library. */
+/** Tests university sign-ins whose ID happens to match another person's account in the library. */
 class ConfirmedPeopleTest {
 
     private static final CallOrigin HERE = new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty());
@@ -54,7 +54,7 @@ class ConfirmedPeopleTest {
 
     @BeforeEach
     void start(@TempDir Path folder) {
-        // The lowest level that knows accounts of the university: the rule holds during an upgrade, too.
+        // Use the lowest level that supports university accounts, because the rule must also hold during an upgrade.
         one = OneNode.ofTheFirstLevel(folder);
         one.gateway
                 .propose(CALL, new SeatCommand.RaiseLevel(Level.ONE, 0), Outcome.class, done -> done)
@@ -102,13 +102,13 @@ class ConfirmedPeopleTest {
         return UserChange.NONE.at(Optional.of(List.of(branch)));
     }
 
-    private Result<User> comes(String id, Optional<Role> role) {
+    private Result<User> signIn(String id, Optional<Role> role) {
         return people.account(CALL, HERE, new Person(Optional.empty(), id, "Somebody Else", Optional.empty(), role))
                 .join();
     }
 
     private void assertRefused(String id, Optional<Role> role) {
-        assertThat(comes(id, role))
+        assertThat(signIn(id, role))
                 .as(id)
                 .isInstanceOfSatisfying(
                         Result.Failed.class,
@@ -122,7 +122,7 @@ class ConfirmedPeopleTest {
     }
 
     @Test
-    void nobodyComesIntoAStaffAccountThatHasAPassword() {
+    void universitySignInIsRefusedForAStaffAccountWithAPassword() {
         User boss = withPassword("boss", Role.STAFF);
         User operator = change(withPassword("runs-servers", Role.STUDENT), role(Role.OPERATOR));
         User desk = change(withPassword("desk", Role.STUDENT), staffOf("Main Library"));
@@ -137,24 +137,24 @@ class ConfirmedPeopleTest {
     }
 
     @Test
-    void theLastAdministratorStaysOne() {
-        assertThat(comes("l7", Optional.of(Role.STAFF))).isInstanceOf(Result.Ok.class);
-        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, 1)); // can't be asked to give rights back
+    void lastAdministratorIsNotDemoted() {
+        assertThat(signIn("l7", Optional.of(Role.STAFF))).isInstanceOf(Result.Ok.class);
+        ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, 1)); // an API key doesn't count as an administrator
 
-        assertThat(comes("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STAFF));
+        assertThat(signIn("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STAFF));
         assertLogged("event=role-kept", "l7", "last administrator");
 
-        comes("l8", Optional.of(Role.STAFF));
-        assertThat(comes("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STUDENT));
+        signIn("l8", Optional.of(Role.STAFF));
+        assertThat(signIn("l7", Optional.of(Role.STUDENT)).map(User::role)).matches(role -> is(role, Role.STUDENT));
     }
 
     @Test
-    void twoAdministratorsDontDemoteEachOtherByComingAtOnce() {
+    void concurrentSignInsDoNotDemoteAllAdministrators() {
         for (int time = 0; time < 10; time++) {
-            comes("l7", Optional.of(Role.STAFF));
-            comes("l8", Optional.of(Role.STAFF));
+            signIn("l7", Optional.of(Role.STAFF));
+            signIn("l8", Optional.of(Role.STAFF));
             CompletableFuture.allOf(Stream.of("l7", "l8")
-                            .map(id -> CompletableFuture.runAsync(() -> comes(id, Optional.of(Role.STUDENT))))
+                            .map(id -> CompletableFuture.runAsync(() -> signIn(id, Optional.of(Role.STUDENT))))
                             .toArray(CompletableFuture[]::new))
                     .join();
             boolean isAnybodyLeft =
@@ -167,16 +167,16 @@ class ConfirmedPeopleTest {
         return result instanceof Result.Ok<Role>(Role value, var basis) && value == role;
     }
 
-    /** Else whoever has made it, and knows its password, would have the rights of staff. */
+    /** Otherwise whoever registered the account, and knows its password, would get staff rights. */
     @Test
-    void anAccountWithAPasswordGetsNoRightsFromTheUniversity() {
+    void accountWithAPasswordGetsNoStaffRightsFromTheUniversity() {
         withPassword("l9", Role.STUDENT);
-        assertThat(comes("l9", Optional.of(Role.STAFF)).map(User::role)).matches(role -> is(role, Role.STUDENT));
+        assertThat(signIn("l9", Optional.of(Role.STAFF)).map(User::role)).matches(role -> is(role, Role.STUDENT));
         assertLogged("event=role-kept", "l9", "password");
     }
 
     @Test
-    void accountsOfProgramsAndScreensAreNobodys() {
+    void nobodyCanClaimAnApiKeyOrScreenAccount() {
         ok(new ApiKeys(access).create(CALL, "sync", Role.STAFF, 1));
         for (String id : List.of("api:sync", "API:sync", "api:not-made-yet", "screen-0123456789")) {
             assertRefused(id, Optional.empty());
@@ -187,11 +187,11 @@ class ConfirmedPeopleTest {
                 .isInstanceOf(Result.Failed.class);
     }
 
-    /** A session lasts for a day, and an account may change meanwhile. */
+    /** A session lasts a day, and the account's rights may change during that time. */
     @Test
-    void aSessionThatTheUniversityOpenedEndsWhenTheAccountGetsRights() {
+    void universitySessionEndsWhenAnAccountWithAPasswordGetsStaffRights() {
         User ada = withPassword("ada", Role.STUDENT);
-        assertThat(comes("ada", Optional.empty())).isInstanceOf(Result.Ok.class);
+        assertThat(signIn("ada", Optional.empty())).isInstanceOf(Result.Ok.class);
         String byUniversity = tokens.issueByUniversity(ada).orElseThrow();
         String byPassword = tokens.issue(ada).orElseThrow();
         assertThat(admit(byUniversity)).isInstanceOf(Result.Ok.class);

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The university's directory knows people's passwords: an LDAP server in this process. */
+/** Tests password sign-in against the university's directory, using an in-process LDAP server. */
 class DirectoryLogInTest {
 
     private static final CallOrigin HERE = new CallOrigin(CallerAddress.UNKNOWN, Optional.empty(), Optional.empty());
@@ -73,7 +73,7 @@ class DirectoryLogInTest {
     }
 
     @Test
-    void whoIsKnownThereHasAnAccountHereFromThenOn() {
+    void firstDirectorySignInCreatesAnAccount() {
         for (String typed : new String[] {"s77", "S77"}) {
             assertThat(logIn(typed, "of-the-university"))
                     .isInstanceOfSatisfying(
@@ -87,18 +87,18 @@ class DirectoryLogInTest {
         }
     }
 
-    /** The form for an allocation needs this to know that accounts can be confirmed. */
+    /** The allocation form uses this flag to decide whether accounts can be confirmed. */
     @Test
-    void theWaysToSignInNameTheDirectory(@TempDir Path folder) throws Exception {
+    void signInMethodsIncludeTheDirectory(@TempDir Path folder) throws Exception {
         try (var node = WebNode.of(folder, 0, logIns.ways())) {
             assertThat(node.send(node.request("/v1/sessions:ways")).body())
                     .contains("\"directory\":true", "\"university\":false");
         }
     }
 
-    /** Many directories let in whoever shows no password, as nobody in particular. */
+    /** Many directories treat an empty password as a successful anonymous bind. */
     @Test
-    void aWrongOrEmptyPasswordIsRefusedAndSoAreStrangers() {
+    void wrongPasswordsEmptyPasswordsAndUnknownUsersAreRefused() {
         for (String[] each : new String[][] {
             {"s77", "guessed"}, {"s77", ""}, {"s78", "of-the-university"}, {"s77,ou=people", "of-the-university"}
         }) {
@@ -109,9 +109,9 @@ class DirectoryLogInTest {
         }
     }
 
-    /** Directories know people by several names, and one of them may be that of an account here. */
+    /** A person may have several names in the directory, and one of them may match a local account. */
     @Test
-    void nobodyComesIntoAStaffAccountThatHasAPassword() {
+    void directorySignInIsRefusedForAStaffAccountWithAPassword() {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         new Accounts(one.gateway, passwords)
                 .addStaff(call, new Accounts.Registration("boss", "First Administrator", "of-the-library"))
@@ -127,7 +127,7 @@ class DirectoryLogInTest {
     }
 
     @Test
-    void afterSomeWrongPasswordsTheDirectoryIsNotAsked() {
+    void directoryIsNotQueriedAfterThreeWrongPasswords() {
         for (int i = 0; i < 3; i++) {
             assertThat(logIn("s77", "guessed"))
                     .matches(result ->
@@ -138,14 +138,14 @@ class DirectoryLogInTest {
     }
 
     @Test
-    void aDirectoryThatIsAwayIsSaidToBe() {
+    void unreachableDirectoryCausesATemporaryFailure() {
         directory.close();
         assertThat(logIn("s77", "of-the-university"))
                 .matches(result -> result instanceof Result.Failed<LogIns.LoggedIn>(Failure.NotNow why, var basis));
     }
 
-    /** Somebody whom Kerberos has signed in, which knows people only by their names. */
-    private Result<LogIns.LoggedIn> comes(String name) {
+    /** Signs in a person whom Kerberos has authenticated. Kerberos provides only a name. */
+    private Result<LogIns.LoggedIn> logInWithKerberos(String name) {
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         var person = new Person(Optional.empty(), name, name, Optional.empty(), Optional.empty());
         String statement = tokens.confirmations().issue(person).orElseThrow();
@@ -157,20 +157,20 @@ class DirectoryLogInTest {
     }
 
     @Test
-    void theDirectorySaysWhoComesWithoutAnIdentity() {
+    void kerberosUserIsIdentifiedThroughTheDirectory() {
         logIns = logIns(new DirectorySettings.BySearch(Optional.of(CampusDirectory.SEARCHER), "(uid={})"));
-        User bea = user(comes("b.oss"));
+        User bea = user(logInWithKerberos("b.oss"));
         assertThat(bea.studentId()).isEqualTo("boss");
         assertThat(bea.name()).isEqualTo("Bea Oss");
         assertThat(user(logIn("b.oss", "of-the-university")).id()).isEqualTo(bea.id());
-        assertThat(user(comes("guest@other.example")).standing().identities()).isEmpty();
+        assertThat(user(logInWithKerberos("guest@other.example")).standing().identities()).isEmpty();
         directory.close();
-        assertThat(comes("s77")).isInstanceOf(Result.Failed.class);
+        assertThat(logInWithKerberos("s77")).isInstanceOf(Result.Failed.class);
     }
 
     @Test
-    void withoutASearchAccountSuchAPersonCantUseALinkedAccount() {
+    void kerberosUserCannotUseALinkedAccountWithoutASearchAccount() {
         assertThat(logIn("s77", "of-the-university")).isInstanceOf(Result.Ok.class);
-        assertThat(comes("s77")).isInstanceOf(Result.Failed.class);
+        assertThat(logInWithKerberos("s77")).isInstanceOf(Result.Failed.class);
     }
 }

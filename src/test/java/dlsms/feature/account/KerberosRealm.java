@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** The Kerberos realm of a university: MIT's key distribution center on loopback. */
+/** A university's Kerberos realm, served by MIT's key distribution center on loopback. */
 final class KerberosRealm implements AutoCloseable {
 
     private static final String NAME = "EXAMPLE.ORG";
@@ -66,7 +66,11 @@ final class KerberosRealm implements AutoCloseable {
         });
     }
 
-    /** Returns the variable with which other users' programs find the realm. @param copy place that they can read */
+    /**
+     * Copies the realm's configuration for programs of other users, and returns the environment that points to it.
+     *
+     * @param copy a path that those programs can read
+     */
     Map<String, String> settings(Path copy) throws IOException {
         Files.copy(Path.of(environment.get("KRB5_CONFIG")), copy);
         return Map.of("KRB5_CONFIG", copy.toString());
@@ -91,13 +95,13 @@ final class KerberosRealm implements AutoCloseable {
         }
     }
 
-    /** Adds a service of the host 127.0.0.1, and writes its key into a file. */
+    /** Adds the HTTP service principal for 127.0.0.1, and writes its key to a keytab. */
     void addWebServer(Path keytab) throws IOException {
         run("", "usr/sbin/kadmin.local", "addprinc", "-randkey", "HTTP/127.0.0.1");
         run("", "usr/sbin/kadmin.local", "ktadd", "-k", keytab.toString(), "HTTP/127.0.0.1");
     }
 
-    /** Adds somebody and signs them in. Returns the variables with which their programs find the ticket. */
+    /** Adds a principal and signs it in. Returns the environment in which programs find its ticket. */
     Map<String, String> signIn(String person) throws IOException {
         run("", "usr/sbin/kadmin.local", "addprinc", "-pw", PASSWORD, person);
         Path tickets = folder.resolve(person + ".tickets");

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * At a university with Kerberos and OpenLDAP, its own computers sign people in at the library. On other devices people
- * type their password.
+ * Tests a university with Kerberos and OpenLDAP. Campus computers sign users in with a Kerberos ticket; on other
+ * devices, users type their password.
  */
 @EnabledIf("dlsms.feature.account.SignInTools#areThere")
 @Tier.Release
@@ -50,7 +50,7 @@ class KerberosSignInIT {
     }
 
     @Test
-    void ticketAndPasswordLeadToTheSameAccount() throws Exception {
+    void kerberosTicketAndPasswordSignInToTheSameAccount() throws Exception {
         try (var directory = new Slapd(Files.createDirectory(folder.resolve("ldap")));
                 var realm = new KerberosRealm(Files.createDirectory(folder.resolve("kerberos")));
                 var node = WebNode.of(folder.resolve("node"), 0, ways(directory));

@@ -22,13 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 
-/** A real account service for a made-up university, on this machine: Ada studies, Lena works at the library. */
+/** A local Keycloak server for a fictional university, where Ada is a student and Lena is a librarian. */
 final class Keycloak implements AutoCloseable {
 
     static final String PASSWORD = "campus-password";
     static final String SECRET = "of-this-test-alone";
 
-    /** Maven puts it there. */
+    /** The Keycloak distribution, which Maven downloads. */
     private static final Path ARCHIVE = Path.of("target", "keycloak", "keycloak.zip");
 
     private static final Pattern ACTION = Pattern.compile("<form[^>]* action=\"([^\"]+)\"");
@@ -40,9 +40,9 @@ final class Keycloak implements AutoCloseable {
     private final Process process;
 
     /**
-     * Begins to start it.
+     * Starts Keycloak without waiting for it.
      *
-     * @param ports of the sites that send people here, by their placeholders in {@code campus.json}
+     * @param ports the ports of the client sites, keyed by their placeholders in {@code campus.json}
      */
     Keycloak(Path folder, Map<String, Integer> ports) throws IOException {
         Path home = unpacked(folder);
@@ -63,7 +63,7 @@ final class Keycloak implements AutoCloseable {
                 "--http-port=" + port,
                 "--import-realm");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        // It lives for two minutes: the JVM's second compiler would not pay.
+        // Keycloak runs for only two minutes, so the C2 compiler would not pay off.
         builder.environment().put("JAVA_OPTS_KC_HEAP", "-Xms64m -Xmx512m -XX:TieredStopAtLevel=1");
         process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
@@ -90,7 +90,7 @@ final class Keycloak implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + port + "/realms/campus");
     }
 
-    /** With another host name than the library has, so that browsers take it for another site. */
+    /** Returns the SAML entity ID. Its host name differs from the library's, so browsers treat it as another site. */
     URI samlName() {
         return URI.create("http://localhost:" + port + "/realms/campus");
     }
@@ -110,7 +110,7 @@ final class Keycloak implements AutoCloseable {
                 });
     }
 
-    /** As another program gets it that is registered there. */
+    /** Returns an ID token for the user, issued to the given registered client. */
     String idToken(String program, String user) throws IOException, InterruptedException {
         String form = "grant_type=password&scope=openid&client_id=" + program + "&client_secret=" + SECRET
                 + "&username=" + user + "&password=" + PASSWORD;
@@ -121,7 +121,7 @@ final class Keycloak implements AutoCloseable {
         return JsonParser.parseString(answer).getAsJsonObject().get("id_token").getAsString();
     }
 
-    /** Fills in its page. @return where the browser would go then */
+    /** Submits Keycloak's sign-in form, and returns the redirect target. */
     URI signIn(URI page, String user) throws IOException, InterruptedException {
         var form = client.send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofString());
         Matcher action = ACTION.matcher(form.body());

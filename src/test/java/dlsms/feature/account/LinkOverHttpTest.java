@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People sign in at the university for the first time, and there is an account with their ID already. */
+/** Tests the first university sign-in of users for whose ID a local account already exists. */
 class LinkOverHttpTest {
 
     private static final String NEEDS_PASSWORD = "/?refused=LINK_NEEDS_PASSWORD";
@@ -49,7 +49,7 @@ class LinkOverHttpTest {
                         UniversityClaims.parse("student_id=uid,name=displayName"),
                         Optional.empty()));
         String boss = "{\"student_id\":\"boss\",\"password\":\"password123\",\"name\":\"First Administrator\"}";
-        // On a busy machine the first write may come to nothing.
+        // On a busy machine the first write may fail, so retry it.
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> node.send(post(node.byStaff("/v1/users").header("Idempotency-Key", "boss"), boss))
                                 .statusCode()
@@ -62,11 +62,11 @@ class LinkOverHttpTest {
         campus.close();
     }
 
-    private void isThere(String subject, String studentId) {
+    private void setUniversityUser(String subject, String studentId) {
         campus.knows(Map.of("sub", subject, "uid", studentId, "displayName", "Bea Oss"));
     }
 
-    /** Signs in as a browser would. @return the last answer, which leads to a page of the library */
+    /** Signs in as a browser would, and returns the last response, which redirects to a library page. */
     private HttpResponse<String> visit(String page) {
         HttpResponse<String> sent = node.send(node.request("/sign-in?to=" + page));
         URI back = URI.create(location(node.send(HttpRequest.newBuilder(URI.create(location(sent))))));
@@ -100,8 +100,8 @@ class LinkOverHttpTest {
     }
 
     @Test
-    void thePasswordLinksTheAccountOnce() {
-        isThere("bea", "boss");
+    void localPasswordLinksTheAccountToOneUniversityIdentity() {
+        setUniversityUser("bea", "boss");
         HttpResponse<String> refused = visit("/");
         assertThat(location(refused)).isEqualTo(NEEDS_PASSWORD);
         assertThat(cookies(refused).filter(each -> each.startsWith("dlsms_confirmed")))
@@ -122,15 +122,15 @@ class LinkOverHttpTest {
                 .containsExactly(campus.issuer().toString());
 
         assertThat(location(visit("/"))).isEqualTo("/?signed-in");
-        isThere("bea", "bea.oss");
+        setUniversityUser("bea", "bea.oss");
         assertThat(location(visit("/"))).isEqualTo("/?signed-in");
-        isThere("thief", "bea.oss");
+        setUniversityUser("thief", "bea.oss");
         assertThat(location(visit("/"))).isEqualTo("/?refused=LINKED_TO_ANOTHER");
     }
 
     @Test
     void aCodeFromStaffLinksTheAccountAndReplacesThePassword() {
-        isThere("bea", "boss");
+        setUniversityUser("bea", "boss");
         String confirmed = cookie(visit("/"), "dlsms_confirmed");
         String code = WebNode.json(node.send(post(node.byStaff("/v1/users/student:boss:createCode"), "{}")))
                 .get("code")
@@ -148,10 +148,10 @@ class LinkOverHttpTest {
         assertThat(boss().getAsJsonArray("linked_services")).isEmpty();
     }
 
-    /** The next person at the form in the hall could go on. */
+    /** Otherwise the next person at the kiosk could continue the sign-in. */
     @Test
-    void aPublicPageKeepsNothing() {
-        isThere("bea", "boss");
+    void kioskSignInSetsNoLinkingCookie() {
+        setUniversityUser("bea", "boss");
         HttpResponse<String> refused = visit("/hall?kiosk");
         assertThat(location(refused)).isEqualTo("/hall?kiosk&refused=LINK_NEEDS_PASSWORD");
         assertThat(cookies(refused)).noneMatch(each -> each.startsWith("dlsms_confirmed"));
@@ -159,8 +159,8 @@ class LinkOverHttpTest {
 
     @Test
     @NeedsBrowser
-    void thePageAsksForThePasswordAndForgetsWhoItWas(@TempDir Path profile) {
-        isThere("bea", "boss");
+    void pageAsksForThePasswordToLinkAndStaffCanUnlink(@TempDir Path profile) {
+        setUniversityUser("bea", "boss");
         try (var browser = new Browser(profile, 390, 800)) {
             for (String page : List.of("/", "/staff")) {
                 browser.open(node.uri(page));
@@ -179,7 +179,7 @@ class LinkOverHttpTest {
             browser.press("dialog [name=unlink]");
             browser.picture(StaffPagesTest.PICTURES.resolve("staff-unlink.png"));
             browser.pressText("Save");
-            browser.find("a[href^='/sign-in']"); // whoever it was is signed out
+            browser.find("a[href^='/sign-in']"); // unlinking signs the user out
             assertThat(boss().getAsJsonArray("linked_services")).isEmpty();
         }
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class PeopleOverHttpTest extends OnOneNode {
 
     @Test
-    void aPasswordIsChangedByWhoKnowsTheOldOne() {
+    void changingAPasswordRequiresTheOldPassword() {
         String wrong = "{\"old_password\":\"password124\",\"password\":\"correct horse\"}";
         assertThat(node.send(post(node.by(ALICE, "/v1/users/me:setPassword"), wrong))
                         .statusCode())
@@ -36,7 +36,7 @@ class PeopleOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whoIsBlockedOrGetsAPasswordIsToldAndWhy() {
+    void userGetsNoticesForBlockingUnblockingAndPasswordResets() {
         String blocked = "{\"blocked\":%b,\"reason\":\"Card lost\"}";
         for (boolean each : new boolean[] {true, false}) {
             assertThat(node.send(node.byStaff("/v1/users/" + ALICE)
@@ -51,7 +51,7 @@ class PeopleOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void reservationsStandInTheCalendarOfAPhone() {
+    void calendarFeedListsTheUsersReservations() {
         Instant start = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         String slot =
                 "{\"seat_id\":3,\"start_time\":\"" + start + "\",\"end_time\":\"" + start.plusSeconds(3_600) + "\"}";
@@ -71,7 +71,7 @@ class PeopleOverHttpTest extends OnOneNode {
                         "SUMMARY:Seat 3 · ",
                         "LOCATION:Main Library");
 
-        // Calendars keep what they know unless the number is higher.
+        // Calendar clients ignore an update unless its sequence number is higher.
         int first = revision(calendar.body());
         String name = "{\"name\":\"Central Library\"}";
         assertThat(node.send(node.byStaff("/v1/branches/Main%20Library")
@@ -100,7 +100,7 @@ class PeopleOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void peopleAreFoundWithoutTheirAccents() {
+    void userSearchIgnoresAccents() {
         String people = "id,name\n0901,José Núñez\n0902,Işık Weiß\n0903,Jürgen Müller\n";
         String table = Base64.getEncoder().encodeToString(people.getBytes(StandardCharsets.UTF_8));
         node.send(post(node.byStaff("/v1/users:import"), "{\"file\":\"" + table + "\"}"));
@@ -112,7 +112,7 @@ class PeopleOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whoIsImportedSetsAPasswordWithACode() {
+    void importedUserSetsAPasswordWithAOneTimeCode() {
         String table = Base64.getEncoder().encodeToString("id,name\n0815,Nora\n".getBytes(StandardCharsets.UTF_8));
         JsonObject report = json(node.send(post(node.byStaff("/v1/users:import"), "{\"file\":\"" + table + "\"}")));
         assertThat(report.toString()).contains("\"added\":1");
@@ -140,7 +140,7 @@ class PeopleOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void staffMakeACodeForWhoHasForgottenThePassword() {
+    void staffCreateAPasswordResetCodeForOneUser() {
         JsonObject made = json(node.send(post(node.byStaff("/v1/users/student:S2021002:createCode"), "")));
         String redeem = "{\"student_id\":\"S2021002\",\"code\":\""
                 + made.get("code").getAsString() + "\",\"password\":\"correct horse\"}";
@@ -154,7 +154,7 @@ class PeopleOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whoSignsOutEverywhereIsSignedOutEverywhere() {
+    void signOutEverywhereInvalidatesEarlierTokens() {
         var session = "{\"student_id\":\"S2021001\",\"password\":\"password123\"}";
         String token = json(node.send(post(node.by(BOB, "/v1/sessions"), session)))
                 .get("token")
@@ -176,7 +176,7 @@ class PeopleOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void staffNamePeopleByTheirStudentId() {
+    void staffLookUpUsersByStudentId() {
         JsonObject found = json(node.send(node.byStaff("/v1/users/student:S2021002")));
         assertThat(found.get("name").getAsString()).isEqualTo("Bob Smith");
         assertThat(node.send(node.byStaff("/v1/users/student:S9")).statusCode()).isEqualTo(404);

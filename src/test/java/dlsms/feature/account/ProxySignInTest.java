@@ -20,12 +20,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People come through a web server that has signed them in, and others pretend to. */
+/** Tests sign-in through an authenticating reverse proxy, and the refusal of forged requests. */
 class ProxySignInTest {
 
     private static final String SECRET = "of-this-test-alone-0123456789abcdef";
 
-    /** The web server sets all headers for everybody. */
+    /** The proxy's headers for Ada. The proxy always sends every header, even if it is empty. */
     private static final List<String> ADA = List.of(
             "X-SSO-Secret: " + SECRET,
             "X-SSO-Issuer: https://idp.example.org",
@@ -65,12 +65,16 @@ class ProxySignInTest {
         node.close();
     }
 
-    /** @param changes headers that replace those of {@link #ADA}. "+" adds another one, "-" removes one */
-    private String come(String... changes) throws IOException {
-        return comeTo("/staff", changes);
+    /**
+     * Sends a sign-in request, and returns the raw response.
+     *
+     * @param changes headers that replace those in {@link #ADA}; the prefix "+" adds a header, and "-" removes one
+     */
+    private String signIn(String... changes) throws IOException {
+        return signInTo("/staff", changes);
     }
 
-    private String comeTo(String page, String... changes) throws IOException {
+    private String signInTo(String page, String... changes) throws IOException {
         var headers = new ArrayList<>(ADA);
         for (String change : changes) {
             if (change.startsWith("+")) {
@@ -91,12 +95,12 @@ class ProxySignInTest {
         return WebNode.json(node.send(node.byStaff("/v1/users/student:" + studentId)));
     }
 
-    /** Apache sends the bytes of UTF-8 as they are, which Java reads as other letters. */
+    /** Apache sends raw UTF-8 bytes in headers, which Java decodes as different characters by default. */
     @Test
-    void headersBecomeAnAccount() throws Exception {
+    void proxyHeadersCreateAnAccount() throws Exception {
         start("127.0.0.1");
         String answer =
-                come("displayName: Zoë Grünwald 王", "eduPersonEntitlement: urn:x;urn:mace:example.org:library\\;desk");
+                signIn("displayName: Zoë Grünwald 王", "eduPersonEntitlement: urn:x;urn:mace:example.org:library\\;desk");
         assertThat(answer)
                 .contains("303 See Other", "ocation: /staff?signed-in\r\n")
                 .containsIgnoringCase("set-cookie: dlsms_session=");
@@ -104,13 +108,13 @@ class ProxySignInTest {
         assertThat(account("s2026001").get("role").getAsString()).isEqualTo("STAFF");
     }
 
-    /** Apache's mod_headers sends this text for a variable that isn't set. */
+    /** Apache's mod_headers sends "(null)" for a variable that is not set. */
     @Test
-    void anAbsentAttributeIsNoText() throws Exception {
+    void nullPlaceholderIsTreatedAsAMissingAttribute() throws Exception {
         start("127.0.0.1");
-        assertThat(come("displayName: (null)")).contains("signed-in");
+        assertThat(signIn("displayName: (null)")).contains("signed-in");
         assertThat(account("s2026001").get("name").getAsString()).isEqualTo("s2026001");
-        assertRefused(come("eduPersonPrincipalName: (null)"), "no claim eduPersonPrincipalName");
+        assertRefused(signIn("eduPersonPrincipalName: (null)"), "no claim eduPersonPrincipalName");
     }
 
     private void assertRefused(String answer, String why) {
@@ -119,47 +123,47 @@ class ProxySignInTest {
     }
 
     @Test
-    void whoDoesntKnowTheSecretIsRefused() throws Exception {
+    void requestWithoutTheCorrectSecretIsRefused() throws Exception {
         start("127.0.0.1");
-        assertRefused(come("-X-SSO-Secret:"), "X-SSO-Secret is missing");
+        assertRefused(signIn("-X-SSO-Secret:"), "X-SSO-Secret is missing");
         for (String wrong : List.of("", "wrong", SECRET.toUpperCase(Locale.ROOT), SECRET + "0")) {
-            assertRefused(come("X-SSO-Secret: " + wrong), "X-SSO-Secret has another secret");
+            assertRefused(signIn("X-SSO-Secret: " + wrong), "X-SSO-Secret has another secret");
         }
-        assertRefused(come("+X-SSO-Secret: guessed"), "X-SSO-Secret was sent more than once");
+        assertRefused(signIn("+X-SSO-Secret: guessed"), "X-SSO-Secret was sent more than once");
     }
 
     @Test
-    void theSecretAloneIsNotEnough() throws Exception {
+    void correctSecretFromAnUntrustedAddressIsRefused() throws Exception {
         start("192.0.2.1,::1");
-        assertRefused(come(), "127.0.0.1 is not in --sso-proxy");
-        assertRefused(come("+X-Forwarded-For: 192.0.2.1"), "127.0.0.1 is not in --sso-proxy");
+        assertRefused(signIn(), "127.0.0.1 is not in --sso-proxy");
+        assertRefused(signIn("+X-Forwarded-For: 192.0.2.1"), "127.0.0.1 is not in --sso-proxy");
     }
 
-    /** The web server passes the browser's own headers on, where it doesn't replace them. */
+    /** The proxy forwards any of the browser's own headers that it does not replace. */
     @Test
-    void headersThatABrowserMayHaveSentAreRefused() throws Exception {
+    void duplicateOrMissingIdentityHeadersAreRefused() throws Exception {
         start("127.0.0.1");
-        assertRefused(come("+eduPersonPrincipalName: l7"), "eduPersonPrincipalName was sent more than once");
-        assertRefused(come("+edupersonENTITLEMENT: urn:x"), "eduPersonEntitlement was sent more than once");
-        assertRefused(come("-subject-id:"), "subject-id is missing");
-        assertRefused(come("-X-SSO-Issuer:"), "X-SSO-Issuer is missing");
+        assertRefused(signIn("+eduPersonPrincipalName: l7"), "eduPersonPrincipalName was sent more than once");
+        assertRefused(signIn("+edupersonENTITLEMENT: urn:x"), "eduPersonEntitlement was sent more than once");
+        assertRefused(signIn("-subject-id:"), "subject-id is missing");
+        assertRefused(signIn("-X-SSO-Issuer:"), "X-SSO-Issuer is missing");
     }
 
     @Test
-    void inPublicPlacesTheSessionAtTheUniversityEndsAtOnce() throws Exception {
+    void kioskSignInEndsTheUniversitySessionImmediately() throws Exception {
         start("127.0.0.1");
-        assertRefused(comeTo("/hall%3Fkiosk"), "needs --sso-sign-out");
+        assertRefused(signInTo("/hall%3Fkiosk"), "needs --sso-sign-out");
         node.close();
         start("127.0.0.1", Optional.of("/sign-in/mellon/logout?ReturnTo="));
-        assertThat(comeTo("/hall%3Fkiosk"))
+        assertThat(signInTo("/hall%3Fkiosk"))
                 .contains("ocation: /sign-in/mellon/logout?ReturnTo=%2Fhall%3Fkiosk%26signed-in\r\n")
                 .containsIgnoringCase("set-cookie: dlsms_session=");
     }
 
     @Test
-    void signingOutLeadsThere() throws Exception {
+    void signOutRedirectsToTheProxysLogoutPage() throws Exception {
         start("127.0.0.1", Optional.of("/sign-in/mellon/logout?ReturnTo="));
-        assertThat(come()).containsIgnoringCase("set-cookie: dlsms_sso=yes");
+        assertThat(signIn()).containsIgnoringCase("set-cookie: dlsms_sso=yes");
         var left = node.send(node.request("/sign-out?to=/staff").header("Cookie", "dlsms_sso=yes"));
         assertThat(left.headers().firstValue("Location")).contains("/sign-in/mellon/logout?ReturnTo=%2Fstaff");
         var again = node.send(node.request("/sign-out?to=/staff"));
@@ -167,7 +171,7 @@ class ProxySignInTest {
     }
 
     @Test
-    void thePageForProgramsLeadsThere() throws Exception {
+    void genericSignInUrlRedirectsToTheProxySignIn() throws Exception {
         start("127.0.0.1");
         assertThat(node.send(node.request("/sign-in?to=/staff")).headers().firstValue("Location"))
                 .contains("/sign-in/proxy?to=%2Fstaff");
@@ -176,8 +180,8 @@ class ProxySignInTest {
     }
 
     @Test
-    void withoutTheOptionThereIsNoSuchPage() throws Exception {
+    void proxySignInReturnsNotFoundUnlessConfigured() throws Exception {
         node = WebNode.withSampleData(folder);
-        assertThat(come()).startsWith("HTTP/1.1 404");
+        assertThat(signIn()).startsWith("HTTP/1.1 404");
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A library where Apache signs people in with SAML. */
+/** A node behind an Apache server that authenticates users with SAML. */
 final class SamlSite implements AutoCloseable {
 
     private static final String MAKE_METADATA = "/usr/sbin/mellon_create_metadata";
@@ -35,7 +35,10 @@ final class SamlSite implements AutoCloseable {
         }
     }
 
-    /** @param port that the identity provider knows @param provider its name */
+    /**
+     * @param port Apache's port, as registered with the identity provider
+     * @param provider the identity provider's entity ID
+     */
     SamlSite(Path folder, Module module, int port, URI provider) throws IOException {
         var attributes = UniversityClaims.parse(
                 SignInProxy.USUAL_ATTRIBUTES,

@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The daemon of mod_shib, with Debian's settings except for what each site changes. */
+/** The mod_shib daemon, with Debian's default configuration plus the changes that every site must make. */
 final class Shibd implements AutoCloseable {
 
     private static final Path USUAL = SignInTools.FOLDER.resolve("etc/shibboleth");
@@ -19,18 +19,18 @@ final class Shibd implements AutoCloseable {
             <md:Extensions><shibmd:Scope xmlns:shibmd="urn:mace:shibboleth:metadata:1.0">example.org</shibmd:Scope>
             </md:Extensions>""";
 
-    /** Where the daemon and Apache's module find their files. */
+    /** The environment that tells the daemon and the Apache module where their files are. */
     final Map<String, String> environment = new HashMap<>(SignInTools.LIBRARIES);
 
     private final ServerProcess process;
 
     /**
-     * Starts it.
+     * Starts the daemon.
      *
-     * @param folder for its files
-     * @param site address of the site
-     * @param provider name of the identity provider
-     * @param metadata of the provider
+     * @param folder the folder for its files
+     * @param site the site's URL
+     * @param provider the identity provider's entity ID
+     * @param metadata the identity provider's metadata
      */
     Shibd(Path folder, URI site, String provider, String metadata) throws IOException {
         Path settings = Files.createDirectory(folder.resolve("shibboleth"));
@@ -41,7 +41,7 @@ final class Shibd implements AutoCloseable {
             }
         }
         change(settings, site, provider);
-        // The module drops names of a domain that the provider doesn't claim, and Keycloak's metadata claims none.
+        // mod_shib drops scoped names unless the provider's metadata declares their domain. Keycloak's declares none.
         Files.writeString(
                 settings.resolve("idp.xml"), metadata.replaceFirst("(<md:IDPSSODescriptor[^>]*>)", "$1" + SCOPE));
         makeKey(settings, "sp-signing");
@@ -57,7 +57,7 @@ final class Shibd implements AutoCloseable {
                 folder.resolve("shibd.output"));
     }
 
-    /** Changes what docs/running/sign-in.md says. */
+    /** Applies the configuration changes that docs/running/sign-in.md describes. */
     private static void change(Path settings, URI site, String provider) throws IOException {
         Path main = settings.resolve("shibboleth2.xml");
         String text = Files.readString(main)
@@ -71,7 +71,7 @@ final class Shibd implements AutoCloseable {
         Files.writeString(map, Files.readString(map).replace("</Attributes>", name + "</Attributes>"));
     }
 
-    /** Writes the lists of XML schemas again, because they name the places of an installed package. */
+    /** Rewrites the XML schema catalogs, whose paths assume an installed package. */
     private static String catalogs(Path folder) throws IOException {
         var written = new ArrayList<String>();
         for (String name : List.of("xmltooling/catalog", "opensaml/saml20-catalog", "shibboleth/catalog")) {

@@ -5,12 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Programs for the tests of signing in that bin/check --release unpacks instead of installing them. */
+/** External programs for the sign-in tests, which {@code bin/check --release} unpacks without installing. */
 final class SignInTools {
 
     static final Path FOLDER = Path.of("target/tools/sign-in").toAbsolutePath();
 
-    /** The variable with which the programs find their libraries. */
+    /** The environment in which the programs find their shared libraries. */
     static final Map<String, String> LIBRARIES =
             Map.of("LD_LIBRARY_PATH", FOLDER + "/usr/lib/x86_64-linux-gnu:" + FOLDER + "/lib/x86_64-linux-gnu");
 
@@ -19,7 +19,7 @@ final class SignInTools {
 
     private SignInTools() {}
 
-    /** Whether Apache and the tools are there. On CI they must be. */
+    /** Returns whether Apache and the tools are available. Fails on CI if they are missing. */
     static boolean areThere() {
         boolean areThere = Files.isExecutable(FOLDER.resolve("usr/sbin/shibd")) && Apache.isThere();
         if (!areThere && "true".equals(System.getenv("CI"))) {
@@ -31,7 +31,7 @@ final class SignInTools {
         return areThere;
     }
 
-    /** Returns the file with a module of Apache. */
+    /** Returns the file of an Apache module. */
     static Path module(String name) {
         return MODULES.stream()
                 .map(folder -> folder.resolve("mod_" + name + ".so"))

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Staff end accounts on their page, and a real node erases them. The tests are the steps of one story. */
+/** Staff schedule accounts to end, and a real node erases them. The tests are ordered steps of one scenario. */
 @NeedsBrowser
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class StaffAccountEndsTest {
@@ -68,7 +68,7 @@ class StaffAccountEndsTest {
         node.close();
     }
 
-    private static void look(String picture) {
+    private static void checkLayout(String picture) {
         assertThat(browser.barriers()).isEmpty();
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-accounts-" + picture + ".png"));
     }
@@ -77,7 +77,7 @@ class StaffAccountEndsTest {
         return json(node.send(node.byStaff("/v1/accountEnds"))).get(name).getAsInt();
     }
 
-    /** Lets the node do its upkeep, which a server does once a second. */
+    /** Runs account upkeep, as a node does once a second, until the expected number of accounts are about to end. */
     private static void awaitEnding(int expected) {
         await().pollInterval(Duration.ofMillis(5)).atMost(Duration.ofMinutes(3)).until(() -> {
             upkeep.look();
@@ -97,7 +97,7 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(1)
-    void wrongRequestsChangeNothing() {
+    void invalidRequestsEndNoAccounts() {
         String strangers = Base64.getEncoder().encodeToString("student_id\nX1\n".getBytes(StandardCharsets.UTF_8));
         assertThat(node.send(post(node.byStaff("/v1/users:findMissing"), "{\"file\":\"" + strangers + "\"}"))
                         .body())
@@ -119,24 +119,24 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(2)
-    void staffConfirmWhoIsMissing() {
+    void staffEndAccountsThatAreMissingFromAnUploadedList() {
         browser.open(node.uri("/staff#people"));
         browser.press("a.button[href='#accounts']");
         browser.await(".ending", "No account is about to end.");
         browser.set("select[name=months]", "24");
         browser.pressText("Save");
         browser.await(".said", "The setting is saved.");
-        look("none");
+        checkLayout("none");
         browser.press("#compare");
         browser.find("#table").sendKeys(list.toString());
         browser.await("dialog [role=status]", "4 people are missing");
         browser.find(".groups label:last-child input").sendKeys(Keys.SPACE);
         browser.await("dialog button.main", "End 3 accounts");
-        look("missing");
+        checkLayout("missing");
         assertThat(figure("ending_count")).isZero();
         browser.press("dialog button.main");
         browser.await("h2.grow", "3 accounts will end");
-        look("ending");
+        checkLayout("ending");
         browser.press("tbody tr:last-child button");
         browser.await("h2.grow", "2 accounts will end");
         assertThat(figure("unused_months")).isEqualTo(24);
@@ -156,26 +156,26 @@ class StaffAccountEndsTest {
 
     @Test
     @Order(3)
-    void thePagesSayInEachLanguageThatTheClusterIsNearlyFull() {
+    void pagesWarnInEachLanguageWhenTheAccountLimitIsNear() {
         fillTheCluster();
         for (var title : List.of("de:Ende von Konten", "zh:账户注销", "en:End of accounts")) {
             browser.set(".menu footer select", title.substring(0, 2));
             browser.await("h1", title.substring(3));
             browser.find("tbody tr");
             browser.await(".alert.full", "100");
-            look("full-" + title.substring(0, 2));
+            checkLayout("full-" + title.substring(0, 2));
         }
         browser.press("nav a[href='#people']");
         browser.await(".alert.full a", "End old accounts");
         browser.await("tbody tr", "ends soon");
-        look("people");
+        checkLayout("people");
         assertThat(browser.complaints()).isEmpty();
         browser.open(URI.create("about:blank"));
     }
 
     @Test
     @Order(4)
-    void aSignInKeepsAnAccountAndThirtyPercentEndToMakeRoom() {
+    void signInKeepsAnAccountAndErasingTheOthersFreesCapacity() {
         String sits = "{\"user\":\"1\",\"end_time\":\"" + node.one.clock.now().plusSeconds(3_600) + "\"}";
         int past = json(node.send(post(node.byStaff("/v1/seats/1:sitDown"), sits)))
                 .get("id")
@@ -209,7 +209,10 @@ class StaffAccountEndsTest {
         assertThat(session.getAsJsonObject("user").get("id").getAsInt()).isEqualTo(USERS_MAX + 1);
     }
 
-    /** Alice's account is the first of 30,000. The API splits a list into entries of the log. */
+    /**
+     * Schedules accounts to end until there are 30,000, including Alice's. The API splits a list into several log
+     * entries.
+     */
     private static void endThirtyPercent() {
         String body = "{\"user_ids\":" + IntStream.range(401, 1_000).boxed().toList() + "}";
         assertThat(json(node.send(post(node.byStaff("/v1/users:end"), body)))

@@ -40,25 +40,26 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 
 /**
- * An account service that is as strict as the standards allow: only the registered redirect URI, PKCE, a code once, the
- * secret in the header. It has other claims than Keycloak. Whoever comes is signed in there already.
+ * An OpenID Connect provider that is as strict as the standards allow: it requires the registered redirect URI, PKCE,
+ * single-use codes and the client secret in the header. Its claims differ from Keycloak's. Every visitor counts as
+ * already signed in.
  */
 public final class StrictAccounts implements AutoCloseable {
 
     public static final String SECRET = "of+this/test";
 
-    /** All services share it, because making one takes up to a second. */
+    /** The signing key. All instances share it, because generating a key takes up to a second. */
     private static final RSAKey KEY = newKey();
 
     private static final String ACCESS_TOKEN = "opaque";
     private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-    /** The query of each visit. {@link #requests} has the paths of the library's own requests. */
+    /** The query parameters of each authorization request. {@link #requests} has the path of every request. */
     final List<Map<String, String>> visits = new CopyOnWriteArrayList<>();
 
     final List<String> requests = new CopyOnWriteArrayList<>();
 
-    /** The query of each sign-out. */
+    /** The query parameters of each sign-out request. */
     final List<Map<String, String>> ends = new CopyOnWriteArrayList<>();
 
     private final HttpServer server;
@@ -73,7 +74,11 @@ public final class StrictAccounts implements AutoCloseable {
         this(back, HttpServer.create(HERE, 0));
     }
 
-    /** With TLS. @param keys a folder of {@code dlsms certs} */
+    /**
+     * Starts a provider that uses TLS.
+     *
+     * @param keys a folder created by {@code dlsms certs}
+     */
     public static StrictAccounts secured(Path keys) throws GeneralSecurityException, IOException {
         var context = SSLContext.getInstance("TLS");
         context.init(new TlsFolder(keys).now().node().managers().getKeyManagers(), null, null);
@@ -109,12 +114,16 @@ public final class StrictAccounts implements AutoCloseable {
         return URI.create(scheme + "://127.0.0.1:" + server.getAddress().getPort());
     }
 
-    /** Sets the person who signs in from now on. */
+    /** Sets the claims of the user for all later sign-ins. */
     void knows(Map<String, Object> person) {
         claims = person;
     }
 
-    /** Sets what only the UserInfo endpoint says of that person. @param signed whether as a signed JWT */
+    /**
+     * Sets the claims that only the UserInfo endpoint returns.
+     *
+     * @param signed whether to return them as a signed JWT
+     */
     void tells(Map<String, Object> more, boolean signed) {
         userInfo = more;
         signsUserInfo = signed;
@@ -172,7 +181,7 @@ public final class StrictAccounts implements AutoCloseable {
         exchange.sendResponseHeaders(302, -1);
     }
 
-    /** Sends people back only to the registered address, and only if it knows who signs out. */
+    /** Handles a sign-out. Redirects only to the registered URI, and only if the request has an ID token hint. */
     private void end(HttpExchange exchange, Map<String, String> asked) throws IOException {
         ends.add(asked);
         String there = asked.get("post_logout_redirect_uri");
@@ -233,7 +242,7 @@ public final class StrictAccounts implements AutoCloseable {
         }
     }
 
-    /** Each person has a permanent one. */
+    /** Returns a stable subject identifier for the current user. */
     private String subject() {
         return UUID.nameUUIDFromBytes(claims.toString().getBytes(UTF_8)).toString();
     }

@@ -21,12 +21,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 
 /**
- * A CAS server that does what the CAS protocol 3.0 demands of servers, and no more. Whoever comes has a single sign-on
- * session there already.
+ * A CAS server that implements only what CAS protocol 3.0 requires. Every visitor counts as already having a single
+ * sign-on session.
  */
 final class StrictCas implements AutoCloseable {
 
-    /** The query of each visit of a browser. */
+    /** The query parameters of each login request. */
     final List<Map<String, String>> visits = new CopyOnWriteArrayList<>();
 
     private record Ticket(String service, boolean isFromPassword) {}
@@ -49,7 +49,11 @@ final class StrictCas implements AutoCloseable {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/cas");
     }
 
-    /** Sets the person who signs in from now on. @param xml content of {@code authenticationSuccess} */
+    /**
+     * Sets the user for all later sign-ins.
+     *
+     * @param xml the content of {@code authenticationSuccess}
+     */
     void knows(String xml) {
         person = xml;
     }
@@ -63,9 +67,9 @@ final class StrictCas implements AutoCloseable {
     }
 
     /**
-     * Ends the single sign-on session as {@code /logout} does: tells each service for which it issued a ticket.
+     * Ends the single sign-on session as {@code /logout} does, by notifying each service that received a ticket.
      *
-     * @return their answers
+     * @return the HTTP status of each service's response
      */
     List<Integer> signOut() throws IOException {
         var answers = new ArrayList<Integer>();
@@ -98,7 +102,7 @@ final class StrictCas implements AutoCloseable {
             fail(exchange, "INVALID_REQUEST", "service and ticket are required");
             return;
         }
-        Ticket ticket = tickets.remove(asked.get("ticket")); // even if the rest is wrong
+        Ticket ticket = tickets.remove(asked.get("ticket")); // any validation attempt consumes the ticket
         if (ticket == null) {
             fail(exchange, "INVALID_TICKET", "Ticket " + asked.get("ticket") + " not recognized");
         } else if (!ticket.service().equals(asked.get("service"))) {

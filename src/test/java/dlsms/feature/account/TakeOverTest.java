@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each way in which somebody could get another person's account by signing in at the university. */
+/** Checks that a university sign-in can never take over another person's account. */
 class TakeOverTest {
 
     private static final String CAMPUS = "https://login.uni.example";
@@ -60,14 +60,19 @@ class TakeOverTest {
         passwords.close();
     }
 
-    /** @param victim makes the account @param told of the thief's role */
+    /**
+     * A takeover attempt that must fail.
+     *
+     * @param victim the target account
+     * @param told the role that the university reports for the thief
+     */
     private record Case(String name, User victim, Optional<ExternalIdentity> thief, Optional<Role> told, Failure why) {
 
         DynamicTest test() {
             return DynamicTest.dynamicTest(name, () -> {
                 String spelled = " " + victim.studentId().toUpperCase(java.util.Locale.ROOT);
                 for (String id : List.of(victim.studentId(), spelled)) {
-                    Result<User> result = comes(thief, id, told);
+                    Result<User> result = signIn(thief, id, told);
                     assertThat(result).isInstanceOf(Result.Failed.class);
                     assertThat(((Result.Failed<User>) result).failure()).isEqualTo(why);
                 }
@@ -77,14 +82,14 @@ class TakeOverTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> nobodyGetsTheAccountOfSomebodyElse() {
+    Stream<DynamicTest> universitySignInCannotTakeOverAnotherAccount() {
         var thief = Optional.of(at(CAMPUS, "thief"));
         Failure another = new Failure.Rejected(Refusal.LINKED_TO_ANOTHER.rejected());
         Failure needsPassword = new Failure.Rejected(Refusal.LINK_NEEDS_PASSWORD.rejected());
         Failure closed = new Failure.LibraryAccount();
         Optional<Role> staff = Optional.of(Role.STAFF);
         Optional<Role> student = Optional.of(Role.STUDENT);
-        User linked = ok(comes(Optional.of(at(CAMPUS, "ann")), "ann", NOTHING));
+        User linked = ok(signIn(Optional.of(at(CAMPUS, "ann")), "ann", NOTHING));
         User boss = withRole(imported("boss"), Role.STAFF);
         User operator = withRole(imported("runs-servers"), Role.OPERATOR);
         User desk = changed(imported("desk"), UserChange.NONE.at(Optional.of(List.of("Main Library"))));
@@ -112,7 +117,7 @@ class TakeOverTest {
     }
 
     @Test
-    void theUniversitysMailAddressCountsUntilTheAccountHasOne() {
+    void universityEmailAddressIsAdoptedOnlyIfTheAccountHasNone() {
         var who = Optional.of(at("https://login.uni.example", "mail-1"));
         for (String told : List.of("", "eve@uni.example", "other@uni.example")) {
             var person = new Person(who, "s777", "Eve", Optional.empty(), NOTHING, Optional.of(told));
@@ -130,7 +135,7 @@ class TakeOverTest {
         return new ExternalIdentity(issuer, subject);
     }
 
-    private static Result<User> comes(Optional<ExternalIdentity> who, String id, Optional<Role> told) {
+    private static Result<User> signIn(Optional<ExternalIdentity> who, String id, Optional<Role> told) {
         return people.account(CALL, HERE, new Person(who, id, "Somebody", Optional.empty(), told))
                 .join();
     }
@@ -178,22 +183,22 @@ class TakeOverTest {
         return changed(user, UserChange.NONE.role(Optional.of(role)));
     }
 
-    /** The university has given the ID of one person to another one, who has an account already. */
+    /** The university has reassigned a person's ID to somebody who already has an account of their own. */
     @Test
-    void aNewIdDoesntOpenTheAccountThatHasIt() {
-        User eve = ok(comes(Optional.of(at(CAMPUS, "eve")), "eve", NOTHING));
+    void reassignedIdDoesNotOpenThePreviousOwnersAccount() {
+        User eve = ok(signIn(Optional.of(at(CAMPUS, "eve")), "eve", NOTHING));
         User fay = imported("fay");
-        assertThat(ok(comes(Optional.of(at(CAMPUS, "eve")), "fay", NOTHING))).isEqualTo(eve);
+        assertThat(ok(signIn(Optional.of(at(CAMPUS, "eve")), "fay", NOTHING))).isEqualTo(eve);
         assertThat(account(fay)).isEqualTo(fay);
     }
 
     @Test
-    void whoSignsInSeveralTimesAtOnceIsLinkedOnce() {
+    void concurrentFirstSignInsLinkTheAccountOnce() {
         User imported = imported("gus");
         for (String id : List.of("gus", "hal")) {
             List<CompletableFuture<User>> sessions = IntStream.range(0, 8)
                     .mapToObj(number -> CompletableFuture.supplyAsync(() ->
-                            ok(comes(Optional.of(at(CAMPUS, "sub-" + id)), id, NOTHING))))
+                            ok(signIn(Optional.of(at(CAMPUS, "sub-" + id)), id, NOTHING))))
                     .toList();
             assertThat(sessions.stream().map(CompletableFuture::join).distinct())
                     .singleElement()
@@ -203,19 +208,19 @@ class TakeOverTest {
     }
 
     @Test
-    void staffUnlinkAnAccountOfWhichTheUniversityHasChangedThePermanentName() {
-        User ida = ok(comes(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING));
-        assertThat(comes(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
+    void unlinkedAccountCanBeLinkedToANewSubjectIdentifier() {
+        User ida = ok(signIn(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING));
+        assertThat(signIn(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
         changed(ida, UserChange.NONE.unlinked());
-        assertThat(ok(comes(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).id())
+        assertThat(ok(signIn(Optional.of(at(CAMPUS, "ida-2")), "ida", NOTHING)).id())
                 .isEqualTo(ida.id());
-        assertThat(comes(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
+        assertThat(signIn(Optional.of(at(CAMPUS, "ida")), "ida", NOTHING)).isInstanceOf(Result.Failed.class);
     }
 
     @Test
-    void aLibrarianWhomTheUniversityConfirmsGetsTheAccountThatTheLibraryHasPrepared() {
+    void librarianSignsInToAPreparedStaffAccount() {
         User jan = withRole(imported("jan"), Role.STAFF);
-        assertThat(ok(comes(Optional.of(at(CAMPUS, "jan")), "jan", role(Role.STAFF))))
+        assertThat(ok(signIn(Optional.of(at(CAMPUS, "jan")), "jan", role(Role.STAFF))))
                 .matches(user -> user.id().equals(jan.id()) && user.staff());
     }
 }

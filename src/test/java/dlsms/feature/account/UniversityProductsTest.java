@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Account services differ in where and how they describe people. Each one here sends what its documentation says, with
- * the settings of docs/running/sign-in.md.
+ * Tests identity providers, which differ in their claims and in where they send them. Each fake provider sends what its
+ * product's documentation describes, and the node uses the settings from docs/running/sign-in.md.
  */
 class UniversityProductsTest {
 
@@ -36,7 +36,7 @@ class UniversityProductsTest {
                 "openid profile",
                 Map.of("preferred_username", "s2026001", "name", "Ada Meyer", "groups", List.of("librarians")),
                 Map.of()),
-        /** Sends only the subject in ID tokens unless told otherwise, and can sign what UserInfo says. */
+        /** By default, sends only the subject in ID tokens. Can sign UserInfo responses. */
         SHIBBOLETH(
                 "student_id=uid,staff=eduperson_entitlement:urn:mace:uni.example:librarian",
                 "openid profile eduperson_entitlement",
@@ -61,7 +61,7 @@ class UniversityProductsTest {
                         "uni.example",
                         "edumember_is_member_of",
                         List.of("urn:collab:group:uni.example:librarians"))),
-        /** Has roles as an object, and puts the profile into ID tokens only if the application wants that. */
+        /** Sends roles as an object, and includes the profile in ID tokens only if the application asks for it. */
         ZITADEL(
                 "staff=urn:zitadel:iam:org:project:roles:librarian",
                 "openid profile urn:zitadel:iam:org:project:role:librarian",
@@ -86,7 +86,7 @@ class UniversityProductsTest {
                         "roles",
                         List.of("Librarian")),
                 Map.of("picture", "https://graph.example/photo")),
-        /** Knows neither user names nor groups. */
+        /** Sends neither user names nor groups. */
         GOOGLE(
                 "student_id=email,domain=uni.example",
                 "openid profile email",
@@ -114,7 +114,7 @@ class UniversityProductsTest {
         }
     }
 
-    /** An account service and a library that is registered there. */
+    /** An identity provider and a node that is registered with it. */
     private final class Campus implements AutoCloseable {
 
         final StrictAccounts accounts;
@@ -135,7 +135,7 @@ class UniversityProductsTest {
                             Optional.empty()));
         }
 
-        /** Signs in as a browser would. @return where it is sent in the end */
+        /** Signs in as a browser would, and returns the final redirect target. */
         String signIn() {
             HttpResponse<String> sent = node.send(node.request("/sign-in"));
             String cookie =
@@ -163,7 +163,7 @@ class UniversityProductsTest {
     @ParameterizedTest
     @EnumSource(names = {"SHIBBOLETH", "SURFCONEXT", "ZITADEL", "ENTRA_ID"})
     @NeedsBrowser
-    void aBrowserSignsIn(Product product, @TempDir Path profile) throws Exception {
+    void browserSignInWorksWithEachProvider(Product product, @TempDir Path profile) throws Exception {
         try (var campus = new Campus(product.claims, product.scopes);
                 var browser = new Browser(profile, 390, 800)) {
             campus.accounts.knows(product.idToken);
@@ -175,10 +175,10 @@ class UniversityProductsTest {
         }
     }
 
-    /** Ada has one student ID and comes to one account, whatever the service. */
+    /** Ada must get the same student ID and account with every provider. */
     @ParameterizedTest
     @EnumSource
-    void peopleComeToTheirAccount(Product product) throws Exception {
+    void claimsOfEachProviderMapToTheSameAccount(Product product) throws Exception {
         try (var campus = new Campus(product.claims, product.scopes)) {
             campus.accounts.knows(product.idToken);
             campus.accounts.tells(product.userInfo, product == Product.SHIBBOLETH);
@@ -192,7 +192,7 @@ class UniversityProductsTest {
     }
 
     @Test
-    void anAnswerAboutSomebodyElseIsNotUsed() throws Exception {
+    void userInfoForAnotherSubjectIsIgnored() throws Exception {
         try (var campus = new Campus("name=name", "openid profile")) {
             campus.accounts.tells(Map.of("sub", "another", "preferred_username", "l7", "name", "Lena"), false);
             assertThat(campus.signIn()).isEqualTo("/?refused=ID_TOKEN_INVALID");

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/** People sign in with the university's account: a real Keycloak and a real browser. */
+/** Tests university sign-in with a real Keycloak server and a real browser. */
 @Tier.Release
 class UniversitySignInIT {
 
@@ -82,7 +82,7 @@ class UniversitySignInIT {
         browser = new Browser(profile, 390, 800);
         log.start();
         ours().addAppender(log);
-        ours().setLevel(Level.INFO); // tests usually hear of warnings only
+        ours().setLevel(Level.INFO); // tests log only warnings by default
     }
 
     @AfterEach
@@ -97,7 +97,7 @@ class UniversitySignInIT {
     }
 
     @Test
-    void aStudentSignsInAndHasAnAccountFromThenOn() {
+    void firstSignInCreatesAStudentAccount() {
         browser.open(node.uri("/"));
         browser.find("a[href^='/sign-in']");
         browser.picture(StaffPagesTest.PICTURES.resolve("student-sign-in-university.png"));
@@ -112,14 +112,14 @@ class UniversitySignInIT {
     }
 
     @Test
-    void whoWorksAtTheLibraryComesToItsDesk() {
+    void librarianSignsInToTheStaffPages() {
         browser.open(node.uri("/staff"));
         signIn("l7");
         browser.find("nav a[href='#people']");
         assertThat(account("l7").get("role").getAsString()).isEqualTo("STAFF");
     }
 
-    /** Else the next person at this computer would be signed in as Ada. */
+    /** Otherwise the next person at this computer would be signed in as Ada. */
     @Test
     void signingOutEndsTheSessionAtTheUniversityToo() {
         browser.open(node.uri("/"));
@@ -138,9 +138,9 @@ class UniversitySignInIT {
                 .doesNotContain("s2026001");
     }
 
-    /** Both have the university's page open, and what was typed into the second counts, too. */
+    /** Both tabs have the university's sign-in form open, and submitting either must work. */
     @Test
-    void eachOfTwoTabsSignsIn() {
+    void signInWorksInTwoTabsAtOnce() {
         browser.open(node.uri("/staff"));
         browser.press("a[href^='/sign-in']");
         browser.find("#username");
@@ -150,7 +150,7 @@ class UniversitySignInIT {
         browser.find("nav a[aria-current=page]");
 
         browser.showTab(first);
-        // Keycloak may send this tab on by itself at any moment, so one script fills the form and sends it.
+        // Keycloak may redirect this tab at any moment, so a single script fills in and submits the form.
         String signIn = """
                 const button = document.querySelector('#kc-login');
                 if (button) {
@@ -162,14 +162,14 @@ class UniversitySignInIT {
         browser.ask(signIn, Keycloak.PASSWORD);
         browser.find("nav a[href='#people']");
         browser.awaitNo("[role=alert]");
-        browser.back(); // to the university's page, which sends the browser here again
+        browser.back(); // to the university's page, which redirects back to the library
         browser.find("nav a[href='#people']");
         browser.awaitNo("[role=alert]");
     }
 
-    /** The next one must not be taken for the one before, nor read the name. */
+    /** The next user must not be signed in as the previous user, or see that user's name. */
     @Test
-    void theUniversitysPageAtTheKioskForgetsEverybody() {
+    void kioskLeavesNoUniversitySessionBehind() {
         for (String person : List.of("s2026001", "l7")) {
             browser.open(node.uri("/hall?kiosk"));
             signIn(person);
@@ -185,7 +185,7 @@ class UniversitySignInIT {
     }
 
     @Test
-    void aLocalAdministratorIsNobodyAtTheUniversity() throws Exception {
+    void universityUserCannotTakeOverALocalAdministrator() throws Exception {
         String boss = "{\"student_id\":\"boss\",\"password\":\"password123\",\"name\":\"First Administrator\"}";
         node.send(WebNode.post(node.byStaff("/v1/users"), boss));
         assertThat(show(campus.idToken("dlsms", "boss")).body()).contains("LINK_NEEDS_PASSWORD");
@@ -204,9 +204,9 @@ class UniversitySignInIT {
         return WebNode.json(node.send(node.byStaff("/v1/users/student:" + studentId)));
     }
 
-    /** As it goes between servers, with what a thief may try. */
+    /** Runs the authorization code flow without a browser, and tries a wrong state, a wrong cookie and a replay. */
     @Test
-    void aCodeIsGoodOnceAndForWhoAskedForIt() throws Exception {
+    void authorizationCodeWorksOnceAndOnlyInTheRequestingBrowser() throws Exception {
         var visit = node.send(node.request("/sign-in"));
         String kept = cookie(visit);
         assertThat(visit.headers().firstValue("Set-Cookie").orElseThrow()).contains("HTTPOnly", "SameSite=Lax");
@@ -240,12 +240,12 @@ class UniversitySignInIT {
     }
 
     @Test
-    void aTokenForSomebodyElseIsRefused() throws Exception {
+    void tokenForAnotherClientIsRefused() throws Exception {
         assertThat(show(campus.idToken("dlsms", "s2026001")).statusCode()).isEqualTo(200);
         refused(campus.idToken("cafeteria", "s2026001"), "audience");
     }
 
-    /** It lives for a second, and clocks may differ by half a minute. */
+    /** The token is valid for one second, plus 30 seconds of allowed clock skew. */
     @Test
     void aTokenThatHasExpiredIsRefused() throws Exception {
         refused(campus.idToken("dlsms", "s2026001"), "xpired");
@@ -271,7 +271,7 @@ class UniversitySignInIT {
     }
 
     @Test
-    void studentsCantUsePasswordsOfTheLibrary() {
+    void studentsCannotSignInWithLocalPasswords() {
         var answer = node.send(node.request("/v1/sessions")
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString("{\"student_id\":\"S2021001\",\"password\":\"password123\"}")));
@@ -279,10 +279,10 @@ class UniversitySignInIT {
         assertThat(answer.body()).contains("PASSWORDS_OFF");
     }
 
-    /** Apache asks the same Keycloak with SAML, tells the node who came, and signs them out there too. */
+    /** Apache authenticates with the same Keycloak over SAML, passes the user to the node, and forwards sign-outs. */
     @ParameterizedTest
     @EnumSource
-    void otherSitesUseSaml(SamlSite.Module module, @TempDir Path folder) throws IOException {
+    void samlSignInWorksThroughApache(SamlSite.Module module, @TempDir Path folder) throws IOException {
         assumeTrue(SignInTools.areThere(), "no Apache here");
         try (var site = new SamlSite(folder, module, PORTS.get("@" + module + "@"), campus.samlName())) {
             browser.open(site.front.uri("/"));
@@ -296,11 +296,11 @@ class UniversitySignInIT {
             browser.press("button.sign-out");
             browser.press("a[href^='/sign-in']");
             browser.find("#username");
-            assertThat(forged(site)).contains("localhost"); // where the provider is
+            assertThat(forged(site)).contains("localhost"); // a redirect to the identity provider
         }
     }
 
-    /** Apache lets in only whom the provider has confirmed, whatever the headers say. */
+    /** Sends forged identity headers, which Apache must ignore, and returns the redirect target. */
     private static String forged(SamlSite site) {
         var request = HttpRequest.newBuilder(site.front.uri("/sign-in/proxy"))
                 .header("eduPersonPrincipalName", "l8")

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People come from the university's account service, where the library has no passwords of students. */
+/** Tests sign-in through the university's identity provider, in a library that has no student passwords. */
 class UniversityVisitsTest {
 
     private static final String STATUS = "return (await fetch('/v1/sessions/current')).status";
@@ -57,12 +57,12 @@ class UniversityVisitsTest {
         campus.close();
     }
 
-    /** A browser that keeps cookies and follows redirects. */
+    /** A minimal browser that keeps cookies. */
     private final class Visitor {
 
         private final Map<String, String> cookies = new TreeMap<>();
 
-        /** @return where the answer leads */
+        /** Requests a path of the node, and returns the redirect target. */
         String goes(String path) {
             String sent = cookies.entrySet().stream()
                     .map(each -> each.getKey() + "=" + each.getValue())
@@ -79,7 +79,7 @@ class UniversityVisitsTest {
             return answer.headers().firstValue("Location").orElseThrow();
         }
 
-        /** Signs in at the university's page. @return the way back */
+        /** Opens a page of the identity provider, and returns the path that it redirects back to. */
         String signsIn(String page) {
             var answer = node.send(java.net.http.HttpRequest.newBuilder(URI.create(page)));
             URI back = URI.create(answer.headers().firstValue("Location").orElseThrow());
@@ -88,7 +88,7 @@ class UniversityVisitsTest {
     }
 
     @Test
-    void eachOfSeveralTabsCanBeFinished() {
+    void signInsInSeveralTabsCanFinishInAnyOrder() {
         var visitor = new Visitor();
         String desk = visitor.goes("/sign-in?to=/s/7");
         String staff = visitor.goes("/sign-in?to=/staff");
@@ -99,9 +99,9 @@ class UniversityVisitsTest {
         assertThat(visitor.cookies).containsOnlyKeys("dlsms_session", "dlsms_id_token");
     }
 
-    /** The number of cookies stays small, however often somebody begins to sign in. */
+    /** The number of cookies must stay small, however many sign-ins a user starts. */
     @Test
-    void theNewestVisitsAreKept() {
+    void onlyTheNewestPendingSignInsAreKept() {
         var visitor = new Visitor();
         String last = "";
         for (int visit = 0; visit < 30; visit++) {
@@ -111,9 +111,9 @@ class UniversityVisitsTest {
         assertThat(visitor.goes(visitor.signsIn(last))).isEqualTo("/?signed-in");
     }
 
-    /** During an upgrade it may have sent the browser away, or may take it back: it knows one cookie for all. */
+    /** During an upgrade, an older node may start or finish the sign-in. It uses one cookie for all tabs. */
     @Test
-    void aNodeOfAnEarlierReleaseMayBeAtTheOtherEnd() {
+    void signInCookieIsCompatibleWithEarlierReleases() {
         var visitor = new Visitor();
         String page = visitor.goes("/sign-in");
         assertThat(visitor.cookies.get("dlsms_visit").split("~")).hasSize(4);
@@ -122,7 +122,7 @@ class UniversityVisitsTest {
     }
 
     @Test
-    void whoeverSignsOutHereSignsOutThere() {
+    void localSignOutAlsoSignsOutAtTheProvider() {
         var visitor = new Visitor();
         visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/staff")));
         assertThat(campus.visits.getLast()).doesNotContainKey("prompt");
@@ -132,7 +132,7 @@ class UniversityVisitsTest {
         assertThat(visitor.goes(visitor.signsIn(end))).isEqualTo("/staff");
         assertThat(campus.ends.getLast()).containsKey("id_token_hint");
 
-        // People can refuse to sign out there.
+        // The user may have declined to sign out at the provider, so the next sign-in must prompt again.
         String again = visitor.goes("/sign-in?to=/");
         assertThat(visitor.goes(visitor.signsIn(again))).isEqualTo("/?signed-in");
         assertThat(campus.visits.getLast()).containsEntry("prompt", "login");
@@ -141,14 +141,14 @@ class UniversityVisitsTest {
     }
 
     @Test
-    void nobodyElseHasToLeave() {
+    void signOutWithoutAUniversitySessionSkipsTheProvider() {
         assertThat(new Visitor().goes("/sign-out?to=/staff")).isEqualTo("/staff");
         assertThat(new Visitor().goes("/sign-out?to=https://evil.example")).isEqualTo("/");
         assertThat(campus.ends).isEmpty();
     }
 
     @Test
-    void aServiceThatDoesNotAskAgainSignsNobodyIn() {
+    void kioskSignInIsRefusedIfTheProviderDoesNotReauthenticate() {
         var visitor = new Visitor();
         campus.knows(Map.of("uid", "a.meyer", "auth_time", 1_700_000_000));
         assertThat(visitor.goes(visitor.signsIn(visitor.goes("/sign-in?to=/hall?kiosk"))))
@@ -158,7 +158,7 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
-    void theButtonSignsOutAtTheServiceToo() {
+    void signOutButtonAlsoSignsOutAtTheProvider() {
         try (var browser = new Browser(profile, 390, 800)) {
             browser.open(node.uri("/"));
             browser.press("a[href^='/sign-in']");
@@ -177,7 +177,7 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
-    void theBackButtonRefusesNobodyWhoIsSignedIn() {
+    void usedSignInLinkShowsNoErrorToASignedInUser() {
         try (var browser = new Browser(profile, 390, 800)) {
             browser.open(node.uri("/"));
             browser.press("a[href^='/sign-in']");
@@ -195,7 +195,7 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
-    void studentsUseTheKioskAndLeaveNothing() {
+    void kioskUseLeavesNoSessionBehind() {
         try (var browser = new Browser(profile, 768, 1024)) {
             browser.open(node.uri("/hall?kiosk&branch=Science%20Library"));
             browser.press("a[href^='/sign-in']");
@@ -213,7 +213,7 @@ class UniversityVisitsTest {
 
     @Test
     @NeedsBrowser
-    void aScreenCanBeSetUpAndComesBack() {
+    void hallScreenStaysSetUpAfterAReload() {
         try (var browser = new Browser(profile, 1280, 720)) {
             browser.open(node.uri("/hall?branch=Science%20Library"));
             browser.press("button.main");
@@ -223,9 +223,9 @@ class UniversityVisitsTest {
         }
     }
 
-    /** Anybody can set one up, so it only reads. */
+    /** Anybody can register a screen account, so it is read-only. */
     @Test
-    void aScreenCantTakeASeat() {
+    void screenAccountCannotTakeASeat() {
         String account = "{\"student_id\":\"screen-0123456789\",\"password\":\"password123\",\"name\":\"Hall\"}";
         var screen = node.send(post(node.request("/v1/users:register"), account));
         assertThat(screen.statusCode()).isEqualTo(200);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who has done what, for staff who ask later. */
+/** Tests how staff search the audit log, with PostgreSQL. */
 @Tier.All
 class AuditLogOverHttpTest {
 
@@ -65,7 +65,7 @@ class AuditLogOverHttpTest {
     }
 
     @Test
-    void staffFindWhoHasDoneWhat() {
+    void auditEntryShowsTheActorTheChangeAndTheReason() {
         JsonObject found = entries("&user=student:S2021001")
                 .getAsJsonArray("entries")
                 .get(0)
@@ -77,7 +77,7 @@ class AuditLogOverHttpTest {
     }
 
     @Test
-    void pagesLeadThroughAllOfIt() {
+    void pagingReturnsAllAuditEntries() {
         String path = "/v1/auditEntries?page_size=7&page_token=";
         String token = "";
         int count = 0;
@@ -92,7 +92,7 @@ class AuditLogOverHttpTest {
     }
 
     @Test
-    void aTimeThatWasSaidCounts() {
+    void auditEntriesAreFilteredByTime() {
         assertThat(entries("&end_time=2020-01-01T00:00:00Z").getAsJsonArray("entries"))
                 .isEmpty();
         assertThat(entries("&start_time=2020-01-01T00:00:00Z").getAsJsonArray("entries"))
@@ -100,25 +100,25 @@ class AuditLogOverHttpTest {
     }
 
     @Test
-    void seatsMovesAndErasedPeopleAreToldAsWithoutPostgres() {
+    void seatHistoryIsTheSameAsWithoutPostgres() {
         change("{\"blocked\":false}");
-        new SeatHistory(node, new LaneLibrary(node)::staff).isToldByTheApi();
+        new SeatHistory(node, new LaneLibrary(node)::staff).assertApiResponses();
     }
 
-    /** It names everybody. */
+    /** The audit log contains personal data of all users. */
     @Test
-    void othersAreNotLetIn() {
+    void studentsCannotReadTheAuditLog() {
         assertThat(node.send(node.by(ALICE, "/v1/auditEntries")).statusCode()).isEqualTo(403);
     }
 
     @Test
     @NeedsBrowser
-    void thePageFindsItToo(@TempDir Path folder) throws Exception {
+    void staffPageSearchesTheAuditLog(@TempDir Path folder) throws Exception {
         try (var browser = new Browser(folder, 1280, 820)) {
             StaffPagesTest.signIn(node, browser);
-            browser.open(node.uri("/icon.svg")); // the end of the sign-in would begin the search anew
+            browser.open(node.uri("/icon.svg")); // otherwise the end of the sign-in would restart the search
             browser.open(node.uri("/staff#log"));
-            // A search that has more pages leaves nothing behind for the next one.
+            // A search with several pages must not affect the next search.
             browser.await("#log-summary", "The newest ");
             browser.pressText("Show more");
             browser.await(".happened li", "The servers were set up");

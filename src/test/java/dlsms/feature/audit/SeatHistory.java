@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import org.awaitility.Awaitility;
 
-/** Three students use the seats A5 and A9 of the branch "Lane" one after the other, and the last one is erased. */
+/** A scenario in which three students use seats A5 and A9 of the branch "Lane" in turn. The third is then erased. */
 final class SeatHistory {
 
     static final int ERASED = 3;
@@ -19,15 +19,15 @@ final class SeatHistory {
     final int first;
     final int second;
 
-    /** A time at which Alice had left A5 for a break. */
+    /** A time during Alice's break from seat A5. */
     final Instant duringBreak;
 
-    /** A time after Alice had moved from A5 and before Bob came. */
+    /** A time after Alice moved from seat A5 and before Bob arrived. */
     final Instant between;
 
     private final WebNode node;
 
-    /** @param asStaff posts a body to a path */
+    /** @param asStaff posts a request as staff, given its path and body */
     SeatHistory(WebNode node, BiConsumer<String, String> asStaff) {
         this.node = node;
         var lane = new LaneLibrary(node);
@@ -85,8 +85,8 @@ final class SeatHistory {
                 .formatted(first, start, start.plus(Duration.ofDays(days)));
     }
 
-    /** Checks the answers that must be the same with PostgreSQL and without it. */
-    void isToldByTheApi() {
+    /** Checks the API responses that must be the same with and without PostgreSQL. */
+    void assertApiResponses() {
         assertThat(entries("seat_id=" + second))
                 .extracting(each -> each.get("event").getAsString())
                 .contains("Moved", "SeatAdded")

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** Staff read what happened and who sat where, and name places in each language. The node has no PostgreSQL. */
+/** Tests the activity log, seat history and translated place names on the staff pages, without PostgreSQL. */
 @NeedsBrowser
 class StaffHistoryTest {
 
@@ -89,7 +89,7 @@ class StaffHistoryTest {
         browser.open(node.uri("/staff?" + UUID.randomUUID() + "#" + page));
     }
 
-    private static void isFine(String picture) {
+    private static void checkLayout(String picture) {
         assertThat(browser.barriers()).isEmpty();
         assertThat(browser.isWiderThanWindow()).isFalse();
         browser.picture(PICTURES.resolve(picture + ".png"));
@@ -101,19 +101,19 @@ class StaffHistoryTest {
             de | Lena Librarian hat Alice Johnson von A5 nach A9 umgesetzt: lamp broken | Hall · Gasse
             zh | Lena Librarian 将 Alice Johnson 从 A5 换到了 A9：lamp broken | 小巷图书馆
             """)
-    void whatHappenedIsToldInSentences(String language, String move, String other) {
+    void activityLogShowsEventsAsSentences(String language, String move, String other) {
         open("log", language);
         browser.await(".happened li", move);
         assertThat(browser.text())
                 .containsOnlyOnce(move)
                 .contains(other, "<b>New</b> lamp", "7:00")
                 .doesNotContain("Charlie", "charlie", "{", "undefined", "null", "NaN", "did.", "_", "Optional");
-        isFine("staff-happened-" + language);
+        checkLayout("staff-happened-" + language);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "de", "zh"})
-    void everyEventEveryKindOfRecordAndEveryFieldHasItsWords(String language) {
+    void everyEventRecordKindAndFieldHasATranslation(String language) {
         Stream<String> events = Stream.of(SeatEvent.class.getPermittedSubclasses())
                 .flatMap(StaffHistoryTest::kinds)
                 .filter(kind ->
@@ -143,9 +143,9 @@ class StaffHistoryTest {
                 .isEqualTo("");
     }
 
-    /** The story moves its node's clock, so it has a node of its own. */
+    /** Uses a separate node, because the scenario advances the clock. */
     @Test
-    void loansAndAllocationsAreToldInSentences(@TempDir Path folder) throws Exception {
+    void activityLogShowsLoansAndAllocationsAsSentences(@TempDir Path folder) throws Exception {
         String entries;
         try (var lending = WebNode.withSampleData(folder)) {
             Instant start = lending.one.clock.now();
@@ -194,12 +194,12 @@ class StaffHistoryTest {
     }
 
     @Test
-    void eventsAreFoundByPersonSeatAndDay() {
+    void activityLogIsFilteredByUserSeatAndDay() {
         open("log", "en");
         search("who", "alice", "Alice Johnson (S2021001)");
         assertThat(browser.texts(".happened li")).allMatch(line -> line.contains("Alice Johnson"));
         search("seat", "a5", "4 events · Alice Johnson (S2021001) · A5 · Hall");
-        isFine("staff-happened-found");
+        checkLayout("staff-happened-found");
         search("who", "S2021002", "2 events · Bob Smith");
         browser.set(".log-search [name=first]", "2020-01-01");
         search("who", "", "Nothing happened · A5");
@@ -219,7 +219,7 @@ class StaffHistoryTest {
         search("who", "Charlie", "Nobody has the name, ID or card “Charlie”.");
         browser.fill(".log-search [name=seat]", "");
         search("who", "S20210", "Several fit.");
-        isFine("staff-happened-which");
+        checkLayout("staff-happened-which");
         browser.pressText("Bob Smith (S2021002)");
         browser.await(".happened li", "Bob Smith cancelled A5");
     }
@@ -247,18 +247,18 @@ class StaffHistoryTest {
         browser.await(".sat .then", "Alice Johnson");
         assertThat(browser.find(".sat .then").getText()).contains("S2021001", moved);
         assertThat(browser.find(".sat .pair").getText()).contains("Bob Smith", left);
-        isFine("staff-who-sat-" + language);
+        checkLayout("staff-who-sat-" + language);
         askFor(history.between);
         browser.await(".sat .then", nobody);
         assertThat(browser.texts(".sat .pair b")).containsExactly("Alice Johnson", "Bob Smith");
         browser.press(".sat-day summary");
-        isFine("staff-who-sat-nobody-" + language);
+        checkLayout("staff-who-sat-nobody-" + language);
         browser.resize(1280, 900);
     }
 
     @Test
-    void theApiTellsItWithoutPostgresPageByPage() {
-        history.isToldByTheApi();
+    void apiPagesThroughTheAuditLogWithoutPostgres() {
+        history.assertApiResponses();
         var paged = new ArrayList<String>();
         String token = "";
         do {
@@ -271,7 +271,7 @@ class StaffHistoryTest {
     }
 
     @Test
-    void onlyStaffOfTheSeatsBranchLearnWhoSatThere() {
+    void onlyStaffOfTheBranchCanReadASeatsHistory() {
         assertThat(node.send(node.by(5, history.staysPath(1))).statusCode()).isEqualTo(403);
         for (String branch : List.of("Main Library", "Lane")) {
             var rights = "{\"staff_of\":{\"branches\":[\"%s\"]}}".formatted(branch);
@@ -292,7 +292,7 @@ class StaffHistoryTest {
         assertThat(browser.find("dialog [name=name]").getDomProperty("value")).isEqualTo("Lane");
         assertThat(browser.find("dialog [name=name_de]").getDomProperty("value"))
                 .isEqualTo("Gasse");
-        isFine("staff-names");
+        checkLayout("staff-names");
         browser.keys(Keys.ESCAPE);
         browser.press(".area-card button:nth-of-type(2)");
         browser.fill("dialog [name=name_zh]", "大厅");

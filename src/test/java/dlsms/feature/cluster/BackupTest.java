@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A state goes to its caller piece by piece. */
+/** Tests how a backup is streamed to the caller in pieces. */
 class BackupTest {
 
     private static final int MANY = 2_000;
@@ -40,12 +40,12 @@ class BackupTest {
     }
 
     @BeforeEach
-    void noneIsOpen() {
+    void awaitNoOpenBackups() {
         await().until(() -> Loopback.Pieces.OPEN.get() == 0);
     }
 
     @Test
-    void allPiecesArriveInOrderAndTheStateIsLetGo() {
+    void allPiecesArriveAndTheSnapshotIsReleased() {
         loopback.pieces.set(MANY);
         long bytes = 0;
         for (Iterator<BackupPiece> pieces = backup(loopback.staff()); pieces.hasNext(); ) {
@@ -56,7 +56,7 @@ class BackupTest {
     }
 
     @Test
-    void aCallerThatTakesNothingHoldsLittleAndOneThatLeavesLetsGo() {
+    void stalledCallersUseLittleMemoryAndCancellingReleasesTheirSnapshots() {
         loopback.pieces.set(MANY);
         List<Context.CancellableContext> callers = new ArrayList<>();
         for (int caller = 0; caller < Backups.UNDER_WAY_MAX; caller++) {
@@ -74,9 +74,9 @@ class BackupTest {
         await().until(() -> Loopback.Pieces.OPEN.get() == 0);
     }
 
-    /** The permit would be gone for good, and what the state of that moment takes on the disk. */
+    /** A leak here would permanently lose a backup permit and the disk space that the snapshot holds. */
     @Test
-    void aCallerThatLeavesWhileTheStateIsBeingOpenedLetsGoToo() throws Exception {
+    void cancellingWhileTheSnapshotIsOpeningReleasesIt() throws Exception {
         var left = new CountDownLatch(1);
         loopback.whileOpening.set(() -> Loopback.await(left));
         var context = Context.current().withCancellation();
@@ -91,14 +91,14 @@ class BackupTest {
     }
 
     @Test
-    void aStudentGetsNone() {
+    void studentsCannotDownloadABackup() {
         assertThat(RefusedCall.of(() -> backup(loopback.student(Loopback.ALICE)).hasNext())
                         .reason())
                 .isEqualTo("NOT_ALLOWED");
     }
 
     @Test
-    void aNodeThatStopsBreaksItOff(@TempDir Path folder) {
+    void stoppingTheNodeAbortsTheBackup(@TempDir Path folder) {
         try (var stopping = Loopback.withSampleData(folder)) {
             stopping.pieces.set(MANY);
             Iterator<BackupPiece> pieces = backup(stopping.staff());

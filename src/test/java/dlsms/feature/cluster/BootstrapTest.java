@@ -36,7 +36,7 @@ class BootstrapTest {
     private Path folder;
 
     @Test
-    void theSampleDataHasTheSeatsOfTheContract() {
+    void sampleDataHasTheSpecifiedSeats() {
         try (var one = OneNode.withSampleData(folder)) {
             List<Seat> seats = seats(one);
 
@@ -64,7 +64,7 @@ class BootstrapTest {
     }
 
     @Test
-    void aSecondStartAddsNothing() {
+    void restartAddsNoFurtherSampleData() {
         long index;
         String cluster;
         try (var one = OneNode.withSampleData(folder)) {
@@ -74,14 +74,14 @@ class BootstrapTest {
         try (var one = OneNode.withSampleData(folder)) {
             assertThat(seats(one)).hasSize(50);
             assertThat(clusterId(one)).isEqualTo(cluster);
-            // The new leader's own first entry, and nothing else.
+            // The only new entry is the new leader's first entry.
             assertThat(one.gateway.appliedIndex()).isEqualTo(index + 1);
         }
     }
 
-    /** Its students have a password that everybody can read. */
+    /** The sample students have a publicly known password. */
     @Test
-    void aLibraryWithSeatsOrPeopleOfItsOwnGetsNoSampleData(@TempDir Path other) {
+    void libraryWithItsOwnSeatsOrUsersGetsNoSampleData(@TempDir Path other) {
         try (var one = OneNode.wanting(folder, NONE)) {
             ok(one.useCases.seats().add(CALL, new SeatCommand.AddSeat("Own", "Hall", true, true, false)));
         }
@@ -97,7 +97,7 @@ class BootstrapTest {
     }
 
     @Test
-    void whatIsDeletedOfTheSampleDataStaysDeleted() {
+    void erasedSampleUsersAreNotRecreated() {
         try (var one = OneNode.withSampleData(folder)) {
             erase(one, 3);
             erase(one, 10);
@@ -110,9 +110,9 @@ class BootstrapTest {
         }
     }
 
-    /** The leader may die after any command, and staff may be quicker than the next one. */
+    /** The leader may crash after any command, and staff may make changes before the next leader continues. */
     @Test
-    void whatALeaderHasBegunTheNextOneFinishes(@TempDir Path other) {
+    void newLeaderCompletesPartlyLoadedSampleData(@TempDir Path other) {
         List<SampleData.Missing> all;
         try (var one = OneNode.wanting(folder, NONE)) {
             all = ok(one.gateway.read(CALL, state -> SampleData.missing(state, QuickPasswords.SAMPLE_HASH)));
@@ -132,9 +132,9 @@ class BootstrapTest {
         }
     }
 
-    /** A request with the same id would be answered with the first account, for ever. */
+    /** Reusing the request id would return the erased account forever. */
     @Test
-    void theFirstOfTheStaffIsMadeAgainAfterBeingErased() {
+    void firstStaffAccountIsRecreatedAfterBeingErased() {
         var wanted = new Bootstrap.InitialData(
                 false, Optional.of(new Bootstrap.FirstStaff("desk", "Front Desk", "$2b$12$hash")));
         try (var one = OneNode.wanting(folder, wanted)) {
@@ -146,7 +146,7 @@ class BootstrapTest {
     }
 
     private static void erase(OneNode one, int user) {
-        propose(one, new SeatCommand.RaiseLevel(Level.ONE, 0)); // needed for that
+        propose(one, new SeatCommand.RaiseLevel(Level.ONE, 0)); // erasing requires level 1
         propose(one, new SeatCommand.EraseUser(new UserId(user)));
     }
 
@@ -155,7 +155,7 @@ class BootstrapTest {
     }
 
     @Test
-    void theFirstOfTheStaffIsMadeOnce() {
+    void firstStaffAccountIsCreatedOnlyOnce() {
         var staff = new Bootstrap.FirstStaff("desk", "Front Desk", "$2b$12$hash");
         var wanted = new Bootstrap.InitialData(false, Optional.of(staff));
         try (var one = OneNode.wanting(folder, wanted)) {

@@ -41,7 +41,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who lets things expire must lead, and know that it still does. */
+/** Checks that only a leader whose leadership a majority has confirmed expires reservations. */
 class ExpirySchedulerTest {
 
     private static final NodeId N1 = new NodeId("n1");
@@ -66,8 +66,8 @@ class ExpirySchedulerTest {
     }
 
     @Test
-    void aLeaderThatAMajorityConfirmsExpiresWhatIsDue() {
-        aReservationThatFellDue();
+    void confirmedLeaderExpiresOverdueReservations() {
+        createOverdueReservation();
         sweeper.look();
         await().until(() -> {
             confirm();
@@ -80,8 +80,8 @@ class ExpirySchedulerTest {
     }
 
     @Test
-    void aLeaderThatNobodyConfirmsProposesNothing() {
-        aReservationThatFellDue();
+    void unconfirmedLeaderProposesNothing() {
+        createOverdueReservation();
         long last = node.status().last().index();
         sweeper.look();
         for (int i = 0; i < 5; i++) {
@@ -101,7 +101,7 @@ class ExpirySchedulerTest {
         assertThat(sent.forwarded).isZero();
     }
 
-    private void aReservationThatFellDue() {
+    private void createOverdueReservation() {
         elect();
         Instant now = clock.now();
         propose(new SeatCommand.Register("S1", "Ann", "hash", Role.STUDENT));
@@ -135,7 +135,7 @@ class ExpirySchedulerTest {
         });
     }
 
-    /** As n2 would answer all that was sent to it. */
+    /** Acknowledges, on behalf of n2, all appends that were sent to it. */
     private void confirm() {
         node.advance();
         sent.appended().forEach(append -> {
@@ -147,7 +147,7 @@ class ExpirySchedulerTest {
         node.advance();
     }
 
-    /** What goes to n2. */
+    /** Collects the messages that are sent to n2. */
     private static final class Outgoing implements Peers {
 
         private final List<Message> messages = new CopyOnWriteArrayList<>();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With a real node that leads itself; what the others say of themselves is the test's. */
+/** Tests level raising on a real single-node cluster. The test supplies the other members' reports. */
 class LevelRaiserTest {
 
     @TempDir
@@ -57,8 +57,8 @@ class LevelRaiserTest {
                 .isInstanceOf(Result.Ok.class);
     }
 
-    /** Long enough for a raise, had there been one: what it would propose stands in the log before this. */
-    private void lookFourTimes() {
+    /** Polls often enough for a raise to happen. Any raise would be in the log before the last probe. */
+    private void pollFourTimes() {
         for (int look = 0; look < 4; look++) {
             raiser.look();
             operation("probe");
@@ -73,41 +73,41 @@ class LevelRaiserTest {
     }
 
     @Test
-    void aNodeAloneHasTheNewestLevelSoon() {
+    void singleNodeRaisesItselfToTheNewestLevel() {
         assertThat(level()).isEqualTo(Level.ZERO);
         awaitNewest();
     }
 
     @Test
-    void aLearnerThatSaysNothingKeepsItDown() {
+    void silentOrOutdatedLearnerPreventsALevelRaise() {
         node.node()
                 .addMember("n2", "127.0.0.1:1", Deadline.in(Duration.ofSeconds(10), node.clock))
                 .join();
-        lookFourTimes();
+        pollFourTimes();
         assertThat(level()).isEqualTo(Level.ZERO);
         reports.put("n2", report(0, 0, Long.MAX_VALUE, 0));
-        lookFourTimes();
+        pollFourTimes();
         assertThat(level()).isEqualTo(Level.ZERO);
         reports.put("n2", report(Level.NEWEST.number(), 0, 1, 0));
-        lookFourTimes(); // it may not have applied yet what an operator said
+        pollFourTimes(); // n2 may not have applied an operator's hold yet
         assertThat(level()).isEqualTo(Level.ZERO);
         reports.put("n2", report(Level.NEWEST.number(), 0, Long.MAX_VALUE, 0));
         awaitNewest();
     }
 
     @Test
-    void anOperatorHoldsItAndLetsGo() {
+    void operatorCanHoldAndReleaseTheLevel() {
         operation(UpgradeHold.HOLD);
-        lookFourTimes();
+        pollFourTimes();
         assertThat(level()).isEqualTo(Level.ZERO);
         operation(UpgradeHold.RELEASE);
         awaitNewest();
     }
 
     @Test
-    void whatOnlyAnotherNodeRemembersHoldsToo() {
+    void holdReportedOnlyByAnotherNodePreventsALevelRaise() {
         node.node().reported(report(Level.NEWEST.number(), 0, 5, new UpgradeHold(2, true).encoded()));
-        lookFourTimes();
+        pollFourTimes();
         assertThat(level()).isEqualTo(Level.ZERO);
         operation(UpgradeHold.RELEASE);
         awaitNewest();

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operators change members and retention. */
+/** Tests the gRPC methods with which operators change members and retention. */
 class MembersTest {
 
     private static Loopback loopback;
@@ -36,7 +36,7 @@ class MembersTest {
     }
 
     @Test
-    void aNewNodeLearnsDoesNotVoteUnheardAndGoes() {
+    void unreachableLearnerCanBeAddedAndRemovedButNotPromoted() {
         ChangeMemberResponse added = change(add("n2", "127.0.0.1:1"));
         assertThat(added.getMembersList()).extracting(Member::getId).containsExactly("n1", "n2");
         assertThat(added.getMembers(1).getRole()).isEqualTo("learner");
@@ -62,7 +62,7 @@ class MembersTest {
     }
 
     @Test
-    void whatCannotBeMeantIsSaid() {
+    void invalidMemberChangesAreRefused() {
         assertThat(refused(add("no name", "127.0.0.1:1")).reason()).isEqualTo("BAD_VALUE");
         assertThat(refused(add("n2", "nowhere")).details()).containsEntry("field", "address");
         assertThat(refused(ChangeMemberRequest.newBuilder()).reason()).isEqualTo("BAD_VALUE");
@@ -74,7 +74,7 @@ class MembersTest {
     }
 
     @Test
-    void studentsChangeNothing() {
+    void studentsCannotUseOperatorMethods() {
         Caller alice = loopback.student(Loopback.ALICE);
         var remove = ChangeMemberRequest.newBuilder().setRemove("n1").build();
         assertThat(RefusedCall.of(() -> alice.operator().changeMember(remove)).code())
@@ -87,7 +87,7 @@ class MembersTest {
     }
 
     @Test
-    void theRetentionIsForEverUntilItIsSet() {
+    void retentionIsUnlimitedUntilItIsSet() {
         assertThat(retention()).isZero();
         assertThat(loopback.staff().operator().setRetention(days(400)).getDays())
                 .isEqualTo(400);

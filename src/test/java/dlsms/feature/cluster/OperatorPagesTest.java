@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Who looks after the servers finds the pages about them, and no others. */
+/** Checks that operators see only the staff pages about running the cluster. */
 @NeedsBrowser
 class OperatorPagesTest {
 
     @Test
-    void operatorsSeeTheServersAndTheLog(@TempDir Path folder) throws Exception {
+    void operatorsSeeOnlyTheClusterMessageAndLogPages(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder.resolve("node"));
                 var browser = new Browser(folder.resolve("profile"), 1280, 820)) {
             var operator = node.byStaff("/v1/users/student:S2021001")

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who looks after the servers only: may do that, and sees of the library what a student sees. */
+/** Checks that operators may run the cluster, and otherwise have only a student's rights. */
 class OperatorsOverHttpTest {
 
     private WebNode node;
@@ -46,7 +46,7 @@ class OperatorsOverHttpTest {
     }
 
     @Test
-    void aNodeTellsItsSecretsFingerprintAndHowManyVotersAnswer() {
+    void nodeStatusShowsTheSecretsFingerprintAndReachableVoters() {
         var told = json(node.send(asAlice("/v1/node")));
 
         assertThat(told.getAsJsonArray("token_secrets")).hasSize(1);
@@ -54,7 +54,7 @@ class OperatorsOverHttpTest {
     }
 
     @Test
-    void operatorsRunTheCluster() {
+    void operatorsCanUseTheClusterMethods() {
         assertThat(status(asAlice("/v1/node"))).isEqualTo(200);
         assertThat(status(asAlice("/v1/members"))).isEqualTo(200);
         assertThat(status(asAlice("/v1/node/backup"))).isEqualTo(200);
@@ -66,7 +66,7 @@ class OperatorsOverHttpTest {
     }
 
     @Test
-    void theyDoNothingForOthers() {
+    void operatorsCannotActForOtherUsers() {
         assertThat(status(asAlice("/v1/users"))).isEqualTo(403);
         assertThat(status(asAlice("/v1/users/" + BOB))).isEqualTo(403);
         assertThat(status(asAlice("/v1/users/student:S2021002"))).isEqualTo(403);
@@ -85,14 +85,14 @@ class OperatorsOverHttpTest {
     }
 
     @Test
-    void rightsEndAtOnce() {
+    void revokingTheOperatorRoleTakesEffectImmediately() {
         assertThat(change("STUDENT")).contains("\"role\":\"STUDENT\"");
         assertThat(status(asAlice("/v1/node"))).isEqualTo(403);
     }
 
-    /** A program that makes backups needs to see no students. */
+    /** A backup script needs no access to student data. */
     @Test
-    void aKeyForAProgramMayHaveTheseRights() {
+    void apiKeyCanHaveTheOperatorRole() {
         String made = node.send(post(node.byStaff("/v1/apiKeys"), "{\"name\":\"backups\",\"role\":\"OPERATOR\"}"))
                 .body();
         assertThat(made).contains("\"role\":\"OPERATOR\"");

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What those do who run the cluster: change its members, say how long history is kept. And clocks that jump. */
+/** Tests the operators' use cases (membership and retention) and the effect of clock jumps. */
 class OperatorsTest {
 
     private static final Actor ALICE = new Actor(new UserId(1), Role.STUDENT, "Alice Johnson");
@@ -72,7 +72,7 @@ class OperatorsTest {
     }
 
     @Test
-    void whatCannotBeDoneNowSaysWhy() {
+    void impossibleMemberChangesAreRefusedWithAReason() {
         assertThat(failure(members().add(by(STAFF), "n1", "far.example:7000")))
                 .isInstanceOfSatisfying(
                         Failure.NotNow.class, not -> assertThat(not.why()).contains("n1"));
@@ -81,7 +81,7 @@ class OperatorsTest {
     }
 
     @Test
-    void whatNoMemberCanBeIsRefusedAtOnce() {
+    void invalidMemberIdsAndAddressesAreRefused() {
         for (String name : List.of("", "a b", "x".repeat(33), "ü", "n1\n")) {
             assertThat(failure(members().add(by(STAFF), name, "far.example:7000")))
                     .isInstanceOfSatisfying(
@@ -97,7 +97,7 @@ class OperatorsTest {
     }
 
     @Test
-    void whoDoesNotLeadSaysSo() {
+    void nonLeaderRefusesMemberChanges() {
         try (var lonely = OneNode.withoutQuorum(folder.resolve("lonely"))) {
             assertThat(failure(lonely.upkeep.members().remove(by(STAFF), "n2"))).isEqualTo(new Failure.NotLeader(""));
             assertThat(ok(lonely.upkeep.members().list()).members()).hasSize(3);
@@ -105,7 +105,7 @@ class OperatorsTest {
     }
 
     @Test
-    void historyIsKeptForEverUntilADayIsSaidAndThenDroppedByItself() {
+    void historyIsKeptUntilRetentionIsSetAndThenDeletedAutomatically() {
         ReservationId id = ok(reserve(60, 120)).id();
         ok(one.useCases.reservations().cancel(by(ALICE), id));
         assertThat(ok(retentions().get(by(STAFF)))).isZero();
@@ -122,7 +122,7 @@ class OperatorsTest {
     }
 
     @Test
-    void aRetentionOutOfBoundsIsRefusedAtOnce() {
+    void outOfRangeRetentionIsRefused() {
         for (int days : List.of(-1, Retentions.DAYS_MAX + 1, Integer.MIN_VALUE)) {
             assertThat(failure(retentions().set(by(STAFF), days)))
                     .isInstanceOfSatisfying(
@@ -133,9 +133,9 @@ class OperatorsTest {
         assertThat(ok(retentions().set(by(STAFF), 0))).isZero();
     }
 
-    /** Nothing that happened is undone, and time in the state stands still until the clock is there again. */
+    /** Nothing is undone, and the state's time stands still until the clock catches up. */
     @Test
-    void aClockThatJumpsBackTakesNothingBack() {
+    void backwardClockJumpDoesNotMoveStateTimeBack() {
         one.clock.forward(Duration.ofHours(1));
         Reservation made = ok(reserve(1, 60));
         Instant seen = one.gateway.now();

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the leader sets by itself, besides what falls due. */
+/** Tests the settings that the leader maintains automatically: sample rules and time zone tables. */
 class SampleRulesTest {
 
     private OneNode node;
@@ -60,7 +60,7 @@ class SampleRulesTest {
     }
 
     @Test
-    void sampleRulesComeWithTheSampleDataHoweverLateTheseAre() {
+    void sampleRulesAreSetOnceTheSampleDataExists() {
         var rules = new SampleRules(node.gateway);
         rules.look();
         boolean none = read(state -> state.rules().all().isEmpty());
@@ -75,7 +75,7 @@ class SampleRulesTest {
     }
 
     @Test
-    void anOldTableOfATimeZoneIsRenewed() {
+    void outdatedTimeZoneTableIsRenewed() {
         var old = new ZoneOffsets(
                 "Europe/Berlin", "1999a", List.of(new ZoneOffsets.Change(Instant.EPOCH, 0)), Instant.EPOCH);
         does(new SeatCommand.SetOpeningHours(

@@ -58,9 +58,9 @@ class HoursImportsTest {
         return ((Result.Ok<T>) result).value();
     }
 
-    private ImportReport take(byte[] file, boolean onlyLook) {
+    private ImportReport take(byte[] file, boolean previewOnly) {
         return ok(one.hoursImports
-                .take(call(), file, "", new HoursImports.How(onlyLook, false))
+                .take(call(), file, "", new HoursImports.How(previewOnly, false))
                 .join());
     }
 
@@ -72,7 +72,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void aYearsHoursAndNothingTheSecondTime() {
+    void hoursAreImportedAndASecondImportChangesNothing() {
         byte[] file = TABLE.getBytes(Charset.forName("windows-1252"));
         ImportReport preview = take(file, true);
         assertThat(preview.problems()).isEmpty();
@@ -97,7 +97,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void eachFaultIsNamedByRowAndNothingIsSet() {
+    void errorsAreReportedByRowAndNothingIsImported() {
         String faults = """
                 branch,day,opens,closes
                 Nowhere,Monday,8:00,9:00
@@ -133,7 +133,7 @@ class HoursImportsTest {
                 "图书馆,星期,开馆时间,闭馆时间\nMain Library,周一至周日,8:00,22:00\n",
                 "图书馆,星期,开放时间\nMain Library,每天,8:00-22:00\n"
             })
-    void columnsForTimesHaveManyTitles(String table) {
+    void timeColumnsAreRecognizedUnderManyTitles(String table) {
         assertThat(take(table).problems()).isEmpty();
         assertThat(open("2027-03-02")).isEqualTo("[08:00-22:00]");
     }
@@ -151,7 +151,7 @@ class HoursImportsTest {
                 "branch,date,Closed,reason\nMain Library,2027-03-02,no,Term begins\n",
                 "branch,date,reason\nMain Library,2027-03-02,Open until 14:00\n"
             })
-    void aTableWithoutTimesClosesNothingByMistake(String table) {
+    void tableWithoutUsableTimesIsRefusedAndClosesNoDay(String table) {
         ImportReport report = take(table);
         assertThat(report.counts().problems()).isPositive();
         assertThat(report.done()).isFalse();
@@ -159,7 +159,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void somebodyCanSayWhatTheColumnsAre() {
+    void columnsCanBeMappedExplicitly() {
         byte[] file = "Haus;Wann;Auf;Zu;Nr\nMain Library;Mo-So;8:00;22:00;1\n".getBytes(StandardCharsets.UTF_8);
         ImportReport asked = take(file, true);
         assertThat(asked.columns().titles().keySet()).containsExactly("Haus", "Wann", "Auf", "Zu", "Nr");
@@ -176,7 +176,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void datesWithReasonsAreClosures() {
+    void datesWithOnlyAReasonAreImportedAsClosures() {
         assertThat(take("Datum;Wochentag;Feiertag\n25.12.2026;Freitag;Weihnachten\n")
                         .done())
                 .isTrue();
@@ -188,7 +188,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void aPeriodClosesAllOfItsDays() {
+    void dateRangeClosesAllOfItsDays() {
         assertThat(take("branch,day,opens,closes,reason\nMain Library,2026-12-24 - 2027-01-01,,,Winter break\n")
                         .done())
                 .isTrue();
@@ -202,7 +202,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void aRowForFewDaysIsAnExceptionToOneForMore() {
+    void rowForFewerDaysTakesPrecedenceOverAWiderRow() {
         String table = """
                 branch,day,opens,closes
                 Main Library,Mon-Sun,14:00,22:00
@@ -225,7 +225,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void thePreviewNamesDaysThatTheTableLacksAndThatBecomeClosed() {
+    void previewShowsOmittedWeekdaysAsClosed() {
         String week = "branch,day,opens,closes\nMain Library,Mon,8:00,12:00\nMain Library,Tue,8:00,20:00\n";
         assertThat(take(week.getBytes(StandardCharsets.UTF_8), true).changes())
                 .extracting(ImportReport.Change::what)
@@ -238,7 +238,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void aLibraryThatIsClosedAllWeekIsExportedAndImportedAgain() {
+    void branchClosedAllWeekSurvivesExportAndImport() {
         assertThat(take("branch,day,opens,closes\nMain Library,Mon-Sun,closed,\n")
                         .done())
                 .isTrue();
@@ -248,7 +248,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void aColumnWithPlacesIsNotPassedOver() {
+    void unrecognizedColumnWithBranchNamesIsReported() {
         assertThat(take("Zweig,Tag,Von,Bis\nMain Library,Mo-So,8:00,22:00\n")
                         .problems()
                         .toString())
@@ -256,7 +256,7 @@ class HoursImportsTest {
     }
 
     @Test
-    void rowsOfMergedCellsAreNotForAllLibraries() {
+    void emptyBranchFromMergedCellsIsReportedAsAProblem() {
         assertThat(take("branch,day,opens,closes\nMain Library,Mon,8:00,22:00\n,Tue,8:00,22:00\n,Wed,8:00,22:00\n")
                         .problems()
                         .toString())
@@ -266,7 +266,7 @@ class HoursImportsTest {
                 .isTrue();
     }
 
-    /** As people and spreadsheets write the same list again. */
+    /** The same list in the formats that people and spreadsheet programs produce. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -277,7 +277,7 @@ class HoursImportsTest {
                 "Date,Holiday\n\"Friday, March 26, 2027\",Good Friday\n\"Saturday, December 25, 2027\",Christmas Day\n",
                 "日期,节日\n2027年3月26日,耶稣受难日\n２０２７年12月25日,圣诞节\n"
             })
-    void aListOfHolidaysIsReadHoweverItWasSaved(String table) {
+    void holidayListIsReadInManyFormats(String table) {
         assertThat(take(table).problems()).isEmpty();
         assertThat(open("2027-03-26")).isEqualTo("[]");
         assertThat(open("2027-12-25")).isEqualTo("[]");

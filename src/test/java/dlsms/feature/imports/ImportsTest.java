@@ -38,10 +38,10 @@ class ImportsTest {
         one.close();
     }
 
-    private ImportReport take(Imports.Kind kind, byte[] file, boolean onlyLook) {
+    private ImportReport take(Imports.Kind kind, byte[] file, boolean previewOnly) {
         var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var result = one.imports
-                .take(call, new Imports.Upload(kind, file, ""), onlyLook)
+                .take(call, new Imports.Upload(kind, file, ""), previewOnly)
                 .join();
         return ((Result.Ok<ImportReport>) result).value();
     }
@@ -51,7 +51,7 @@ class ImportsTest {
     }
 
     @Test
-    void aNoteIsExportedAndImported() {
+    void seatNoteIsImportedAndExported() {
         var list = "branch,number,area,note\nMain Library,1,Silent Study Zone,\"Cold, but near the door\"\n";
         assertThat(take(Imports.Kind.SEATS, bytes(list), false)
                         .changes()
@@ -66,7 +66,7 @@ class ImportsTest {
     }
 
     @Test
-    void whatIsClosedForATimeIsExportedAndImported() {
+    void seatClosureIsImportedAndExported() {
         var closed =
                 "branch,number,area,closed_from,closed_until,reason\nMain Library,1,Silent Study Zone,%s,%s,Painters\n";
         ImportReport wrong = take(Imports.Kind.SEATS, bytes(closed.formatted("2030-03-01", "")), true);
@@ -88,7 +88,7 @@ class ImportsTest {
     }
 
     @Test
-    void aWholeUniversityAndNothingTheSecondTime() {
+    void twentyThousandPeopleAreImportedAndASecondImportChangesNothing() {
         var text = new StringBuilder("Studierende im Wintersemester;;;\nMatrikelnummer;Nachname;Vorname;Status\n");
         IntStream.range(0, PEOPLE).forEach(i -> text.append("%07d;Müller%d;Jörg;Bachelor\n".formatted(i, i)));
         byte[] file = text.toString().getBytes(Charset.forName("windows-1252"));
@@ -117,7 +117,7 @@ class ImportsTest {
     }
 
     @Test
-    void whoAsksOnceMoreGetsTheSameAnswer() {
+    void repeatedImportRequestReturnsTheSameReport() {
         var call = new Call(STAFF, "one request", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);
         var upload = new Imports.Upload(Imports.Kind.PEOPLE, bytes("id,name\nN1,Ann\nN2,Ben\n"), "");
         var first =
@@ -130,25 +130,25 @@ class ImportsTest {
     }
 
     @Test
-    void everyFaultIsNamedByItsRowAndNothingIsDone() {
+    void errorsAreReportedByRowAndNothingIsImported() {
         take(Imports.Kind.PEOPLE, bytes("id,name\n0042,Ada\n"), false);
         String long65 = "x".repeat(65);
         String file = String.join(
                 "\n",
                 "student_id,name,group,card,blocked",
-                "N1,Ann,,C1,no", // row 2 is right
-                ",Ben,,,", // 3: no id
-                long65 + ",Cem,,,", // 4: too long
-                "N1,Dan,,,", // 5: twice
-                "1.23457E+11,Eva,,,", // 6: rounded
-                "42,Ada,,,", // 7: zeros are lost
-                "N2,Fay,,C1,", // 8: somebody else's card
-                "N3,Gus,,,maybe", // 9: neither yes nor no
-                "N4," + "x".repeat(201) + ",,,", // 10
-                "N5,Hal," + "x".repeat(51) + ",,", // 11
-                "N6,Ida,," + long65 + ",", // 12
-                "N7,J\u0007,,,", // 13: a control character
-                "n1,Kim,,,"); // 14: the same in another letter case
+                "N1,Ann,,C1,no", // row 2: valid
+                ",Ben,,,", // row 3: no ID
+                long65 + ",Cem,,,", // row 4: ID too long
+                "N1,Dan,,,", // row 5: duplicate ID
+                "1.23457E+11,Eva,,,", // row 6: ID rounded by a spreadsheet
+                "42,Ada,,,", // row 7: leading zeros lost
+                "N2,Fay,,C1,", // row 8: somebody else's card
+                "N3,Gus,,,maybe", // row 9: neither yes nor no
+                "N4," + "x".repeat(201) + ",,,", // row 10: name too long
+                "N5,Hal," + "x".repeat(51) + ",,", // row 11: group too long
+                "N6,Ida,," + long65 + ",", // row 12: card too long
+                "N7,J\u0007,,,", // row 13: control character
+                "n1,Kim,,,"); // row 14: duplicate ID in another case
         ImportReport report = take(Imports.Kind.PEOPLE, bytes(file), false);
         assertThat(report.problems())
                 .extracting(ImportReport.Problem::row)
@@ -162,7 +162,7 @@ class ImportsTest {
     }
 
     @Test
-    void anEmptyCellLeavesThingsAsTheyAre() {
+    void emptyCellKeepsTheExistingValue() {
         take(Imports.Kind.PEOPLE, bytes("id,name,group,blocked\nN1,Ann,master,yes\n"), false);
         assertThat(take(Imports.Kind.PEOPLE, bytes("id,name,group,blocked\nN1,,,\n"), true)
                         .counts()
@@ -171,7 +171,7 @@ class ImportsTest {
     }
 
     @Test
-    void seatsHaveAPlaceOnThePlan() {
+    void seatPositionsAreImportedAndValidated() {
         String file = "branch;area;label;plan_x;plan_y\nAnnex;Hall;H1;2500;4000\nAnnex;Hall;H2;7500;\n";
         ImportReport half = take(Imports.Kind.SEATS, bytes(file), false);
         assertThat(half.problems()).singleElement().asString().contains("needs both", "3");
@@ -190,7 +190,7 @@ class ImportsTest {
     }
 
     @Test
-    void aNewSeatMayHaveTheLabelOfOneThatIsGone() {
+    void newSeatMayReuseTheLabelOfARetiredSeat() {
         String here = "branch;area;label;retired\nAnnex;Hall;R1;no\n";
         String gone = here.replace("no", "yes");
         assertThat(take(Imports.Kind.SEATS, bytes(here), false).counts().added())
@@ -203,11 +203,11 @@ class ImportsTest {
                 .isEqualTo(1);
         assertThat(take(Imports.Kind.SEATS, bytes(here), false).counts().unchanged())
                 .isEqualTo(1);
-        whatIsExportedCanBeImportedAgain(); // with two seats of one label
+        exportedFilesReimportWithoutChanges(); // now with two seats that share a label
     }
 
     @Test
-    void seatsAreFoundByTheirLabels() {
+    void importMatchesExistingSeatsByLabel() {
         String file = "Bibliothek;Bereich;Platz;Steckdose\nNeubau;Lesesaal;A-1;ja\nneubau;Lesesaal ;A-2;nein\n";
         assertThat(take(Imports.Kind.SEATS, bytes(file), false).counts().added())
                 .isEqualTo(2);
@@ -217,9 +217,9 @@ class ImportsTest {
         assertThat(changed.changes().getFirst().row()).isEqualTo(3);
     }
 
-    /** Spreadsheets make a date of 1-2, and 1 of 001. */
+    /** Spreadsheet programs turn the label 1-2 into a date, and 001 into 1. */
     @Test
-    void labelsThatASpreadsheetHasChanged() {
+    void labelsCorruptedByASpreadsheetAreReported() {
         String file =
                 "branch,area,label,people\nAnnex,Hall,001,6.0\nAnnex,Hall,3-12,1\nAnnex,Attic,1.101,1\nTotal,,,8\n";
         assertThat(take(Imports.Kind.SEATS, bytes(file), false).counts().added())
@@ -237,7 +237,7 @@ class ImportsTest {
     }
 
     @Test
-    void aMistypedNameIsRemarkedAndOtherLibrariesAreNotMissed() {
+    void previewFlagsNewPlacesAndListsMissingSeatsOnlyForBranchesInTheFile() {
         take(Imports.Kind.SEATS, bytes("branch,area,label\nTower,Hall,T-1\nTower,Hall,T-2\n"), false);
         ImportReport report = take(
                 Imports.Kind.SEATS, bytes("branch,area,label\nTower,Hall,T-1\nTower,Hal,T-3\nTowr,Hall,T-4\n"), true);
@@ -250,7 +250,7 @@ class ImportsTest {
     }
 
     @Test
-    void whatIsExportedCanBeImportedAgain() {
+    void exportedFilesReimportWithoutChanges() {
         for (Imports.Kind kind : Imports.Kind.values()) {
             for (boolean excel : List.of(true, false)) {
                 var call = new Call(STAFF, "", Duration.ofMinutes(1), Call.Freshness.LINEARIZABLE);

@@ -21,12 +21,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Lists of people as the systems of universities and libraries export them, and as spreadsheets change them. */
+/** Tests lists of people as university and library systems export them, and as spreadsheet programs alter them. */
 class PeopleTableTest {
 
     private static final PeopleTable TABLE = new PeopleTable();
 
-    /** What came of a table. @param people as ID, name, group, card, blocked */
+    /**
+     * The result of reading a table.
+     *
+     * @param people each person's ID, name, group, card and blocked flag
+     */
     private record Read(String format, List<List<String>> people, List<String> problems) {}
 
     private static Read read(String text, String... knownIds) {
@@ -87,7 +91,7 @@ class PeopleTableTest {
                 "Student ID,Name,Blocked;A1,Ann,Y # A1|Ann|-|-|yes",
                 "Student ID,Name,Blocked;A1,Ann,N # A1|Ann|-|-|no"
             })
-    void titlesOfManySystems(String table, String expected) {
+    void columnTitlesOfCommonSystemsAreRecognized(String table, String expected) {
         assertThat(only(read(table.replace(';', '\n')))).isEqualTo(expected);
     }
 
@@ -123,14 +127,14 @@ class PeopleTableTest {
                 "-,-,-",
                 "Student ID,Name,Card"
             })
-    void linesAboutTheTableAreNobody(String note) {
+    void totalsFootersAndRepeatedHeadersAreSkipped(String note) {
         Read read = read("Student ID,Name,Card\nX1,Ann,\n" + note + "\nX2,Ben,7\n");
         assertThat(read.problems()).isEmpty();
         assertThat(read.people()).extracting(List::getFirst).containsExactly("X1", "X2");
     }
 
     @Test
-    void whatWasLeftOutIsNamed() {
+    void reportMentionsSkippedRows() {
         assertThat(read("id,name\nX1,Ann\nTotal: 1,\n").format()).endsWith(", without row 3 'Total: 1'");
         assertThat(read("No,id,name\n1,X1,Ann\nStand: 1.10.2026,,\n2,,\n").people())
                 .hasSize(1);
@@ -141,9 +145,9 @@ class PeopleTableTest {
                 .startsWith("3 student_id");
     }
 
-    /** As the systems of universities write it: the names stand first. */
+    /** University systems put the name column first, so the total appears in that column. */
     @Test
-    void aTotalUnderTheNamesIsNamed() {
+    void totalInTheNameColumnIsSkippedAndMentioned() {
         Read read = read("Student Name;Student ID;Program\nAnn;X1;BA\nBen;X2;BA\nTotal: 2;;\n");
         assertThat(read.problems()).isEmpty();
         assertThat(read.people()).extracting(List::getFirst).containsExactly("X1", "X2");
@@ -152,7 +156,7 @@ class PeopleTableTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Ben", "Page", "Larry Page", "Page Miller", "Date Masamune", "Sum Wing Yan"})
-    void whoeverLacksAnIdIsNoRemark(String name) {
+    void personWithoutAnIdIsReportedRatherThanSkipped(String name) {
         assertThat(read("id,name\nX1,Ann\n," + name + "\n").problems())
                 .singleElement()
                 .asString()
@@ -170,14 +174,14 @@ class PeopleTableTest {
                 "2.026001003E+09 | 2026001003",
                 "'1,234,567' | 1234567"
             })
-    void idsAreWhatTheyAre(String typed, String id) {
+    void idsAreKeptOrRestoredFromNumberFormats(String typed, String id) {
         assertThat(only(read("id;name\n" + typed + ";Ann\n"))).startsWith(id + "|");
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"1.23457E+15", "1,23457E+15", "1E+15", "2026-02-01", "2-Jan", "1.234.567", "#####", "#NAME?"})
-    void whatASpreadsheetHasSpoiledIsRefusedButNotWhatIsKnown(String id) {
+    void idCorruptedByASpreadsheetIsRefusedUnlessItExists(String id) {
         for (String column : List.of("student_id;card", "card;student_id")) {
             assertThat(read(column + ";name\n" + id + ";" + "7;Ann\n").problems())
                     .singleElement()
@@ -188,14 +192,14 @@ class PeopleTableTest {
     }
 
     @Test
-    void longNumbersThatLostTheirLastDigits() {
+    void longCardNumbersThatLookRoundedAreRefused() {
         String cut = "id,name,card\nA1,Ann,6217001234567890000\nA2,Ben,6217001234567880000\n";
         assertThat(read(cut).problems()).hasSize(2).allMatch(text -> text.contains("rounded"));
         assertThat(read(cut.replace("880000", "880001")).problems()).isEmpty();
     }
 
     @Test
-    void zerosThatAreLost() {
+    void idThatLostItsLeadingZerosIsReported() {
         assertThat(read("id,name\n42,Ada\n", "0042").problems())
                 .singleElement()
                 .asString()
@@ -203,7 +207,7 @@ class PeopleTableTest {
     }
 
     @Test
-    void namesInAColumnThatNobodyKnowsAreAskedFor() {
+    void unrecognizedNameColumnIsReported() {
         assertThat(read("id,Kid name\nA1,Ann\n").problems())
                 .singleElement()
                 .asString()
@@ -212,7 +216,7 @@ class PeopleTableTest {
     }
 
     @Test
-    void aStateIsNoGroupBesideOtherStates() {
+    void unknownValueInAStatusColumnIsReported() {
         assertThat(read("id,status\nA1,active\nA2,XY\n").problems())
                 .singleElement()
                 .asString()
@@ -230,7 +234,7 @@ class PeopleTableTest {
                 "Email,Language;none,deu # -|de",
                 "Email,Language;-,zh-Hant # -|zh-Hant"
             })
-    void howTheLibraryWritesToPeople(String table, String expected) {
+    void emailAndLanguageColumnsAreNormalized(String table, String expected) {
         String[] lines = table.split(";", 2);
         SheetFile.Table file = (SheetFile.Table) Imports.read(
                 TABLE,
@@ -245,7 +249,7 @@ class PeopleTableTest {
     }
 
     @Test
-    void twoAddressesAreAProblem() {
+    void twoEmailAddressesInOneCellAreRefused() {
         assertThat(read("Student ID,Name,Email\nA1,Ann,a@uni.example; b@uni.example")
                         .problems())
                 .containsExactly("2 email: email must be one address, such as ann@uni.example");

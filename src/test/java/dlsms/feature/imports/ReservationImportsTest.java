@@ -61,13 +61,13 @@ class ReservationImportsTest {
     void start(@TempDir Path folder) {
         one = OneNode.withSampleData(folder);
         var berlin = new SeatCommand.UsualHours(TimeZones.table("Europe/Berlin", one.clock.now()), new TreeMap<>());
-        ok(does(
+        ok(propose(
                 STAFF,
                 new SeatCommand.SetOpeningHours(
                         Scope.ALL, Optional.of(berlin), new TreeMap<>(), new TreeSet<>(), false)));
         for (int seat : List.of(5, 30)) {
             var label = SeatChange.builder().label("A5").build();
-            ok(does(STAFF, new SeatCommand.ChangeSeat(new SeatId(seat), label, SeatCommand.WhenReserved.REFUSE)));
+            ok(propose(STAFF, new SeatCommand.ChangeSeat(new SeatId(seat), label, SeatCommand.WhenReserved.REFUSE)));
         }
     }
 
@@ -77,7 +77,7 @@ class ReservationImportsTest {
     }
 
     @Test
-    void theSameReservationIsFoundInEachFormOfAFileAndAddedOnce() {
+    void reservationIsRecognizedInEveryFileFormatAndAddedOnce() {
         String plain = """
                 student_id,branch,label,start,end,status,created,checked_in
                 S2021001,Main Library,A5,2023-07-13 22:00,2023-07-14 01:30,completed,2023-07-12 18:20,22:04
@@ -114,7 +114,7 @@ class ReservationImportsTest {
     }
 
     @Test
-    void eachErrorIsNamedByItsRowAndNothingIsAdded() {
+    void errorsAreReportedByRowAndNothingIsImported() {
         take(TITLES + "S2021001,5,2023-07-13 09:00,2023-07-13 12:00,completed", false);
         ImportReport report = take("""
                 student_id,label,number,start,end,status
@@ -148,7 +148,7 @@ class ReservationImportsTest {
     }
 
     @Test
-    void nobodyIsToldPausedOrLimited() {
+    void importCausesNoNoticesSuspensionsOrLimitRefusals() {
         var strict = new TreeMap<>(Map.of(
                 BookingRule.NO_SHOWS_MAX,
                 1,
@@ -156,13 +156,13 @@ class ReservationImportsTest {
                 1,
                 BookingRule.WEEK_RESERVATIONS_MAX,
                 1));
-        ok(does(STAFF, new SeatCommand.SetBookingRules(Scope.ALL, strict)));
+        ok(propose(STAFF, new SeatCommand.SetBookingRules(Scope.ALL, strict)));
         String rows = row(1, 1, 2, "completed") + row(2, 4, 5, "no-show") + row(3, 6, 7, "cancelled");
 
         assertThat(take(TITLES + rows, false).counts().added()).isEqualTo(3);
         assertThat(one.personalNotices().forMessages(0, user -> true).notices()).isEmpty();
         Instant now = one.clock.now();
-        ok(does(ALICE, new SeatCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(now, now.plusSeconds(60)))));
+        ok(propose(ALICE, new SeatCommand.Reserve(ALICE.user(), new SeatId(1), new Slot(now, now.plusSeconds(60)))));
         assertThat(take(ALICE, (TITLES + row(4, 1, 2, "completed")).getBytes(StandardCharsets.UTF_8), false))
                 .isInstanceOfSatisfying(
                         Result.Failed.class,
@@ -170,9 +170,12 @@ class ReservationImportsTest {
                                 .isEqualTo(new Failure.Rejected(Refusal.NOT_ALLOWED.rejected())));
     }
 
-    /** Searches stop at an old reservation, and an imported one must not make them stop too early. */
+    /**
+     * A search stops when it reaches an old reservation. Old reservations that are imported later must not stop it
+     * early.
+     */
     @Test
-    void oldYearsThatComeLaterHideNothingFromReportsTrialsAndLists() {
+    void importingOlderHistoryDoesNotHideNewerReservations() {
         int days = 1_440;
         take(
                 TITLES + row(1, 3 * days, 3 * days + 120, "completed") + row(2, 3 * days, 3 * days + 60, "no-show"),
@@ -201,12 +204,12 @@ class ReservationImportsTest {
     }
 
     @Test
-    void theyAreDeletedLikeOthersAndDoNotComeBack() {
+    void retentionDeletesImportedReservationsAndReimportSkipsThem() {
         String table = TITLES + row(1, 5_000, 5_060, "completed") + row(2, 5_000, 5_060, "cancelled");
         take(table, false);
         assertThat(one.gateway.machine().past(new ReservationId(2))).isPresent();
 
-        ok(does(STAFF, new SeatCommand.SetRetention(2)));
+        ok(propose(STAFF, new SeatCommand.SetRetention(2)));
         await().until(() -> one.gateway.machine().pastOf(ALICE.user(), 10).isEmpty());
         ImportReport again = take(table, false);
         assertThat(again.counts().added()).isZero();
@@ -214,10 +217,10 @@ class ReservationImportsTest {
     }
 
     @Test
-    void whatIsInTheTotalsDoesNotCountTwice() {
+    void importSkipsDaysThatAreAlreadyInTheTotals() {
         String table = TITLES + row(5, 14_400, 14_460, "completed") + row(6, 14_400, 14_460, "no-show");
         assertThat(take(table, false).counts().added()).isEqualTo(2);
-        ok(does(STAFF, new NamesCommand.KeepNames(2)));
+        ok(propose(STAFF, new NamesCommand.KeepNames(2)));
         await().until(() ->
                 one.gateway.machine().history().names().droppedBefore().isAfter(Instant.EPOCH));
         ImportReport again = take(table + row(5, 28_800, 28_860, "completed"), false);
@@ -226,8 +229,8 @@ class ReservationImportsTest {
     }
 
     @Test
-    void theRulesReadOnlySoManyReservationsFromTheDisk() {
-        assertThat(does(STAFF, new ImportReservations(List.of(), -ImportReservations.UNCOMPARED_MAX - 1)))
+    void importIsRefusedIfItWouldReadTooManyReservationsFromDisk() {
+        assertThat(propose(STAFF, new ImportReservations(List.of(), -ImportReservations.UNCOMPARED_MAX - 1)))
                 .isInstanceOfSatisfying(
                         Result.Failed.class,
                         failed -> assertThat(failed.failure())
@@ -235,7 +238,7 @@ class ReservationImportsTest {
                                         Refusal.limitReached("uncomparedReservationsMax", 5_000))));
     }
 
-    /** A row of Alice, with its times in minutes before now. */
+    /** Returns a table row for a reservation of Alice, with times in minutes before now. */
     private String row(int seat, int end, int start, String status) {
         Instant until = ago(end);
         return "S2021001," + seat + "," + until.minusSeconds(60L * (start - end)) + "," + until + "," + status + "\n";
@@ -245,17 +248,17 @@ class ReservationImportsTest {
         return began.minusSeconds(60L * minutes);
     }
 
-    private ImportReport take(String table, boolean onlyLook) {
-        return ok(take(STAFF, table.getBytes(StandardCharsets.UTF_8), onlyLook));
+    private ImportReport take(String table, boolean previewOnly) {
+        return ok(take(STAFF, table.getBytes(StandardCharsets.UTF_8), previewOnly));
     }
 
-    private Result<ImportReport> take(Actor actor, byte[] file, boolean onlyLook) {
+    private Result<ImportReport> take(Actor actor, byte[] file, boolean previewOnly) {
         return new ReservationImports(one.gateway)
-                .take(call(actor), file, "", onlyLook)
+                .take(call(actor), file, "", previewOnly)
                 .join();
     }
 
-    private Result<Outcome> does(Actor actor, SeatCommand command) {
+    private Result<Outcome> propose(Actor actor, SeatCommand command) {
         return one.gateway
                 .propose(call(actor), command, Outcome.class, outcome -> outcome)
                 .join();

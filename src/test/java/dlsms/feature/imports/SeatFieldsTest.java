@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Names each file that lacks a new field of a seat. The tests of the projection ask for its column. */
+/** Reports each place that lacks a newly added seat field. The projection tests check the field's SQL column. */
 class SeatFieldsTest {
 
     static Stream<String> values() {
@@ -33,7 +33,7 @@ class SeatFieldsTest {
 
     @ParameterizedTest
     @MethodSource("values")
-    void recordsCommandsAndTheApiHaveIt(String field) {
+    void protobufMessagesHaveEverySeatField(String field) {
         Stream.of(
                         SeatDetails.getDescriptor(),
                         ChangeSeat.getDescriptor(),
@@ -47,7 +47,7 @@ class SeatFieldsTest {
 
     @ParameterizedTest
     @MethodSource("all")
-    void tablesHaveIt(String field) {
+    void seatSpreadsheetHasEverySeatField(String field) {
         SeatState state = Library.open().state;
         assertThat(new SeatTable().cells(state.seat(new SeatId(1)).orElseThrow(), state.calendars()))
                 .as("the columns of SeatTable")
@@ -57,7 +57,7 @@ class SeatFieldsTest {
 
     @ParameterizedTest
     @MethodSource("values")
-    void staffCanChangeIt(String field) {
+    void commandLineAndStaffPageCanEditEverySeatField(String field) {
         assertThat(Path.of("src/main/java/dlsms/cli/SeatChanges.java"))
                 .content()
                 .contains("\"--" + field.replace('_', '-') + "\"");

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Walks from the announcement to the keys in a browser, in each language. Four students want two lockers: Alice wins,
- * Diana wins and declines, Bob moves up, and Charlie loses.
+ * Runs an allocation in a browser, from the announcement to the key handover, in each language. Four students apply for
+ * two lockers: Alice wins, Diana wins and declines, Bob moves up, and Charlie loses.
  */
 @NeedsBrowser
 class AllocationInBrowserTest {
@@ -66,7 +66,7 @@ class AllocationInBrowserTest {
 
     @ParameterizedTest
     @EnumSource
-    void oneWinsOneMovesUpAndOneLoses(Language spoken, @TempDir Path folder) throws Exception {
+    void oneApplicantWinsOneMovesUpAndOneLoses(Language spoken, @TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
             language = spoken;
             library = new TermLibrary(node);
@@ -80,7 +80,7 @@ class AllocationInBrowserTest {
             String number = staffEnterTheNumber();
             theLoserChecksTheDraw(sha256, number);
             theWinnersAnswer();
-            theNextMovesUp();
+            nextApplicantMovesUp();
             staffHandOverTheKeys();
         }
     }
@@ -145,7 +145,7 @@ class AllocationInBrowserTest {
         student.awaits("LEFT");
     }
 
-    private void theNextMovesUp() {
+    private void nextApplicantMovesUp() {
         onPhoneOf(BOB);
         browser.find(".allocation .keep");
         picture("7-moved-up");
@@ -173,7 +173,7 @@ class AllocationInBrowserTest {
         assertThat(library.loan(ALICE).get("key").getAsString()).isEqualTo("K1");
     }
 
-    /** The window is wide again for the next page that is loaded. */
+    /** Switches to the student's session and a phone-sized window. The next page load restores the width. */
     private void onPhoneOf(int owner) {
         student.comes(owner);
         browser.resize(390, 780);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Allocations from the announcement to the last place, and their public record. */
+/** Tests allocations over HTTP, from the announcement to the last offer, and their public record. */
 class AllocationsOverHttpTest extends OnOneNode {
 
     private static final int CHARLIE = 3;
@@ -60,7 +60,7 @@ class AllocationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void placesGoDownTheLineAndThePythonProgramAgrees(@TempDir Path folder) throws Exception {
+    void placesAreOfferedInRankOrderAndThePythonVerifierAgrees(@TempDir Path folder) throws Exception {
         allApply();
         term.draw(allocation, term.numberFor(ALICE, BOB, CHARLIE));
         assertThat(Stream.of(ALICE, BOB, CHARLIE).map(this::has))
@@ -92,7 +92,7 @@ class AllocationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void staffSeeNeitherApplicantsNorEachOthersNumberBeforeTheDraw() {
+    void applicantsAndEnteredNumbersAreHiddenFromStaffBeforeTheDraw() {
         allApply();
         String ticket = term.application(ALICE).get("ticket").getAsString();
         assertThat(term.anybodyReads(allocation + "/draw").toString()).doesNotContain(ticket);
@@ -142,7 +142,7 @@ class AllocationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void wrongTermsAreRefusedWithTheirField() {
+    void invalidAllocationTermsAreRefusedWithTheCause() {
         String fine = term.announcement(lockers, "");
         Map<String, String> wrong = Map.of(
                 fine.replace("https://beacon", "javascript://beacon"),
@@ -177,7 +177,7 @@ class AllocationsOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void theDeskLendsAPlaceAndFindsItsOverdueKey() {
+    void staffLendAPlaceAndFindItsOverdueKey() {
         int carrel = term.lockers("L01-L03").getLast();
         LocalDate today = LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC);
         String lend = "{'place_id':%d,'user':'student:S2021001','first_day':'%s','last_day':'%s','extension_days':5}";

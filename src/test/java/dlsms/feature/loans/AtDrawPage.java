@@ -4,18 +4,22 @@ import dlsms.browser.Browser;
 import java.net.URI;
 import java.util.List;
 
-/** Uses the public page of an allocation in a browser, in any language. */
+/** Page object for the public page of an allocation, in any language. */
 public final class AtDrawPage {
 
     private final Browser browser;
 
-    /** Uses the page that the browser shows or is about to show, such as after a press on a link. */
+    /** Attaches to the page that the browser is showing or loading, for example after a click on a link. */
     public AtDrawPage(Browser browser) {
         this.browser = browser;
         browser.find(".stage");
     }
 
-    /** Loads the page anew, also if the browser shows it already. @param page is such as {@code /draw/1#CODE} */
+    /**
+     * Loads the page, or reloads it if it is already open.
+     *
+     * @param page a URI such as {@code /draw/1#CODE}
+     */
     public static AtDrawPage open(Browser browser, URI page) {
         browser.open(page.resolve("/icon.svg"));
         browser.open(page);
@@ -32,23 +36,23 @@ public final class AtDrawPage {
         return browser.find(".sha256").getText();
     }
 
-    /** Returns the number that has decided. */
+    /** Returns the public number that decided the draw. */
     public String number() {
         return browser.find(".number").getText();
     }
 
-    /** Returns the codes of the tickets on the list's present page. */
+    /** Returns the ticket codes on the current page of the list. */
     public List<String> tickets() {
         return browser.texts("#tickets .rows .code");
     }
 
-    /** Waits until the page shows the ticket that its address names, and returns what became of that ticket. */
+    /** Waits until the page shows the ticket named in its URL, and returns that ticket's result. */
     public String fateOf(String code) {
         browser.await("#ticket h2", code);
         return browser.find("#ticket .fate").getText();
     }
 
-    /** Searches a ticket, opens it, and returns what became of it. */
+    /** Searches for a ticket, opens it, and returns its result. */
     public String find(String code) {
         browser.fill("#tickets input", code);
         browser.press("#tickets [data-code='" + code + "'] a");
@@ -61,8 +65,8 @@ public final class AtDrawPage {
     }
 
     /**
-     * Lets the browser compute everything again, and returns the steps that differ: list, terms, places, tickets,
-     * number, order or rounds. The list is empty if all agrees.
+     * Runs the page's verification, and returns the steps that found a difference: list, terms, places, tickets,
+     * number, order or rounds. The result is empty if everything matches.
      */
     public List<String> differences() {
         browser.press("#check .main");
@@ -72,12 +76,12 @@ public final class AtDrawPage {
         return steps.stream().map(String::valueOf).toList();
     }
 
-    /** Pastes the SHA-256 from a mail, and returns whether the page says that it is the same. */
+    /** Pastes a SHA-256 hash, and returns whether the page reports a match. */
     public boolean agreesWithSha256(String pasted) {
         return agrees("#compare-hash", pasted);
     }
 
-    /** Pastes the number from its source, and returns whether the page says that it is the same. */
+    /** Pastes a public number, and returns whether the page reports a match. */
     public boolean agreesWithNumber(String pasted) {
         return agrees("#compare-number", pasted);
     }

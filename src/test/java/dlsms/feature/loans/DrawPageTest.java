@@ -24,14 +24,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows an allocation on its public page, without an account, and lets the page find forged records. */
+/** Follows an allocation on its public page without signing in, and checks that the page detects forged records. */
 @NeedsBrowser
 class DrawPageTest extends OnOneNode {
 
     private static final int APPLICANTS = 24;
     private static final String LOTTO = "3-9-17-21-40-44";
 
-    /** Runs the forgery whose index is in the storage item "forge", and keeps the files that the page saves. */
+    /** A script that applies the forgery whose index is in {@code sessionStorage.forge}, and captures downloads. */
     private static final String FORGER = """
             const read = Response.prototype.json;
             Response.prototype.json = async function () {
@@ -74,7 +74,7 @@ class DrawPageTest extends OnOneNode {
     private String allocation;
 
     @Test
-    void anybodyFollowsAndChecksAnAllocation(@TempDir Path folder) throws Exception {
+    void anonymousVisitorCanFollowAndVerifyAnAllocation(@TempDir Path folder) throws Exception {
         term = new TermLibrary(node);
         lockers = term.lockers("L01-L08");
         String more = ",'note':'Keys <b>at</b> the desk. Grüße, 你好','weights':[{'group':'PhD','weight':3}]";
@@ -138,7 +138,10 @@ class DrawPageTest extends OnOneNode {
         term.later(Duration.ZERO);
     }
 
-    /** Holders keep places, move up, lose a broken place and are removed. The last change puts a place back. */
+    /**
+     * Runs several rounds in which holders keep places, move up, lose a broken place or are removed. The last change
+     * puts a place back.
+     */
     private void playRounds() {
         List<JsonObject> offers = holders();
         term.by(owner(offers.get(0)), allocation + ":withdraw", "{}");
@@ -184,10 +187,10 @@ class DrawPageTest extends OnOneNode {
         assertThat(page.agreesWithSha256(new Sha256().hex(saved(".save-list")))).isTrue();
         assertThat(DrawProgram.run(folder, saved(".save-record"))).contains(page.sha256(), "24 tickets agree");
         assertThat(browser.text()).contains("only the substitute counts").doesNotContain("Tina", "Desk", "{");
-        look("drawn");
+        checkLayout("drawn");
     }
 
-    /** The page has no SHA-256 of the browser here, as over plain HTTP. */
+    /** Checks each forgery with the browser's built-in SHA-256 disabled, as it is over plain HTTP. */
     private void findForgeries() {
         browser.ask("sessionStorage.plain = true");
         for (Forgery forgery : FORGERIES) {
@@ -215,7 +218,7 @@ class DrawPageTest extends OnOneNode {
         AtDrawPage page = open("");
         assertThat(page.changes().getLast()).contains("abgesagt", "Grund: Building works");
         assertThat(page.differences()).isEmpty();
-        look("cancelled-large");
+        checkLayout("cancelled-large");
 
         term.later(Duration.ofDays(600));
         browser.ask("localStorage.setItem('dlsms.language', 'zh')");
@@ -246,7 +249,7 @@ class DrawPageTest extends OnOneNode {
         return (String) browser.run("return window.saved.text()");
     }
 
-    private void look(String name) {
+    private void checkLayout(String name) {
         assertThat(browser.barriers()).as(name).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(name).isFalse();
         browser.picture(Path.of("target/pictures/draw-" + name + ".png"));

@@ -14,16 +14,16 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The Python program of the manual comes to the same places as the rules, after any history. */
+/** Checks that the manual's Python program assigns the same places as the rules, after any command history. */
 class DrawProgramTest {
 
     @Test
-    void theProgramHasFortyLines() throws IOException {
+    void pythonVerifierHasAtMostFortyLines() throws IOException {
         assertThat(Files.readAllLines(DrawProgram.FILE)).hasSizeLessThanOrEqualTo(40);
     }
 
     @Test
-    void theProgramAgreesAfterRandomCommands(@TempDir Path folder) throws Exception {
+    void pythonVerifierMatchesTheRulesAfterRandomCommands(@TempDir Path folder) throws Exception {
         long first = Long.getLong("dlsms.seed", System.nanoTime());
         var draws = new LinkedHashSet<String>();
         for (long seed = first; draws.size() < 1_500; seed++) {

@@ -14,11 +14,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Older nodes know no loans, so nothing about them may reach the log while the level is held. */
+/** Older nodes don't support loans, so no loan command may reach the log until the cluster level is raised. */
 class HeldLevelLoansTest {
 
     @Test
-    void loansWaitForTheUpgradeAndTheirListsAreEmpty(@TempDir Path folder) {
+    void loanCommandsAreRefusedAndListsAreEmptyBeforeTheUpgrade(@TempDir Path folder) {
         try (OneNode one = OneNode.ofTheFirstLevel(folder)) {
             Call call = Call.bySystem("", Duration.ofSeconds(20));
             var basement = new Scope("Main Library", "Basement");

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Staff type the labels of lockers, or paste them from a spreadsheet. */
+/** Tests the parsing of locker labels that staff type or paste from a spreadsheet. */
 class LabelRangesTest {
 
     private static List<String> read(String typed) {
@@ -15,7 +15,7 @@ class LabelRangesTest {
     }
 
     @Test
-    void aRangeStandsForAllOfItsLabels() {
+    void rangeExpandsToAllOfItsLabels() {
         Stream.of("L08-L10", "L08 – L10", "L08..10", "Ｌ０８～Ｌ１０", " L08\r\nL09;L10,\r\n", "\uFEFFL08\tL09\u00A0，L10")
                 .forEach(typed -> assertThat(read(typed)).as(typed).containsExactly("L08", "L09", "L10"));
         assertThat(read("9-11, Window")).containsExactly("9", "10", "11", "Window");
@@ -24,7 +24,7 @@ class LabelRangesTest {
     }
 
     @Test
-    void aMistakeIsNamed() {
+    void invalidRangeIsRefusedWithAnExplanation() {
         assertThat(LabelRanges.read("20-1").toString()).contains("runs backwards");
         assertThat(LabelRanges.read("1-999999").toString()).contains("allocationPlacesMax");
         assertThat(LabelRanges.read("x".repeat(21)).toString()).contains("longer than 20");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** A seat on long loan looks lent, and neither free nor broken, in the API, on the pages and in reports. */
+/** Checks that the API, the pages and the reports show a seat on long loan as lent, not as free or broken. */
 class LentSeatsTest {
 
     private static final String BRANCH = "/v1/branches/" + StudentAtPage.BRANCH;
@@ -93,7 +93,7 @@ class LentSeatsTest {
 
     @Test
     @NeedsBrowser
-    void studentsStaffAndScreensSeeLoans(@TempDir Path folder) throws Exception {
+    void studentStaffAndHallPagesShowLentSeats(@TempDir Path folder) throws Exception {
         try (var alice = new StudentAtPage(folder, 390)) {
             Browser browser = alice.browser;
             alice.signIn("/");

@@ -10,33 +10,33 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The metrics count what waits for staff. */
+/** Tests the metrics that count pending work for staff: draw numbers to enter and overdue keys. */
 class LoanBacklogTest {
 
     @Test
-    void aNumberWaitsUntilTheDrawAndAKeyUntilItIsBack(@TempDir Path folder) throws Exception {
+    void backlogCountsPendingDrawsAndOverdueKeysUntilResolved(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
             var backlog = new LoanBacklog(node.one.gateway);
             var term = new TermLibrary(node);
             String allocation = term.announce(term.lockers("L01"));
             term.apply(1, allocation, List.of(1));
             term.later(Duration.ofHours(49));
-            counts(backlog, 1, 0);
+            assertCounts(backlog, 1, 0);
             for (int desk = 1; desk <= 2; desk++) {
                 term.byDesk(desk, allocation + ":enterNumber", "{'number':'%s'}".formatted(TermLibrary.NUMBER));
             }
             term.by(1, allocation + ":accept", "{}");
             term.staff("/v1/loans/1:handOver", "{'key':'K1'}");
             term.later(Duration.ofDays(160));
-            counts(backlog, 0, 1);
+            assertCounts(backlog, 0, 1);
             term.staff("/v1/loans/1:takeBack", "{}");
             term.later(Duration.ofMinutes(1));
-            counts(backlog, 0, 0);
+            assertCounts(backlog, 0, 0);
         }
     }
 
     @Test
-    void aListThatWasFrozenAfterItsNumberDoesNotCountUntilTheSubstituteExists(@TempDir Path folder) throws Exception {
+    void lateFrozenAllocationIsNotPendingUntilItsSubstituteNumberIsDue(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder)) {
             var term = new TermLibrary(node);
             term.lockers("L01-L02");
@@ -44,14 +44,14 @@ class LoanBacklogTest {
             term.later(Duration.ofHours(25));
             term.apply(2, term.announce(List.of(2)), List.of(2));
 
-            node.one.clock.forward(Duration.ofHours(49)); // as if no node had run when the second list closed
+            node.one.clock.forward(Duration.ofHours(49)); // simulates downtime at the second allocation's deadline
             term.later(Duration.ZERO);
 
-            counts(new LoanBacklog(node.one.gateway), 1, 0);
+            assertCounts(new LoanBacklog(node.one.gateway), 1, 0);
         }
     }
 
-    private static void counts(LoanBacklog backlog, int numbers, int keys) {
+    private static void assertCounts(LoanBacklog backlog, int numbers, int keys) {
         await().untilAsserted(() -> {
             backlog.look();
             assertThat(List.of(backlog.awaitingNumber(), backlog.overdueKeys())).containsExactly(numbers, keys);

@@ -11,7 +11,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Takes four students through an allocation and a direct loan, for tests of what is told and stored of that. */
+/**
+ * A scenario that takes four students through an allocation and a direct loan, for tests of the resulting messages and
+ * records.
+ */
 public final class LoanStory {
 
     public static final int CHARLIE = 3;
@@ -32,7 +35,7 @@ public final class LoanStory {
         allocation = term.announce(lockers.subList(0, 2));
     }
 
-    /** All four apply, Alice changes her wishes, and Diana withdraws after the list is frozen. */
+    /** All four students apply, Alice changes her preferences, and Diana withdraws after the list is frozen. */
     public void untilFrozen() {
         Stream.of(ALICE, BOB, CHARLIE, DIANA)
                 .forEach(student -> term.apply(student, allocation, lockers.subList(0, 2)));
@@ -42,7 +45,10 @@ public final class LoanStory {
         by(DIANA, allocation + ":withdraw", "{}");
     }
 
-    /** Alice lets her offer lapse. Bob moves up and loses that locker. He gets Charlie's, whose ticket is removed. */
+    /**
+     * Runs the draw. Alice's offer expires, and Bob moves up to her locker, which then breaks. Staff remove Charlie's
+     * ticket, and Bob gets Charlie's locker.
+     */
     public void drawAndMoveUp() {
         term.draw(allocation, term.numberFor(ALICE, BOB, CHARLIE, DIANA));
         afterStep.run();

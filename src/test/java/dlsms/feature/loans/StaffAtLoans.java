@@ -12,8 +12,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Works at the staff's pages for long loans in the branch of {@link TermLibrary}, in whatever language the browser has.
- * The steps take the browser's session for themselves, so students who share the browser must sign in again.
+ * Page object for the staff's loan pages in the branch of {@link TermLibrary}, in any language. Each step replaces the
+ * browser's session, so students who share the browser must sign in again.
  */
 public final class StaffAtLoans {
 
@@ -26,21 +26,21 @@ public final class StaffAtLoans {
 
     private Instant loaded = Instant.EPOCH;
 
-    /** @param staff is the account that does each step for which no other one is named */
+    /** @param staff the account that performs each step unless the step names another */
     public StaffAtLoans(WebNode node, Browser browser, int staff) {
         this.node = node;
         this.browser = browser;
         this.usualStaff = staff;
     }
 
-    /** Opens an address such as "loans/places". The session is new, because tests move the clock past its end. */
+    /** Opens a staff page such as "loans/places" with a new session, because tests advance the clock past expiry. */
     public void visit(int staff, String address) {
         node.giveSession(browser, staff, Role.STAFF);
         String staysOnPage = "return location.pathname === '/staff' && location.hash !== arguments[0]"
                 + " && document.querySelector('.menu') !== null";
         boolean isOld = loaded.plus(Duration.ofHours(1)).isBefore(node.one.clock.now());
         if (isOld || staff != signedIn || !Boolean.TRUE.equals(browser.ask(staysOnPage, "#" + address))) {
-            leave(); // The browser stays at the node, so the pages' storage is within reach.
+            leave(); // Stays on the node's origin, so localStorage is accessible.
             browser.ask(
                     "localStorage.setItem('dlsms.signed-in', 'yes');"
                             + "localStorage.setItem('dlsms.branch', arguments[0])",
@@ -52,12 +52,12 @@ public final class StaffAtLoans {
         browser.find(".menu");
     }
 
-    /** Leaves the pages. An open page would complain of its session when a test moves the clock by a day. */
+    /** Leaves the staff pages, which would report an expired session when a test advances the clock by a day. */
     public void leave() {
         browser.open(node.uri("/icon.svg"));
     }
 
-    /** @param labels may have ranges, such as "L1-L3" */
+    /** @param labels the locker labels, which may include ranges such as "L1-L3" */
     public void addLockers(String area, String labels) {
         visit(usualStaff, "loans/places");
         browser.press("#add-places:enabled");
@@ -67,7 +67,7 @@ public final class StaffAtLoans {
         browser.await(".area-card h2", area);
     }
 
-    /** Announces an allocation as {@link #fillAnnouncement} describes it, and returns its number. */
+    /** Announces an allocation with the terms of {@link #fillAnnouncement}, and returns its number. */
     public int announce(String title) {
         fillAnnouncement(title);
         browser.press("#review");
@@ -75,8 +75,9 @@ public final class StaffAtLoans {
     }
 
     /**
-     * Fills the form for all free places and all accounts. People apply for up to a day, and the number exists a day
-     * later, as {@link TermLibrary#draw} expects. The substitute comes on day 6. Loans last from day 30 to day 150.
+     * Fills in the form for all free places and all accounts. Applications are open for up to a day, and the public
+     * number is published a day later, as {@link TermLibrary#draw} expects. The substitute number is published on day
+     * 6. Loans last from day 30 to day 150.
      */
     public void fillAnnouncement(String title) {
         visit(usualStaff, "loans/announce");
@@ -110,7 +111,7 @@ public final class StaffAtLoans {
                 browser.ask("return location.hash.split('/')[2]").toString());
     }
 
-    /** Enters the number that counts now, and waits until the page shows the entry or the draw. */
+    /** Enters the public number for the draw, and waits until the page shows the entry or the result. */
     public void enterNumber(int staff, int allocation, String number) {
         visit(staff, "loans/allocations/" + allocation);
         browser.fill(".number-entry [name=number]", number);
@@ -119,7 +120,7 @@ public final class StaffAtLoans {
         browser.find(".entries code, [data-stage=DRAWN]");
     }
 
-    /** Hands over the key of a student's loan that has none. */
+    /** Hands over the key for a student's loan. */
     public void handOverKey(String studentId, String key) {
         browser.press(findLoan(studentId) + " [data-does=hand-over]");
         browser.fill("dialog [name=key]", key);
@@ -134,7 +135,7 @@ public final class StaffAtLoans {
         confirm();
     }
 
-    /** Notes that a student gives their place back at the desk, with its key. */
+    /** Records that a student has returned their place and its key at the desk. */
     public void takePlaceBack(String studentId) {
         openLoan(studentId);
         browser.press("dialog [data-does=give-back]");
@@ -160,7 +161,7 @@ public final class StaffAtLoans {
         return "tr[data-holder='" + studentId + "']";
     }
 
-    /** Sends the form of the open dialog, and waits until the dialog is closed. */
+    /** Submits the open dialog, and waits until it closes. */
     public void confirm() {
         browser.press("dialog footer button.main");
         browser.awaitNo("dialog");

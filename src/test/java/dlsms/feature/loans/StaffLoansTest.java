@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Staff add lockers, give them by lot, and look after loans and keys. Most steps are those of one branch's staff. */
+/**
+ * Tests how staff add lockers, allocate them by a draw, and manage loans and keys. Most steps run with the rights of
+ * one branch.
+ */
 @NeedsBrowser
 class StaffLoansTest {
 
@@ -36,7 +39,7 @@ class StaffLoansTest {
     private int clerk;
 
     @Test
-    void fromNewLockersToAnOverdueKey(@TempDir Path folder) throws Exception {
+    void staffManageLockersFromCreationToAnOverdueKey(@TempDir Path folder) throws Exception {
         try (var started = WebNode.withSampleData(folder.resolve("node"));
                 var opened = new Browser(folder.resolve("profile"), 1280, 900)) {
             node = started;
@@ -80,7 +83,7 @@ class StaffLoansTest {
         browser.press("dialog [name=seat-1]");
         staff.confirm();
         browser.await(".area-card h2", "Seats");
-        looksWell("places");
+        checkLayout("places");
     }
 
     private void lendASeatThatIsReserved() {
@@ -97,7 +100,7 @@ class StaffLoansTest {
         browser.press("dialog button.main");
         browser.await("dialog [role=alert]", "Reservations in this period: 1.");
         browser.press("dialog [name=cancel_reservations]");
-        looksWell("lend");
+        checkLayout("lend");
         staff.confirm();
         staff.handOverKey(FOURTH, "K-4");
         browser.press(row(FOURTH) + " button.name");
@@ -122,7 +125,7 @@ class StaffLoansTest {
         browser.press("[data-group^=Basement]");
         browser.press("#review");
         browser.await("[role=alert]", "Choose at least one place.");
-        looksWell("announce");
+        checkLayout("announce");
         browser.set("[name=accounts]", "all");
         browser.press("[data-group^=Basement]");
         browser.press(".group-choice button:enabled");
@@ -130,18 +133,21 @@ class StaffLoansTest {
         browser.press(".group-choice button:enabled");
         browser.press("#review");
         browser.await("dialog", "Basement · Lockers: 888");
-        looksWell("summary");
+        checkLayout("summary");
         int allocation = staff.confirmAnnouncement();
         browser.await("h1", "Lockers <b>for</b> the summer");
         JsonObject terms = library.anybodyReads("/v1/allocations/" + allocation).getAsJsonObject("terms");
         assertThat(terms.get("weights").toString()).isEqualTo("[{\"group\":\"doctoral\",\"weight\":2}]");
         assertThat(terms.getAsJsonObject("number").get("count").getAsInt()).isEqualTo(6);
-        isTheRoundOfItsTime(terms.getAsJsonObject("substitute"));
+        assertRoundMatchesTime(terms.getAsJsonObject("substitute"));
         return allocation;
     }
 
-    /** Round 6,000,000 of drand's chain "default" came at this time, and another one comes every 30 seconds. */
-    private static void isTheRoundOfItsTime(JsonObject source) {
+    /**
+     * Checks that the drand round in the URL matches the source's time. Round 6,000,000 of the "default" chain was
+     * published at the time below, and a new round follows every 30 seconds.
+     */
+    private static void assertRoundMatchesTime(JsonObject source) {
         long round = Long.parseLong(source.get("url").getAsString().replaceFirst(".*/public/", ""));
         assertThat(Instant.parse(source.get("time").getAsString()))
                 .isEqualTo(Instant.parse("2026-04-05T23:17:00Z").plusSeconds(30 * (round - 6_000_000)));
@@ -157,13 +163,13 @@ class StaffLoansTest {
         library.byDesk(1, "/v1/allocations/" + allocation + ":enterNumber", "{'number':'1 2 3 4 5 6'}");
         staff.visit(clerk, "today");
         browser.find(".needs-staff a[href='#loans/allocations/" + allocation + "']");
-        looksWell("today");
+        checkLayout("today");
         staff.enterNumber(clerk, allocation, "7 5 4 3 2 1");
         browser.await(".differ", "The entries differ");
         assertThat(browser.find(".entries").getText())
                 .contains("Dana Desk", "1-2-3-4-5-7")
                 .doesNotContain("1-2-3-4-5-6");
-        looksWell("number");
+        checkLayout("number");
     }
 
     private void enterTheSubstitute(int allocation) {
@@ -189,7 +195,7 @@ class StaffLoansTest {
         browser.set("dialog [name=place]", "2");
         giveAPublicReason("It is needed for a repair");
         browser.await(row(BOB), "In line");
-        looksWell("drawn");
+        checkLayout("drawn");
         browser.press("[data-does=put-back]");
         giveAPublicReason("The repair is done");
         browser.await(row(BOB), "Offered until");
@@ -206,7 +212,7 @@ class StaffLoansTest {
         staff.confirm();
         openPerson(THIRD);
         browser.find("dialog [data-does=hand-over]");
-        looksWell("person");
+        checkLayout("person");
         browser.press("dialog [data-does=hand-over]");
         browser.press("dialog [name=is_code]");
         browser.awaitNo("dialog [name=key]");
@@ -214,7 +220,7 @@ class StaffLoansTest {
         staff.handOverKey(ALICE, "K-1");
         browser.fill(".search input", "K-1" + Keys.ENTER);
         browser.find("dialog [data-does=lost]");
-        looksWell("loan");
+        checkLayout("loan");
         browser.press("dialog [data-does=lost]");
         staff.confirm();
         browser.await(row(ALICE), "Key is lost");
@@ -240,7 +246,7 @@ class StaffLoansTest {
         browser.await(".needs-staff", "2 keys or codes are overdue.");
         browser.press(".needs-staff a");
         browser.await(row(FOURTH), "Key is overdue (K-4)");
-        looksWell("overdue");
+        checkLayout("overdue");
         browser.press(row(FOURTH) + " button.name");
         browser.press("dialog [data-does=remind]");
         browser.await(".said", "is reminded of the key");
@@ -254,17 +260,17 @@ class StaffLoansTest {
         browser.set(".menu footer select", "de");
         browser.await(row(THIRD), "Code muss geändert werden");
         browser.resize(320, 1_200);
-        looksWell("de-loans");
+        checkLayout("de-loans");
         browser.press(".tabs a[href='#loans/places']");
         browser.press("[data-place=L010]");
         browser.press("dialog [data-does=repair]");
         browser.await("[data-place=L010]", "Frei");
-        looksWell("de-places");
+        checkLayout("de-places");
         browser.press(".tabs a[href='#loans/allocations']");
         browser.press("a[href='#loans/announce']");
         browser.await(".group-choice", "Schließfächer");
         assertThat(browser.ask("return innerWidth")).isEqualTo(320L);
-        looksWell("de-announce");
+        checkLayout("de-announce");
         browser.set(".menu footer select", "zh");
         browser.await("h1", "发布抽签");
         browser.resize(320, 1_200);
@@ -275,7 +281,7 @@ class StaffLoansTest {
         browser.fill("dialog [name=reason]", "馆舍维修");
         staff.confirm();
         browser.await("[data-stage=CANCELLED]", "原因：馆舍维修");
-        looksWell("zh-cancelled");
+        checkLayout("zh-cancelled");
     }
 
     private void pageThroughManyLoans() {
@@ -303,7 +309,7 @@ class StaffLoansTest {
         staff.confirm();
     }
 
-    private void looksWell(String picture) {
+    private void checkLayout(String picture) {
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-loans-" + picture + ".png"));
         assertThat(browser.barriers()).as(picture).isEmpty();
         assertThat(browser.isWiderThanWindow()).as(picture).isFalse();

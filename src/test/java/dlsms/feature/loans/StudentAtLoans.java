@@ -8,7 +8,7 @@ import dlsms.http.WebNode;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Uses the students' page of long loans in any language. The students are those of the sample data. */
+/** Page object for the students' loan page, in any language. It uses the students of the sample data. */
 final class StudentAtLoans {
 
     private static final Path PICTURES = Path.of("target/pictures/loans");
@@ -21,7 +21,7 @@ final class StudentAtLoans {
         this.browser = browser;
     }
 
-    /** Follows the link in a mail, in a browser in which nobody is signed in, and signs in. */
+    /** Opens the link from an email while signed out, and signs in. */
     void signsIn(int student) {
         leave();
         browser.ask("localStorage.removeItem('dlsms.signed-in')");
@@ -32,7 +32,7 @@ final class StudentAtLoans {
         browser.find(".loans h2");
     }
 
-    /** Follows the link in a mail, in a browser in which the student is signed in. */
+    /** Opens the link from an email with the student already signed in. */
     void comes(int student) {
         leave();
         node.giveSession(browser, student, Role.STUDENT);
@@ -41,13 +41,13 @@ final class StudentAtLoans {
         browser.find(".loans h2");
     }
 
-    /** Closes the page, and forgets what it has kept of the last student. */
+    /** Leaves the page, and clears the data that it cached for the previous student. */
     private void leave() {
         browser.open(node.uri("/icon.svg"));
         browser.ask("localStorage.removeItem('dlsms.kept')");
     }
 
-    /** Applies for the places with these labels, the best one first. */
+    /** Applies for the places with these labels, in order of preference. */
     void applies(String... labels) {
         browser.press(".allocation .apply");
         for (String label : labels) {
@@ -63,17 +63,17 @@ final class StudentAtLoans {
         return "[data-place='" + label + "']";
     }
 
-    /** Waits until a ticket has this status of the API. */
+    /** Waits until the page shows an application with the given API status. */
     void awaits(String status) {
         browser.find(".allocation[data-status=" + status + "]");
     }
 
-    /** Returns what the card says under a name such as "ticket" or "rank". */
+    /** Returns the value of a field on the application card, such as "ticket" or "rank". */
     String fact(String name) {
         return browser.find("[data-fact=" + name + "]").getText();
     }
 
-    /** Presses the button that declines, withdraws or gives back within this element, and answers yes. */
+    /** Presses the decline, withdraw or return button inside the given element, and confirms. */
     void confirms(String within) {
         browser.press(within + " .final");
         browser.press(".question .yes");
@@ -84,7 +84,7 @@ final class StudentAtLoans {
         browser.picture(PICTURES.resolve(name + ".png"));
     }
 
-    /** Checks that the page has no barrier and cuts nothing off, and keeps a picture of it. */
+    /** Takes a screenshot, and checks that the page has no accessibility violations or clipped content. */
     void check(String name) {
         picture(name);
         assertThat(browser.barriers()).as(name).isEmpty();

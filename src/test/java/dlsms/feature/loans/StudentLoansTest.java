@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Alice chooses among 900 lockers on a narrow phone, and extends and gives back what she has borrowed. */
+/** Alice chooses among 900 lockers on a narrow phone, then extends and returns her loans. */
 @NeedsBrowser
 class StudentLoansTest {
 
@@ -34,7 +34,7 @@ class StudentLoansTest {
     private String allocation;
 
     @Test
-    void aStudentAppliesAndLooksAfterHerLoans(@TempDir Path folder) throws Exception {
+    void studentAppliesForALockerAndManagesHerLoans(@TempDir Path folder) throws Exception {
         try (var opened = new StudentAtPage(folder, 320)) {
             phone = opened;
             browser = phone.browser;
@@ -187,7 +187,8 @@ class StudentLoansTest {
         browser.press(".allocation .accept");
         alice.awaits("ACCEPTED");
         library.staff(allocation + ":cancel", "{'reason':'The basement is flooded'}");
-        browser.ask("document.dispatchEvent(new Event('visibilitychange'))"); // Holders get no notice of this.
+        // No notice is sent to holders, so trigger a refresh.
+        browser.ask("document.dispatchEvent(new Event('visibilitychange'))");
         browser.await(".standing", "The basement is flooded");
         browser.await(".standing", "Your loan is not affected.");
     }

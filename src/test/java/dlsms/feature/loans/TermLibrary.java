@@ -25,27 +25,27 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Gives lockers of the branch "Main Library" by lot, over HTTP. Requests may have single quotes for double ones. Two
- * members of staff have accounts, because two people must enter the number.
+ * A fixture that allocates the lockers of "Main Library" by a draw, over HTTP. Request bodies may use single quotes
+ * instead of double quotes. It creates two staff accounts, because two people must enter the public number.
  */
 public final class TermLibrary {
 
     public static final String BRANCH = "Main Library";
     public static final String AT_BRANCH = "/v1/branches/Main%20Library";
 
-    /** It has the form of a number from drand. */
+    /** A public number in drand's format. */
     public static final String NUMBER = "5eed".repeat(16);
 
     private final WebNode node;
     private final List<Integer> staff;
 
-    /** The staff's IDs are "desk1" and "desk2". */
+    /** Creates the staff accounts "desk1" and "desk2". */
     public TermLibrary(WebNode node) {
         this.node = node;
         this.staff = List.of(account("desk1", "Dana Desk", Role.STAFF), account("desk2", "Eli Desk", Role.STAFF));
     }
 
-    /** Makes an account without a password, and returns its number. */
+    /** Creates an account without a password, and returns its number. */
     public int account(String id, String name, Role role) {
         var register = new SeatCommand.Register(id, name, "", role);
         return node.one
@@ -64,7 +64,7 @@ public final class TermLibrary {
         return staff.get(which - 1);
     }
 
-    /** Returns the answer to the first or the second member of staff, also if it is a refusal. */
+    /** Posts a request as the first or second member of staff, and returns the response, even if it is a refusal. */
     public JsonObject byDesk(int which, String path, String body) {
         return WebNode.json(node.send(WebNode.post(asDesk(which, path), body.replace('\'', '"'))));
     }
@@ -73,7 +73,7 @@ public final class TermLibrary {
         return node.request(path).header("Authorization", "Bearer " + node.token(desk(which), Role.STAFF));
     }
 
-    /** Fails if the request is refused. */
+    /** Posts a request as staff, and fails the test if it is refused. */
     public JsonObject staff(String path, String body) {
         JsonObject answer = byDesk(1, path, body);
         assertThat(answer.has("reason")).as("%s", answer).isFalse();
@@ -100,7 +100,10 @@ public final class TermLibrary {
                 .toList();
     }
 
-    /** People apply for a day. The number comes on day 2, its substitute on day 4. Loans last from day 30 to 150. */
+    /**
+     * Returns the request body for an announcement. Applications are open for a day. The public number is published on
+     * day 2, its substitute on day 4. Loans last from day 30 to day 150.
+     */
     public String announcement(List<Integer> places, String moreTerms) {
         Instant now = node.one.clock.now();
         LocalDate today = LocalDate.ofInstant(now, ZoneOffset.UTC);
@@ -131,7 +134,7 @@ public final class TermLibrary {
         return by(student, allocation + ":apply", "{'wishes':%s}".formatted(wishes));
     }
 
-    /** Moves the node's clock, and waits until all is done that is due. It stops where an allocation closes. */
+    /** Advances the node's clock, pausing at each application deadline, and waits until all due work is done. */
     public void later(Duration by) {
         Instant end = node.one.clock.now().plus(by);
         objects(anybodyReads("/v1/allocations"), "allocations").stream()
@@ -152,7 +155,7 @@ public final class TermLibrary {
                 .until(() -> node.one.gateway.machine().nextDue().stream().allMatch(node.one.clock.now()::isBefore));
     }
 
-    /** Goes on to the time of the number, and lets both members of staff enter it. */
+    /** Advances the clock by two days, when the public number is due, and has both members of staff enter it. */
     public void draw(String allocation, String number) {
         later(Duration.ofDays(2));
         byDesk(1, allocation + ":enterNumber", "{'number':'%s'}".formatted(number));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class AccountEndMailTest extends WithCourier {
 
     @Test
-    void peopleAreToldWhateverTheyHaveChosenUnlessTheAccountIsKeptMeanwhile() {
+    void accountEndEmailIgnoresOptOutsAndIsSkippedIfTheAccountIsKept() {
         UserChange silent = UserChange.NONE.with(ProfileField.MESSAGES, Optional.of("account:none"));
         does(Actor.SYSTEM, new SeatCommand.ChangeUser(ANN, silent));
         switchOn();

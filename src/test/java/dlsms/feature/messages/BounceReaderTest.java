@@ -28,7 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real node reads reports from a real IMAP server. */
+/** Tests how a real node reads bounce reports from a real IMAP server. */
 class BounceReaderTest {
 
     private static final UserId ANN = new UserId(4);
@@ -70,14 +70,14 @@ class BounceReaderTest {
                 new MailSettings.Mailbox(MailSettings.Server.parseMailbox(address), password), Optional.empty());
     }
 
-    /** Each look is that of a new leader, which remembers nothing. */
+    /** Polls the mailbox with a new reader, as a new leader would, so that no state carries over. */
     private Duration look(String password) {
         try (var mailbox = mailbox(plain(), password)) {
             return new BounceReader(node.gateway, mailbox, tokens, findings::add).look();
         }
     }
 
-    private void arrives(String mail) {
+    private void deliver(String mail) {
         inbox.deliver(GreenMailUtil.newMimeMessage(mail.replace("\n", "\r\n")));
     }
 
@@ -91,9 +91,9 @@ class BounceReaderTest {
     }
 
     @Test
-    void aReportMarksTheAddressOnceAndOtherMailsStayUnread() {
-        arrives("From: ann@uni.example\nAuto-Submitted: auto-replied\nSubject: Out of office\n\nBack on Monday\n");
-        arrives(report(tokens.of(ANN, ADDRESS), UNKNOWN));
+    void bounceMarksTheAddressOnceAndOtherEmailsStayUnread() {
+        deliver("From: ann@uni.example\nAuto-Submitted: auto-replied\nSubject: Out of office\n\nBack on Monday\n");
+        deliver(report(tokens.of(ANN, ADDRESS), UNKNOWN));
         look("secret");
         look("secret");
         assertThat(findings).containsExactly(Finding.UNKNOWN_ADDRESS);
@@ -104,16 +104,16 @@ class BounceReaderTest {
     }
 
     @Test
-    void aFullMailboxAndADelayMarkNothing() {
-        arrives(report(tokens.of(ANN, ADDRESS), failed("5.2.2", "552 no room")));
-        arrives(report(tokens.of(ANN, ADDRESS), "Action: delayed\nStatus: 4.4.1"));
+    void fullMailboxAndDelayReportsDoNotMarkTheAddress() {
+        deliver(report(tokens.of(ANN, ADDRESS), failed("5.2.2", "552 no room")));
+        deliver(report(tokens.of(ANN, ADDRESS), "Action: delayed\nStatus: 4.4.1"));
         look("secret");
         assertThat(findings).containsExactly(Finding.OTHER_FAILURE, Finding.IGNORED);
         assertThat(isMarked()).isFalse();
     }
 
     @Test
-    void forgedAndOldReportsAndThoseOfAFormerAddressMarkNothing() {
+    void bouncesThatAreForgedExpiredOrForAFormerAddressAreIgnored() {
         Instant past = node.gateway.now().minus(Duration.ofDays(BounceTokens.AGE_DAYS_MAX + 1));
         List<String> wrong = List.of(
                 "nonsense",
@@ -122,15 +122,15 @@ class BounceReaderTest {
                 tokens.of(new UserId(5), ADDRESS).replaceFirst("5", "4"),
                 new BounceTokens(() -> new byte[32], node.gateway::now).of(ANN, ADDRESS),
                 new BounceTokens(node.gateway::clusterSecret, () -> past).of(ANN, ADDRESS));
-        wrong.forEach(token -> arrives(report(token, UNKNOWN)));
+        wrong.forEach(token -> deliver(report(token, UNKNOWN)));
         look("secret");
         assertThat(findings).hasSameSizeAs(wrong).containsOnly(Finding.IGNORED);
         assertThat(isMarked()).isFalse();
     }
 
     @Test
-    void aReportThatCouldNotBeStoredComesAgain() throws Exception {
-        arrives(report("t", UNKNOWN));
+    void bounceThatCouldNotBeStoredIsReadAgain() throws Exception {
+        deliver(report("t", UNKNOWN));
         try (var mailbox = mailbox(plain(), "secret")) {
             assertThatThrownBy(() -> mailbox.read(report -> {
                         throw new IllegalStateException("no majority");
@@ -144,7 +144,7 @@ class BounceReaderTest {
     }
 
     @Test
-    void wrongSettingsAreExplained() {
+    void wrongMailboxSettingsProduceAHelpfulError() {
         assertThat(look("wrong")).isEqualTo(MailFault.PASSWORD_PAUSE);
         assertThat(mailbox(plain(), "wrong").test().orElseThrow()).contains("--mail-bounces-password-file");
         assertThat(mailbox(plain().replace("?tls=off", ""), "secret").test().orElseThrow())

@@ -31,11 +31,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** What happens to people becomes messages, over a real node. */
+/** Tests how events become messages to users, on a real node. */
 class CourierTest extends WithCourier {
 
     @Test
-    void whoWaitsIsToldOfAFreeSeatOnce() {
+    void waitingUserGetsOneMessageAboutAFreeSeat() {
         switchOn();
         Reservation taken = reserve(ANN, inHours(2));
         does(
@@ -57,7 +57,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void aRefusedAttemptIsRepeatedWithTheSameId() {
+    void failedDeliveryIsRetriedWithTheSameId() {
         switchOn();
         mail.failOnce(Duration.ofMinutes(5));
         reserve(ANN, inHours(2));
@@ -76,7 +76,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void whoWantsItHearsOfTheirOwnReservations() {
+    void usersWhoOptInGetMessagesAboutTheirOwnActions() {
         switchOn();
         var choice = new TreeMap<>(Map.of(ProfileField.MESSAGES, "reservations:mail"));
         does(student(BEN), new SeatCommand.ChooseMessages(BEN, choice));
@@ -91,7 +91,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void aMoveUpdatesTheEntryInTheCalendar() {
+    void movingAReservationUpdatesItsCalendarEntry() {
         switchOn();
         Reservation old = reserve(BEN, inHours(4));
         awaitLetters(PersonalNotice.Kind.RESERVED);
@@ -105,9 +105,9 @@ class CourierTest extends WithCourier {
         assertThat(after.title()).isNotEqualTo(before.title());
     }
 
-    /** The old leader has sent the message, but it could not store that. */
+    /** The old leader sent the message but could not record the result. */
     @Test
-    void theNextLeaderGoesOnWithTheSameIds() {
+    void newLeaderResendsAMessageWithTheSameId() {
         switchOn();
         reserve(ANN, inHours(2));
         courier.look();
@@ -120,7 +120,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void peopleAreRemindedOnceOfTheirReservationAsItIsNow() {
+    void reminderIsSentOnceAndNotForCancelledReservations() {
         switchOn();
         reserve(ANN, inHours(2));
         Reservation given = reserve(BEN, inHours(4));
@@ -131,7 +131,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void nothingIsSentOfWhatHappenedBeforeTheyWereSwitchedOn() {
+    void eventsBeforeMessagingWasEnabledAreNotSent() {
         reserve(ANN, inHours(2));
         switchOn();
         reserve(BEN, inHours(3));
@@ -140,7 +140,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void anUnknownRecipientGetsNoMoreMailsUntilTheyAreResumed() {
+    void unknownRecipientGetsNoEmailsUntilTheAddressIsReenabled() {
         switchOn();
         mail.answerOnce(new Delivery.Never("looks like spam"));
         mail.answerOnce(new Delivery.Never("no such user", true));
@@ -155,7 +155,7 @@ class CourierTest extends WithCourier {
         assertThat(mail.letters).hasSize(3);
     }
 
-    /** Closes all days from tomorrow until a number of days later. */
+    /** Closes the library for the given number of days, starting tomorrow. */
     private void closeDays(int days) {
         LocalDate first = LocalDate.ofInstant(inHours(24), ZoneOffset.UTC);
         var closed = new TreeMap<LocalDate, SpecialDay>();
@@ -181,11 +181,11 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void staffSeeHowManyPeopleHaveBeenToldAlsoAfterAChangeOfLeader() {
+    void deliveryCountsOfAnAnnouncementSurviveALeaderChange() {
         reserve(ANN, inHours(24));
         reserve(ANN, inHours(25));
         reserve(BEN, inHours(26));
-        reserve(new UserId(1), inHours(27)); // This user has no address.
+        reserve(new UserId(1), inHours(27)); // This user has no email address.
         switchOn();
         IntStream.range(0, 3).forEach(each -> mail.failOnce(Duration.ofMinutes(5)));
         closeDays(2);
@@ -206,7 +206,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void fiveThousandPeopleGetOneMailEach() {
+    void fiveThousandUsersGetOneEmailEach() {
         int people = 5_000;
         var address = UserChange.described(Optional.of("Somebody"), Optional.empty(), Optional.empty())
                 .with(ProfileField.EMAIL, Optional.of("somebody@uni.example"));
@@ -237,7 +237,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void afterADayWithoutAMailServerOnlyWhatStillHoldsIsSent() {
+    void outdatedMessagesAreDroppedAfterADayLongOutage() {
         switchOn();
         reserve(ANN, inHours(48));
         Reservation cancelled = reserve(BEN, inHours(50));
@@ -256,7 +256,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void nobodyIsRemindedOnADayThatWasClosed() {
+    void noReminderIsSentForADayThatWasClosed() {
         Instant start = reserve(ANN, inHours(24)).slot().start();
         switchOn();
         closeDays(2);
@@ -267,7 +267,7 @@ class CourierTest extends WithCourier {
     }
 
     @Test
-    void twoNodesThatThinkTheyLeadSendTheSameIds() {
+    void twoConcurrentLeadersUseTheSameMessageIds() {
         switchOn();
         try (Courier other = courier()) {
             for (int hour = 2; hour < 7; hour++) {

@@ -9,10 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The reports here are written for this test in the forms of several servers. MailedOfferTest reads a real one. */
+/**
+ * Tests bounce parsing with synthetic reports in the formats of several servers. MailedOfferTest reads a real report.
+ */
 class DeliveryReportTest {
 
-    /** @param recipient the fields that say what became of the mail */
+    /** @param recipient the per-recipient delivery status fields */
     static String report(String token, String recipient) {
         return """
                 From: MAILER-DAEMON@uni.example
@@ -68,14 +70,14 @@ class DeliveryReportTest {
             false | 5.1.1  | 550 5.1.1 <seats@uni.example>: Sender address rejected: User unknown
             false | 4.4.7  | given up after five days
             """)
-    void onlyAnAddressThatDoesNotExistCounts(boolean isUnknown, String status, String words) {
+    void onlyNonexistentAddressesAreClassifiedAsUnknown(boolean isUnknown, String status, String words) {
         DeliveryReport report = read(report("t", failed(status, words))).orElseThrow();
         assertThat(report).isEqualTo(new DeliveryReport("t", List.of(status + " smtp; " + words)));
         assertThat(report.isAddressUnknown()).isEqualTo(isUnknown);
     }
 
     @Test
-    void eximNamesItsOwnReasonInTheExplanation() {
+    void eximReasonIsReadFromTheExplanationText() {
         String mail = report("t", "Action: failed\nStatus: 5.0.0");
         assertThat(read(mail.replace("Explanation", "  ann@uni.example\n    Unrouteable address")))
                 .get()
@@ -86,9 +88,9 @@ class DeliveryReportTest {
                 .isFalse();
     }
 
-    /** Exchange and Gmail explain in text and HTML, and servers may return the headers only. */
+    /** Exchange and Gmail explain in both text and HTML, and some servers return only the original headers. */
     @Test
-    void partsMayBeNested() {
+    void nestedMimePartsAreParsed() {
         String nested = "multipart/alternative; boundary=inner\n\n--inner\n\nText\n--inner\n"
                 + "Content-Type: text/html\n\n<p>Text\n--inner--";
         String mail = report("t", failed("5.1.1", "550"))
@@ -100,18 +102,18 @@ class DeliveryReportTest {
     }
 
     @Test
-    void aDelayIsNoFailure() {
+    void delayIsNotReportedAsAFailure() {
         assertThat(read(report("t", "Action: delayed\nStatus: 4.1.1"))).contains(new DeliveryReport("t", List.of()));
     }
 
     @Test
-    void anAnswerWithTheMailAttachedIsNoReport() {
+    void replyWithTheOriginalAttachedIsNotABounce() {
         assertThat(read(report("t", failed("5.1.1", "550")).replace("message/delivery-status", "text/plain")))
                 .isEmpty();
     }
 
     @Test
-    void aReportMayEndAnywhere() {
+    void truncatedReportIsParsedOnlyIfItsTokenIsComplete() {
         String mail = report("t", failed("5.1.1", "550"));
         for (int end = 0; end < mail.length(); end++) {
             assertThat(read(mail.substring(0, end))

@@ -45,11 +45,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Applicants and holders get their mails from a real mail server, and staff and webhooks learn nothing too early. */
+/**
+ * Checks the emails to applicants and holders with a real mail server, and that staff and webhooks learn no ticket
+ * before the draw.
+ */
 class LoanMailsTest {
 
     private final GreenMail mailServer = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
-    private final List<String> hooked = new CopyOnWriteArrayList<>();
+    private final List<String> webhookBodies = new CopyOnWriteArrayList<>();
     private HttpServer receiver;
     private WebNode node;
     private MailSender mail;
@@ -92,7 +95,7 @@ class LoanMailsTest {
     private WebhookSender startWebhook() throws IOException {
         receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         receiver.createContext("/", exchange -> {
-            hooked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            webhookBodies.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
         });
@@ -132,7 +135,7 @@ class LoanMailsTest {
                 });
     }
 
-    /** Returns the plain texts of a student's mails, the oldest first. */
+    /** Returns the plain text of a student's emails, oldest first. */
     private List<String> mails(int student) throws Exception {
         List<String> texts = new ArrayList<>();
         for (MimeMessage each : mailServer.getReceivedMessages()) {
@@ -146,7 +149,7 @@ class LoanMailsTest {
         return texts;
     }
 
-    private List<String> beginWith(int student, String... subjects) throws Exception {
+    private List<String> assertSubjects(int student, String... subjects) throws Exception {
         List<String> mails = mails(student);
         assertThat(mails)
                 .zipSatisfy(
@@ -155,7 +158,7 @@ class LoanMailsTest {
     }
 
     @Test
-    void eachStepIsOneMailEvenToPeopleWhoHaveTurnedMailsOff() throws Exception {
+    void eachStepSendsOneEmailEvenToUsersWhoOptedOut() throws Exception {
         story = new LoanStory(node, this::sendAll);
         story.untilFrozen();
         staffAndWebhooksKnowNoTicket();
@@ -164,7 +167,7 @@ class LoanMailsTest {
 
         aliceLetsHerOfferLapse();
         bobMovesUp();
-        List<String> charlie = beginWith(
+        List<String> charlie = assertSubjects(
                 CHARLIE,
                 "You have applied",
                 "Your ticket is on the list",
@@ -173,7 +176,7 @@ class LoanMailsTest {
                 "The library has removed your ticket");
         assertThat(charlie.get(2)).contains("Your rank: 3 of 4", "ahead of you: 0", "The public number: ");
         assertThat(charlie.get(4)).contains("The reason: Not enrolled");
-        List<String> diana = beginWith(
+        List<String> diana = assertSubjects(
                 DIANA,
                 "You have applied",
                 "Your ticket is on the list",
@@ -185,7 +188,7 @@ class LoanMailsTest {
                 "Please bring the key back",
                 "Your key is noted as lost");
         assertThat(diana.get(5)).contains("You can extend the loan once", "bring the key back");
-        assertThat(hooked)
+        assertThat(webhookBodies)
                 .anySatisfy(
                         body -> assertThat(body).contains("notice.place_accepted", "\"place\":\"L02\"", "first_day"))
                 .noneMatch(body -> body.contains(story.ticket(BOB)));
@@ -196,7 +199,7 @@ class LoanMailsTest {
     }
 
     private void staffAndWebhooksKnowNoTicket() {
-        assertThat(hooked).isEmpty();
+        assertThat(webhookBodies).isEmpty();
         for (int student : List.of(ALICE, DIANA)) {
             String data = "/v1/users/" + student + "/personalData";
             assertThat(story.term.staffReads(data).toString())
@@ -213,7 +216,7 @@ class LoanMailsTest {
         String ticket = story.ticket(ALICE);
         String list =
                 story.term.anybodyReads("/v1/allocations/1/draw").get("list").getAsString();
-        List<String> mails = beginWith(
+        List<String> mails = assertSubjects(
                 ALICE,
                 "You have applied: Lockers for the summer",
                 "You have changed your wishes",
@@ -230,7 +233,7 @@ class LoanMailsTest {
     }
 
     private void bobMovesUp() throws Exception {
-        List<String> mails = beginWith(
+        List<String> mails = assertSubjects(
                 BOB,
                 "You have applied",
                 "Your ticket is on the list",
@@ -250,7 +253,7 @@ class LoanMailsTest {
     }
 
     @Test
-    void lateMailsSayOnlyWhatStillHolds() throws Exception {
+    void delayedEmailsOmitOutdatedSteps() throws Exception {
         story = new LoanStory(node, () -> {});
         story.untilFrozen();
         story.term.later(Duration.ofDays(3));
@@ -274,7 +277,7 @@ class LoanMailsTest {
         assertThat(mails(inOrder.getFirst()))
                 .anyMatch(text -> text.startsWith("Locker L01 is offered") || text.startsWith("You have got a better"))
                 .noneMatch(text -> text.startsWith("Locker L02 is offered") || text.startsWith("Your ticket is on"));
-        beginWith(inOrder.get(1), "You have left the allocation");
+        assertSubjects(inOrder.get(1), "You have left the allocation");
         assertThat(mails(inOrder.getLast()))
                 .anyMatch(text -> text.contains("its substitute decided: 1-2-3-4-5-6"))
                 .last()

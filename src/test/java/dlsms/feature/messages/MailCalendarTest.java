@@ -20,7 +20,7 @@ import net.fortuna.ical4j.model.Component;
 import net.fortuna.ical4j.model.Property;
 import org.junit.jupiter.api.Test;
 
-/** What two calendar libraries read in the mails about one reservation. */
+/** Parses the calendar attachments for one reservation with two independent iCalendar libraries. */
 class MailCalendarTest {
 
     private static final Slot LONGER =
@@ -51,7 +51,7 @@ class MailCalendarTest {
             file(PersonalNotice.Kind.CANCELLED, Duration.ofMinutes(2)));
 
     @Test
-    void oneLibraryReadsAnEventThatIsChangedAndCancelled() {
+    void biweeklyParsesTheCreatedChangedAndCancelledEvent() {
         List<biweekly.ICalendar> read = FILES.stream()
                 .map(file ->
                         Biweekly.parse(new String(file, StandardCharsets.UTF_8)).first())
@@ -76,7 +76,7 @@ class MailCalendarTest {
     }
 
     @Test
-    void anotherLibraryReadsTheSame() throws Exception {
+    void ical4jParsesTheCreatedChangedAndCancelledEvent() throws Exception {
         List<String> changes = new ArrayList<>();
         List<Integer> sequences = new ArrayList<>();
         for (byte[] file : FILES) {

@@ -21,7 +21,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Shows mails in a browser, and leaves pictures of them in target/pictures/mail. */
+/** Renders emails in a browser, and saves screenshots in target/pictures/mail. */
 @NeedsBrowser
 class MailPicturesTest {
 
@@ -35,7 +35,7 @@ class MailPicturesTest {
             "listed", SampleLoanLetters.of(LoanNews.Step.APPLICATION_LISTED, "de"));
 
     @Test
-    void mailsFitOnWatchesPhonesAndDesktopsAndCanBeReadInTheDark(@TempDir Path folder) throws Exception {
+    void emailsFitAllScreenWidthsAndAreReadableInDarkMode(@TempDir Path folder) throws Exception {
         try (var browser = new Browser(folder.resolve("profile"), 360, 480)) {
             for (String colours : List.of("light", "dark")) {
                 for (String mail : BY_NAME.keySet()) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What becomes of mails at servers that behave as those of universities do. */
+/** Tests email delivery against a server that imitates the behaviour of university mail servers. */
 class MailSenderTest {
 
     private static final Duration WAIT_MAX = Duration.ofSeconds(5);
@@ -79,7 +79,7 @@ class MailSenderTest {
     }
 
     @Test
-    void oneConnectionServesManyMailsAndSignsInOnce() {
+    void oneAuthenticatedConnectionSendsManyEmails() {
         try (MailSender sender = sender()) {
             for (int i = 1; i <= 5; i++) {
                 assertThat(sender.send(SampleLetters.offer(i), "ann@uni.example"))
@@ -92,12 +92,12 @@ class MailSenderTest {
         assertThat(server.commands())
                 .filteredOn(each -> each.startsWith("AUTH"))
                 .hasSize(1);
-        // Before the connection is encrypted nobody hears the name or the password.
+        // STARTTLS comes first, so the credentials are never sent unencrypted.
         assertThat(server.commands().subList(0, 2)).element(1).isEqualTo("STARTTLS");
     }
 
     @Test
-    void oneRefusedRecipientStopsNobodyElse() {
+    void refusedRecipientDoesNotAffectOtherEmails() {
         server.answer(line -> line.contains("gone@") ? "550 5.1.1 <gone@uni.example>: no such user here" : null);
         try (MailSender sender = sender()) {
             assertThat(sender.send(SampleLetters.offer(1), "gone@uni.example"))
@@ -112,7 +112,7 @@ class MailSenderTest {
     }
 
     @Test
-    void greylistingPostponesThisMailOnly() {
+    void greylistingPostponesOnlyTheAffectedEmail() {
         Set<String> seen = new HashSet<>();
         server.answer(line -> line.startsWith("RCPT") && seen.add(line) ? "450 4.2.0 Greylisted, try again" : null);
         try (MailSender sender = sender()) {
@@ -124,7 +124,7 @@ class MailSenderTest {
     }
 
     @Test
-    void aServerThatIsAwayIsLeftAloneForAWhile() throws IOException {
+    void unreachableServerIsRetriedWithBackoff() throws IOException {
         int port = server.port();
         server.close();
         try (MailSender sender = sender("smtp://localhost:" + port)) {
@@ -143,7 +143,7 @@ class MailSenderTest {
     }
 
     @Test
-    void aSilentServerKeepsOnlyTheFirstMailWaiting() throws IOException {
+    void unresponsiveServerBlocksOnlyTheFirstEmail() throws IOException {
         try (var silent = new ServerSocket(0, 5, java.net.InetAddress.getLoopbackAddress());
                 MailSender sender = sender("smtp://localhost:" + silent.getLocalPort())) {
             assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
@@ -172,7 +172,7 @@ class MailSenderTest {
     }
 
     @Test
-    void aMissingStartTlsIsSaidAndNoPasswordIsSent() throws IOException {
+    void missingStartTlsIsReportedAndNoPasswordIsSent() throws IOException {
         try (var plain = ScriptedMailServer.plain();
                 MailSender sender = sender("smtp://library@localhost:" + plain.port())) {
             assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
@@ -182,7 +182,7 @@ class MailSenderTest {
     }
 
     @Test
-    void plainTextIsPossibleIfTheAddressSaysSo() throws IOException {
+    void unencryptedSmtpWorksWithTlsOff() throws IOException {
         try (var plain = ScriptedMailServer.plain();
                 MailSender sender = sender("smtp://localhost:" + plain.port() + "?tls=off")) {
             assertThat(sender.send(SampleLetters.offer(1), "ann@uni.example")).isEqualTo(new Sent());
@@ -190,7 +190,7 @@ class MailSenderTest {
     }
 
     @Test
-    void anUnknownCertificateIsSaid() {
+    void untrustedOrMismatchedCertificateIsReported() {
         try (var sender = new MailSender(settings("smtp://localhost:" + server.port(), Optional.empty(), 10))) {
             assertThat(problem(sender.send(SampleLetters.offer(1), "ann@uni.example")))
                     .contains("--mail-ca");
@@ -217,7 +217,7 @@ class MailSenderTest {
     }
 
     @Test
-    void aRefusedSenderIsAMatterOfTheSettingsWhereverTheServerSaysSo() {
+    void refusedSenderIsReportedAsAConfigurationErrorAtAnySmtpStage() {
         for (String command : List.of("MAIL FROM", "RCPT TO", ".")) {
             server.answer(
                     line -> line.startsWith(command) ? "553 5.7.1 Sender address rejected: not owned by user" : null);
@@ -230,9 +230,9 @@ class MailSenderTest {
         }
     }
 
-    /** One mailbox may refuse the library; the others get their mails. */
+    /** One mailbox may block the library, and other recipients must still get their emails. */
     @Test
-    void aSenderWhoWasAcceptedBeforeIsRefusedByOneRecipientOnly() {
+    void senderBlockedByOneRecipientDoesNotAffectOthers() {
         server.answer(line -> line.contains("ben@") ? "550 5.7.1 sender blocked by the owner of this mailbox" : null);
         try (MailSender sender = sender()) {
             sender.send(SampleLetters.offer(1), "ann@uni.example");
@@ -243,7 +243,7 @@ class MailSenderTest {
     }
 
     @Test
-    void theHourlyLimitKeepsRoomForFreeSeats() {
+    void hourlyLimitReservesCapacityForSeatOffers() {
         var settings = settings("smtp://localhost:" + server.port(), Optional.of(trust), 10);
         try (var sender = new MailSender(settings, Optional.empty(), nanos::get, WAIT_MAX)) {
             for (int i = 1; i <= 9; i++) {
@@ -266,7 +266,7 @@ class MailSenderTest {
     }
 
     @Test
-    void aMailThatIsAcceptedSlowlyIsDeliveredOnce() throws Exception {
+    void slowlyAcceptedEmailIsDeliveredOnlyOnce() throws Exception {
         server.answer(line -> {
             if (line.equals(".")) {
                 sleep(WAIT_MAX.plusSeconds(1));
@@ -283,7 +283,7 @@ class MailSenderTest {
 
     private static void sleep(Duration time) {
         try {
-            Thread.sleep(time); // the server thinks
+            Thread.sleep(time); // simulates a slow server
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What arrives in the reader's mailbox. */
+/** Checks the headers and content of emails as they arrive in the recipient's mailbox. */
 class MailWriterTest {
 
     private final GreenMail server = new GreenMail(new ServerSetup(0, "127.0.0.1", ServerSetup.PROTOCOL_SMTP));
@@ -65,7 +65,7 @@ class MailWriterTest {
     }
 
     @Test
-    void headersSayWhoWritesAndThatNobodyNeedsToAnswer() throws Exception {
+    void headersNameTheSenderAndMarkTheEmailAsAutomatic() throws Exception {
         MimeMessage mail = arrived(SampleLetters.of(PersonalNotice.Kind.SEAT_FREE, "zh"));
 
         assertThat(mail.getSubject()).isEqualTo("座位 A5 为您保留至 14:10");
@@ -78,7 +78,7 @@ class MailWriterTest {
     }
 
     @Test
-    void aRepetitionHasTheSameId() throws Exception {
+    void resentEmailHasTheSameMessageId() throws Exception {
         String first = arrived(SampleLetters.offer(3)).getMessageID();
 
         assertThat(arrived(SampleLetters.offer(3)).getMessageID()).isEqualTo(first);
@@ -86,7 +86,7 @@ class MailWriterTest {
     }
 
     @Test
-    void plainTextAndHtmlSayTheSame() throws Exception {
+    void plainTextAndHtmlPartsHaveTheSameContent() throws Exception {
         List<BodyPart> parts = parts(arrived(SampleLetters.of(PersonalNotice.Kind.SEAT_FREE, "de")));
 
         assertThat(parts).hasSize(2);
@@ -110,7 +110,7 @@ class MailWriterTest {
     }
 
     @Test
-    void whatPeopleTypedStaysText() throws Exception {
+    void userInputIsEscapedInHeadersAndHtml() throws Exception {
         var place = new Letter.SeatLocation("A5\r\nBcc: all@uni.example", "<script>alert(1)</script>", "\"2\"", "K&R");
         PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 1, "{subject} $1 </p><img src=x>");
         MimeMessage mail = arrived(SampleLetters.of(notice, "en", place));
@@ -126,7 +126,7 @@ class MailWriterTest {
     }
 
     @Test
-    void aCancellationBringsOneForTheCalendar() throws Exception {
+    void cancellationEmailIncludesACalendarCancellation() throws Exception {
         BodyPart calendar = parts(arrived(SampleLetters.of(PersonalNotice.Kind.CANCELLED, "en")))
                 .get(2);
 
@@ -137,13 +137,13 @@ class MailWriterTest {
     }
 
     @Test
-    void whatIsNoAddressIsRefusedForGood() {
+    void malformedAddressIsAPermanentFailure() {
         assertThat(sender.send(SampleLetters.offer(1), "ann@@uni..example")).isInstanceOf(Delivery.Never.class);
         assertThat(sender.test("nobody")).isInstanceOf(Delivery.Never.class);
     }
 
     @Test
-    void codesComeInTheReadersLanguage() throws Exception {
+    void confirmationCodeIsSentInTheRecipientsLanguage() throws Exception {
         var sent = new MailedCodes(sender)
                 .send(SampleLetters.reader("de"), "new@uni.example", "482913")
                 .join();

@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Thousands of mails to applicants hold up neither the offers of places nor those of seats. */
+/** Checks that thousands of emails to applicants delay neither locker offers nor seat offers. */
 class MessagePriorityTest {
 
     @Test
-    void laterMessagesWithADeadlineGoFirst() {
+    void messagesWithADeadlineOvertakeBulkMessages() {
         var queue = new MessageQueue();
         Stream.of(
                         IntStream.range(0, 5_200).mapToObj(at -> SampleLoanLetters.notice(Step.APPLICATION_LISTED, at)),
@@ -41,7 +41,7 @@ class MessagePriorityTest {
     }
 
     @Test
-    void theHourlyLimitKeepsRoomForThem() {
+    void hourlyLimitReservesCapacityForHigherPriorities() {
         var limit = new HourlyLimit(5_000, () -> 0);
 
         assertThat(Stream.of(MessagePriority.BULK, MessagePriority.DEADLINE, MessagePriority.URGENT)

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operators manage webhooks on a real node, with a real receiver. */
+/** Tests how operators manage webhooks, with a real node and a real receiver. */
 class MessageQueuesTest {
 
     private static final Call CALL = Call.bySystem("", Duration.ofSeconds(20));
@@ -69,7 +69,7 @@ class MessageQueuesTest {
                 (channel, delivery) -> {});
         courier = new Courier(node.gateway, node.personalNotices(), dispatch);
         queues = new MessageQueues(node.gateway, node.personalNotices(), Optional.of(sender));
-        courier.look(); // messages are made from now on
+        courier.look(); // messages are created only for later events
     }
 
     @AfterEach
@@ -107,7 +107,7 @@ class MessageQueuesTest {
     }
 
     @Test
-    void whatHappenedIsRepeatedWithTheSameIds() {
+    void replayResendsMessagesWithTheSameIds() {
         Instant before = node.gateway.now();
         add("sms");
         reserve();
@@ -121,7 +121,7 @@ class MessageQueuesTest {
     }
 
     @Test
-    void aReceiverThatWantsNoMoreIsSwitchedOffUntilItIsAddedAgain() {
+    void status410DisablesAWebhookUntilItIsAddedAgain() {
         Webhook first = add("sms");
         status = 410;
         reserve();
@@ -136,9 +136,9 @@ class MessageQueuesTest {
         assertThat(Dispatch.value(queues.webhooks(CALL).join())).singleElement().matches(Webhook::isOn);
     }
 
-    /** A receiver may not understand one message, and still want the others. */
+    /** A receiver may reject one message and still want the others. */
     @Test
-    void oneMessageThatIsNeverAcceptedSwitchesNothingOff() {
+    void oneAlwaysRejectedMessageDoesNotDisableTheWebhook() {
         add("sms");
         status = 422;
         reserve();
@@ -155,7 +155,7 @@ class MessageQueuesTest {
         status = 422;
         node.clock.forward(Duration.ofDays(3));
         await().until(() -> {
-            courier.look(); // by now nobody came to the reserved seats, which makes more messages
+            courier.look(); // the reservations are now no-shows, which creates more messages
             return Dispatch.value(queues.waiting(CALL).join()).listed().stream()
                     .noneMatch(message -> message.id().equals(ids.getFirst()));
         });
@@ -163,7 +163,7 @@ class MessageQueuesTest {
     }
 
     @Test
-    void aReceiverWithAFullQueueHoldsUpNoOther() {
+    void fullQueueOfOneWebhookDoesNotBlockOthers() {
         add("away");
         add("sms");
         Instant later = node.gateway.now().plus(Duration.ofHours(1));
@@ -189,7 +189,7 @@ class MessageQueuesTest {
     }
 
     @Test
-    void aTestSaysWhatIsWrong() {
+    void webhookTestReportsTheReceiversError() {
         add("sms");
         assertThat(Dispatch.value(queues.test(CALL, "sms").join())).isEmpty();
         status = 500;
@@ -197,7 +197,7 @@ class MessageQueuesTest {
     }
 
     @Test
-    void aFailedMessageIsSentAgainAtOnceWhenOperatorsSaySo() {
+    void operatorCanRetryFailedMessagesImmediately() {
         add("sms");
         status = 500;
         reserve();

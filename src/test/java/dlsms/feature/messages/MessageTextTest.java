@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What people read. messages.md lists it for those who edit the texts. */
+/** Tests the wording of messages. messages.md lists all texts for the people who edit them. */
 class MessageTextTest {
 
     private static final Path PAGE = Path.of("src/test/resources/messages.md");
@@ -36,7 +36,7 @@ class MessageTextTest {
             """;
 
     @Test
-    void everyKindHasATextInEveryLanguage() throws IOException {
+    void everyMessageKindHasATextInEveryLanguage() throws IOException {
         Stream<String> ofSeats = Stream.of(PersonalNotice.Kind.values())
                 .filter(kind -> kind != PersonalNotice.Kind.LOAN)
                 .map(kind -> row(kind.name(), language -> SampleLetters.of(kind, language)));
@@ -66,7 +66,7 @@ class MessageTextTest {
     }
 
     @Test
-    void theApiKnowsEachStepThatThePagesList() {
+    void apiHasANoticeKindForEachLoanStepShownOnPages() {
         assertThat(Stream.of(Notice.Kind.values()).map(Enum::name))
                 .containsAll(Stream.of(LoanNews.Step.values())
                         .filter(LoanNews.Step::isOnPages)
@@ -75,7 +75,7 @@ class MessageTextTest {
     }
 
     @Test
-    void allLanguagesHaveTheSameTexts() {
+    void allLanguagesHaveTheSameTextKeys() {
         var english = MessageWords.in("en").texts().stringPropertyNames();
         assertThat(LANGUAGES)
                 .allSatisfy(
@@ -87,7 +87,7 @@ class MessageTextTest {
     }
 
     @Test
-    void anOfferSaysTheTimeOfTheLibraryAndThePlace() {
+    void offerShowsTheSeatAndTimesInTheLibrarysTimeZone() {
         PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "A seat has become available");
         MessageText text =
                 MessageText.of(SampleLetters.of(notice.wanted(SampleLetters.TIME), "en", SampleLetters.PLACE));
@@ -100,7 +100,7 @@ class MessageTextTest {
     }
 
     @Test
-    void aCancellationSaysStaffsReasonInOneLine() {
+    void cancellationShowsTheStaffReasonOnOneLine() {
         PersonalNotice notice =
                 SampleLetters.notice(PersonalNotice.Kind.CANCELLED, 1, "Water\r\nin the\u202e \"reading\" room");
         MessageText text = MessageText.of(SampleLetters.of(notice, "de", SampleLetters.PLACE));
@@ -110,7 +110,7 @@ class MessageTextTest {
     }
 
     @Test
-    void anotherDayIsNamed() {
+    void timeOnAnotherDayIncludesTheDate() {
         var tomorrow = new Slot(
                 SampleLetters.TIME.start().plus(Duration.ofDays(1)),
                 SampleLetters.TIME.end().plus(Duration.ofDays(1)));
@@ -133,9 +133,9 @@ class MessageTextTest {
                 .isEqualTo("Your time at seat A5 ends at Wednesday 9 December, 17:00");
     }
 
-    /** Else a Hebrew name would turn the number beside it to its other side. */
+    /** Without isolation, a Hebrew name would move the adjacent number to its other side. */
     @Test
-    void namesFromRightToLeftStandApart() {
+    void rightToLeftNamesAreIsolated() {
         var place = new Letter.SeatLocation("אולם 5", "", "", "");
         PersonalNotice notice = SampleLetters.notice(PersonalNotice.Kind.SEAT_FREE, 1, "A seat has become available");
 

@@ -24,7 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What people choose, their own mail address, and the links in mails. */
+/** Tests message preferences, email address confirmation and the action links in emails. */
 class MessagesOverHttpTest extends OnOneNode {
 
     private static final String EMAIL = "bob@uni.example";
@@ -49,7 +49,7 @@ class MessagesOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void peopleChooseForEachTopic() {
+    void usersChooseChannelsForEachTopic() {
         JsonObject first = json(node.send(node.by(BOB, "/v1/users/me/messageSettings")));
         assertThat(first.getAsJsonArray("choices")).hasSize(5);
         assertThat(choice(first, "OFFERS")).contains("\"mail\":true", "\"phone\":true");
@@ -88,7 +88,7 @@ class MessagesOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void notificationsGoToTheBrowsersOfAnAccount() {
+    void pushSubscriptionsAreAddedLimitedAndRemoved() {
         String phone = SentNotifications.PUSH_SERVICE + "phone";
         assertThat(settings("{}").get("push_key").getAsString()).isEqualTo(node.one.notifications.publicKey());
         assertThat(reason(subscribe("https://elsewhere.example/1"))).isEqualTo("BAD_VALUE");
@@ -121,7 +121,7 @@ class MessagesOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void anAddressCountsWhenItsCodeWasTyped() {
+    void emailAddressIsSavedOnlyAfterItsCodeIsConfirmed() {
         String wanted = "{\"email\":\" " + EMAIL + "\"}";
         assertThat(node.send(post(node.by(BOB, "/v1/users/me:sendEmailCode"), wanted))
                         .statusCode())
@@ -144,7 +144,7 @@ class MessagesOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void codesAreLimited() {
+    void emailCodeRequestsAndGuessesAreRateLimited() {
         for (int i = 0; i < 5; i++) {
             node.send(post(node.by(BOB, "/v1/users/me:sendEmailCode"), "{\"email\":\"a" + i + "@uni.example\"}"));
         }
@@ -163,7 +163,7 @@ class MessagesOverHttpTest extends OnOneNode {
         return "/v1/actionLinks/" + node.link(BOB, action, target, moment).substring(ActionLinks.PAGE.length());
     }
 
-    private JsonObject look(String link) {
+    private JsonObject preview(String link) {
         return json(node.send(node.request(link)));
     }
 
@@ -186,7 +186,7 @@ class MessagesOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void anOfferedSeatIsTakenWithoutSigningIn() {
+    void linkAcceptsAnOfferWithoutSignIn() {
         Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         Instant until = from.plus(Duration.ofHours(2));
         int taken = reserve(ALICE, from, until).get("id").getAsInt();
@@ -194,11 +194,11 @@ class MessagesOverHttpTest extends OnOneNode {
         JsonObject entry = json(node.send(post(node.by(BOB, "/v1/waitlist"), wish)));
         Instant since = Instant.parse(entry.get("create_time").getAsString());
         String take = link(Action.TAKE_SEAT, 3, since);
-        assertThat(reason(look(take))).isEqualTo("SEAT_TAKEN");
+        assertThat(reason(preview(take))).isEqualTo("SEAT_TAKEN");
         assertThat(state(use(take))).isEqualTo("REFUSED");
 
         node.send(post(node.by(ALICE, "/v1/reservations/" + taken + ":cancel"), "{}"));
-        JsonObject offered = look(take);
+        JsonObject offered = preview(take);
         assertThat(state(offered)).isEqualTo("POSSIBLE");
         assertThat(offered.get("start_time").getAsString()).isEqualTo(from.toString());
         assertThat(offered.get("branch").getAsString()).isEqualTo("Main Library");
@@ -206,33 +206,33 @@ class MessagesOverHttpTest extends OnOneNode {
 
         assertThat(state(use(take))).isEqualTo("DONE");
         assertThat(state(use(take))).isEqualTo("DONE");
-        assertThat(state(look(take))).isEqualTo("DONE");
+        assertThat(state(preview(take))).isEqualTo("DONE");
         assertThat(reservationsOfBob()).isEqualTo(1);
     }
 
     @Test
-    void whoWaitsCanStopByALink() {
+    void linkRemovesTheUserFromTheWaitlist() {
         JsonObject entry = json(node.send(post(node.by(BOB, "/v1/waitlist"), "{\"branch\":\"Main Library\"}")));
         String leave = link(
                 Action.LEAVE_WAITLIST, 0, Instant.parse(entry.get("create_time").getAsString()));
-        assertThat(state(look(leave))).isEqualTo("POSSIBLE");
+        assertThat(state(preview(leave))).isEqualTo("POSSIBLE");
         assertThat(state(use(leave))).isEqualTo("DONE");
-        assertThat(state(look(leave))).isEqualTo("DONE");
+        assertThat(state(preview(leave))).isEqualTo("DONE");
         assertThat(node.send(node.by(BOB, "/v1/users/me/waitlist")).body()).doesNotContain("create_time");
     }
 
     @Test
-    void aReservationIsUsedByLinks() {
+    void linksCheckInExtendAndReleaseAReservation() {
         Instant from = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS);
         Instant until = from.plus(Duration.ofHours(1));
         int id = reserve(BOB, from, until).get("id").getAsInt();
         String checkIn = link(Action.CHECK_IN, id, until);
-        assertThat(state(look(checkIn))).isEqualTo("POSSIBLE");
+        assertThat(state(preview(checkIn))).isEqualTo("POSSIBLE");
         assertThat(state(use(checkIn))).isEqualTo("DONE");
 
         String longer = link(Action.STAY_LONGER, id, until);
         String later = until.plus(Duration.ofMinutes(30)).toString();
-        assertThat(look(longer).get("end_time").getAsString()).isEqualTo(later);
+        assertThat(preview(longer).get("end_time").getAsString()).isEqualTo(later);
         assertThat(use(longer).get("end_time").getAsString()).isEqualTo(later);
         assertThat(use(longer).get("end_time").getAsString())
                 .as("pressed twice")
@@ -241,27 +241,27 @@ class MessagesOverHttpTest extends OnOneNode {
         String back = link(Action.GIVE_BACK, id, until);
         assertThat(state(use(back))).isEqualTo("DONE");
         assertThat(state(use(back))).isEqualTo("DONE");
-        assertThat(reason(look(checkIn))).isEqualTo("CANNOT_CHECK_IN");
-        assertThat(reason(look(longer))).isEqualTo("CANNOT_EXTEND");
+        assertThat(reason(preview(checkIn))).isEqualTo("CANNOT_CHECK_IN");
+        assertThat(reason(preview(longer))).isEqualTo("CANNOT_EXTEND");
     }
 
     @Test
-    void aCancelledReservationSaysSo() {
+    void linkReportsThatItsReservationIsCancelled() {
         Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         int id = reserve(BOB, from, from.plusSeconds(3_600)).get("id").getAsInt();
         String back = link(Action.GIVE_BACK, id, from.plusSeconds(3_600));
         assertThat(state(use(back))).isEqualTo("DONE");
-        JsonObject late = look(link(Action.CHECK_IN, id, from.plusSeconds(3_600)));
+        JsonObject late = preview(link(Action.CHECK_IN, id, from.plusSeconds(3_600)));
         assertThat(late.getAsJsonObject("details").get("status").getAsString()).isEqualTo("CANCELLED");
-        assertThat(state(look(back))).isEqualTo("DONE");
+        assertThat(state(preview(back))).isEqualTo("DONE");
     }
 
     @Test
-    void aChangedLinkDoesNothing() {
+    void tamperedLinkIsRefused() {
         Instant from = node.one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(1, ChronoUnit.DAYS);
         int id = reserve(BOB, from, from.plusSeconds(3_600)).get("id").getAsInt();
         String other = link(Action.GIVE_BACK, id + 1, from).replace("-" + (id + 1) + "-", "-" + id + "-");
-        assertThat(reason(look(other))).isEqualTo("LINK_OVER");
+        assertThat(reason(preview(other))).isEqualTo("LINK_OVER");
         assertThat(reason(use(other))).isEqualTo("LINK_OVER");
         assertThat(reservationsOfBob()).isEqualTo(1);
     }

@@ -16,7 +16,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Reads push messages as a browser does. Computes the keys from HMACs, as RFC 8291, section 3.4, writes it. */
+/** Decrypts push messages as a browser does. Derives the keys with HMACs, following RFC 8291, section 3.4. */
 final class PushBrowser {
 
     private static final int HEADER_BYTES = 16 + 4 + 1 + 65;

@@ -13,7 +13,7 @@ import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The example of RFC 8291, appendix A. */
+/** Tests push encryption. The constants are the example from RFC 8291, appendix A. */
 class PushCipherTest {
 
     private static final String TEXT = "When I grow up, I want to be a watermelon";
@@ -33,7 +33,7 @@ class PushCipherTest {
     }
 
     @Test
-    void encryptsAsTheStandardDoes() throws GeneralSecurityException {
+    void encryptionMatchesTheRfcExample() throws GeneralSecurityException {
         var own = new KeyPair(
                 CurveKeys.decodePublic(decoded(OWN_PUBLIC)),
                 CurveKeys.privateKey(new BigInteger(1, decoded(OWN_PRIVATE))));
@@ -43,7 +43,7 @@ class PushCipherTest {
     }
 
     @Test
-    void onlyTheBrowserCanReadAMessage() throws GeneralSecurityException {
+    void onlyTheSubscribedBrowserCanDecryptAMessage() throws GeneralSecurityException {
         var browser = new PushBrowser();
         String text = "Seat 38 – 座位";
         byte[] one = PushCipher.encrypt(text.getBytes(UTF_8), browser.keys);

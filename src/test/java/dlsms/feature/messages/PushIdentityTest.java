@@ -24,7 +24,7 @@ class PushIdentityTest {
 
     private static final Instant NOW = Instant.parse("2026-03-02T10:00:00Z");
 
-    /** Checks the signature as a push service does, and returns what is signed. */
+    /** Verifies the signature as a push service does, and returns the signed claims. */
     static JsonObject claims(String authorization) throws GeneralSecurityException {
         String[] parts = authorization.replaceFirst("^vapid t=", "").split(", k=");
         int end = parts[0].lastIndexOf('.');
@@ -41,14 +41,14 @@ class PushIdentityTest {
     }
 
     @Test
-    void theStandardsExampleIsReadInTheSameWay() throws GeneralSecurityException {
+    void rfcExampleTokenIsVerified() throws GeneralSecurityException {
         assertThat(claims(EXAMPLE).get("aud").getAsString()).isEqualTo("https://push.example.net");
     }
 
     @Test
-    void pushServicesCanCheckWhoSendsAMessage() throws GeneralSecurityException {
+    void authorizationHeaderHasAValidSignatureAndClaims() throws GeneralSecurityException {
         var endpoint = URI.create("https://Push.example:443/send/1?a=b");
-        // Half of all public keys need the other one of both roots.
+        // Try several secrets, because half of all public keys need the other square root.
         for (byte secret = 0; secret < 8; secret++) {
             var identity = PushIdentity.of(new byte[] {secret, 1, 2});
             String header = identity.authorization(endpoint, Optional.of(URI.create("https://seats.example")), NOW);
@@ -60,9 +60,11 @@ class PushIdentityTest {
         }
     }
 
-    /** Browsers accept messages only with the key with which they have subscribed, so an upgrade must not change it. */
+    /**
+     * Browsers accept only messages signed with the key that they subscribed with, so an upgrade must not change it.
+     */
     @Test
-    void theKeyFollowsFromTheSecretForEver() {
+    void keyDerivedFromTheSecretNeverChanges() {
         assertThat(PushIdentity.of("secret".getBytes(US_ASCII)).publicKey())
                 .isEqualTo("BG8g4z8bRYH5o5vds7rGVfUoQ6sLnI1ksSSEjjlHWZylXXXld96VtXw11_WpAO6HTIe6yjHiE2mDv-NZ_lgMCoQ");
     }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Notifications go to a push service on loopback and are read as a browser does it. */
+/** Sends push notifications to a push service on loopback, which decrypts them as a browser would. */
 class PushSenderTest {
 
     private static final UserId ANN = new UserId(4);
@@ -112,7 +112,7 @@ class PushSenderTest {
     }
 
     @Test
-    void aNotificationSaysWhatMattersAndUntilWhen() throws Exception {
+    void notificationHasTheExpectedContentAndHeaders() throws Exception {
         assertThat(send()).isEqualTo(new Delivery.Sent());
         PushService.Received received = service.received.getFirst();
         assertThat(received.path()).isEqualTo("/ann");
@@ -131,7 +131,7 @@ class PushSenderTest {
     }
 
     @Test
-    void aBrowserThatIsGoneIsForgotten() {
+    void expiredSubscriptionIsRemoved() {
         for (int status : List.of(404, 410)) {
             subscribe("/ann");
             service.status = status;
@@ -141,7 +141,7 @@ class PushSenderTest {
     }
 
     @Test
-    void refusalsAreNotRepeatedAndRedirectsAreNotFollowed() {
+    void clientErrorsAreNotRetriedAndRedirectsAreNotFollowed() {
         for (int status : List.of(302, 400, 403, 413)) {
             service.status = status;
             assertThat(send()).isEqualTo(new Delivery.Never("push service 127.0.0.1 answered " + status + " because"));
@@ -156,7 +156,7 @@ class PushSenderTest {
     }
 
     @Test
-    void aBusyPushServiceIsAskedAgainWhenItWants() {
+    void busyPushServiceIsRetriedAccordingToRetryAfter() {
         service.status = 429;
         assertThat(pause("300")).isEqualTo(Duration.ofMinutes(5));
         Instant later = node.gateway.now().plusSeconds(1_000);
@@ -186,7 +186,7 @@ class PushSenderTest {
     }
 
     @Test
-    void aTestGoesToAllBrowsers() {
+    void testNotificationGoesToAllSubscribedBrowsers() {
         subscribe("/tablet");
         assertThat(sender.test(ann()).join()).isInstanceOf(Result.Ok.class);
         assertThat(service.received)
@@ -196,9 +196,9 @@ class PushSenderTest {
         assertThat(sender.test(ann()).join()).isInstanceOf(Result.Failed.class);
     }
 
-    /** From the reservation to the browser, with the replicated queue between them. */
+    /** Tests the whole path from the reservation through the replicated queue to the browser. */
     @Test
-    void whatStaffDoIsShownOnEachDevice() {
+    void reservationByStaffIsPushedToEachDevice() {
         subscribe("/tablet");
         var dispatch = new Dispatch(
                 node.gateway,

@@ -13,10 +13,10 @@ import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A push service on loopback, with one browser that reads its messages. */
+/** A push service on loopback, with one simulated browser that decrypts its messages. */
 public final class PushService implements AutoCloseable {
 
-    /** A message that the browser could read. */
+    /** A message that the browser decrypted successfully. */
     public record Received(String path, Headers headers, JsonObject message) {}
 
     public final List<Received> received = new CopyOnWriteArrayList<>();
@@ -34,7 +34,7 @@ public final class PushService implements AutoCloseable {
         address = "http://127.0.0.1:" + server.getAddress().getPort();
     }
 
-    /** What the browser tells the library in a request. */
+    /** Returns the request body with which the browser subscribes. */
     public String subscription() {
         return "{'endpoint':'%s/1','p256dh':'%s','auth':'%s'}"
                 .formatted(address, browser.keys.publicKey(), browser.keys.authSecret());

@@ -7,7 +7,7 @@ import java.net.URI;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Nothing is sent here: these are only compared with the list. */
+/** Checks endpoints against the list of allowed push services. No request is sent. */
 class PushServicesTest {
 
     private static final PushServices SERVICES = PushServices.parse(PushServices.USUAL + ", http://127.0.0.1:8090");
@@ -26,7 +26,7 @@ class PushServicesTest {
                 "https://web.push.apple.com/1",
                 "http://127.0.0.1:8090/1"
             })
-    void theServicesOfTheLargeBrowsersAreKnown(String endpoint) {
+    void pushServicesOfMajorBrowsersAreAllowed(String endpoint) {
         assertThat(has(endpoint)).isTrue();
     }
 
@@ -47,19 +47,19 @@ class PushServicesTest {
                 "mailto:somebody@example.org",
                 "/1"
             })
-    void othersAreNot(String endpoint) {
+    void otherEndpointsAreNotAllowed(String endpoint) {
         assertThat(has(endpoint)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "push", "a.example,", "https://a.example/path", "ftp://a.example", "*"})
-    void mistakesInTheListAreNamed(String list) {
+    void invalidListEntriesAreRejected(String list) {
         assertThatThrownBy(() -> PushServices.parse(list)).hasMessageContaining("is no host name");
     }
 
     @ParameterizedTest
     @ValueSource(strings = PushServices.NONE)
-    void theListCanBeEmpty(String none) {
+    void pushServiceListCanBeEmpty(String none) {
         assertThat(PushServices.parse(none).names()).isEmpty();
     }
 }

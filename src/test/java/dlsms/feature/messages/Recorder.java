@@ -6,13 +6,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A channel that remembers what it was given, and answers as a test wants. */
+/** A sender that records its letters and returns scripted results. */
 final class Recorder implements Sender {
 
     final List<Letter> letters = new CopyOnWriteArrayList<>();
     private final Deque<Delivery> answers = new ArrayDeque<>();
 
-    /** Whether the server counts as away once a message has failed. */
+    /** Whether the mail server counts as unavailable after the scripted failures. */
     volatile boolean staysAway;
 
     @Override
@@ -20,7 +20,7 @@ final class Recorder implements Sender {
         return staysAway && answers.isEmpty();
     }
 
-    /** The next message isn't taken for now. */
+    /** Makes the next delivery fail temporarily. */
     synchronized void failOnce(Duration pause) {
         answers.add(new Delivery.Later("greylisted", pause));
     }

@@ -21,7 +21,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
-/** SampleLetters for tests: on a Tuesday at 14:00 in Berlin, about seat A5. */
+/** Sample letters about seat A5, dated a Tuesday at 14:00 in Berlin. */
 public final class SampleLetters {
 
     static final Instant NOW = Instant.parse("2026-12-08T13:00:00Z");

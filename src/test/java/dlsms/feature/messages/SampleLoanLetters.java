@@ -31,7 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Makes letters about locker L17 and the allocation that gives it. */
+/** Sample letters about locker L17 and its allocation. */
 final class SampleLoanLetters {
 
     private static final UserId USER = new UserId(7);

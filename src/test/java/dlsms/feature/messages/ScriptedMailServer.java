@@ -20,7 +20,7 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-/** A mail server (RFC 5321) on loopback that does to its callers what servers of universities do. */
+/** An SMTP server (RFC 5321) on loopback, with scripted replies that imitate university mail servers. */
 public final class ScriptedMailServer implements AutoCloseable {
 
     private final ServerSocket listener;
@@ -30,15 +30,15 @@ public final class ScriptedMailServer implements AutoCloseable {
     private final List<String> mails = new CopyOnWriteArrayList<>();
     private final List<Socket> open = new CopyOnWriteArrayList<>();
 
-    /** The answer to a command, or to a mail, whose command is {@code .}; null: as usual. */
+    /** Maps an SMTP command to its reply, or to null for the default. The command {@code .} is the end of an email. */
     private volatile Function<String, String> script = command -> null;
 
-    /** Offers no STARTTLS. */
+    /** Starts a server that does not offer STARTTLS. */
     public static ScriptedMailServer plain() throws IOException {
         return new ScriptedMailServer(Optional.empty());
     }
 
-    /** @param keys the folder of a node with its certificate */
+    /** @param keys a node's TLS folder, which contains the certificate */
     public static ScriptedMailServer secured(Path keys) throws IOException, GeneralSecurityException {
         var context = SSLContext.getInstance("TLS");
         context.init(new TlsFolder(keys).now().node().managers().getKeyManagers(), null, null);
@@ -63,7 +63,7 @@ public final class ScriptedMailServer implements AutoCloseable {
         return commands;
     }
 
-    /** The accepted mails as they came, with their headers. */
+    /** Returns the accepted emails in raw form, including their headers. */
     public List<String> mails() {
         return mails;
     }
@@ -80,7 +80,7 @@ public final class ScriptedMailServer implements AutoCloseable {
                 connections.incrementAndGet();
                 Thread.ofVirtual().start(() -> serve(socket));
             } catch (IOException e) {
-                return; // closed
+                return; // the listener is closed
             }
         }
     }
@@ -95,11 +95,11 @@ public final class ScriptedMailServer implements AutoCloseable {
                 talk(secure);
             }
         } catch (IOException e) {
-            // The caller has gone.
+            // The client has disconnected.
         }
     }
 
-    /** @return whether the rest is encrypted */
+    /** Handles SMTP commands, and returns whether the client has switched to TLS. */
     private boolean talk(Socket socket) throws IOException {
         var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -157,7 +157,7 @@ public final class ScriptedMailServer implements AutoCloseable {
         out.flush();
     }
 
-    /** Ends all connections, as a server does that restarts. */
+    /** Closes all connections, as a server restart would. */
     void drop() throws IOException {
         for (Socket socket : open) {
             socket.close();

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Remembers to which browsers test notifications would go. */
+/** A fake sender that records the endpoints of test notifications. */
 public final class SentNotifications implements NotificationSender {
 
     public static final String PUSH_SERVICE = "https://push.example/";
@@ -19,7 +19,8 @@ public final class SentNotifications implements NotificationSender {
 
     @Override
     public String publicKey() {
-        return "BP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A8"; // of RFC 8291
+        // from RFC 8291
+        return "BP4z9KsN6nGRTbVYI_c7VJSPQTBtkgcy27mlmlMoZIIgDll6e3vCYLocInmYWAmS6TlzAC8wEqKK6PBru3jl7A8";
     }
 
     @Override

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
-/** From the question on the page to the tap on a notification. */
+/** Tests push notifications in a browser, from opting in to tapping a notification. */
 @EnabledIf("dlsms.browser.Browser#isWholeThere")
 @Tier.All
 class StudentNotificationsTest {
@@ -33,15 +33,15 @@ class StudentNotificationsTest {
     }
 
     @Test
-    void whoWaitsIsToldByANotificationThatOpensTheSeat(@TempDir Path folder) throws Exception {
+    void waitingUserGetsAPushNotificationThatOpensTheSeat(@TempDir Path folder) throws Exception {
         browser = Browser.withNotifications(folder.resolve("profile"), 390, 780);
         alice = new StudentAtPage(folder, browser);
         alice.node.servePagesUnchanged();
         alice.othersTake(40, Duration.ofHours(1));
         alice.signIn("/");
-        String site = alice.node.uri("").toString(); // with a slash at the end the browser would grant nothing
+        String site = alice.node.uri("").toString(); // a trailing slash would make the permission grant fail
         browser.tell("Browser.grantPermissions", Map.of("origin", site, "permissions", List.of("notifications")));
-        reachNoPushService();
+        stubPushService();
         browser.press(".seat.taken");
         browser.press(".sheet .wait");
         browser.press(".waits .tell-me");
@@ -68,8 +68,8 @@ class StudentNotificationsTest {
         browser.await(".desk h1", "40");
     }
 
-    /** None can be reached from here. */
-    private void reachNoPushService() {
+    /** Replaces the browser's push subscription with a stub, because tests cannot reach a real push service. */
+    private void stubPushService() {
         browser.ask(
                 "const endpoint = arguments[0]; const keys = { p256dh: 'key', auth: 'secret' };"
                         + "const unsubscribe = async () => true;"
@@ -81,8 +81,8 @@ class StudentNotificationsTest {
     }
 
     /**
-     * Pushes a message until its notification is the only one. Chromium doesn't say whether a push has arrived, nor
-     * which number it has given to the worker.
+     * Pushes a message until its notification is the only one shown. Chromium reports neither whether a push has
+     * arrived nor the service worker's registration id.
      */
     private void awaitAlone(int seat) {
         String title = "Seat " + seat + " is free";
@@ -113,7 +113,7 @@ class StudentNotificationsTest {
                 + "await Promise.all(work); return shown.join();");
     }
 
-    /** A browser without a screen has no notification to tap. */
+    /** Simulates a tap, because a headless browser displays no notifications. */
     private void tap(String page) throws IOException {
         withWorker("const notification = { data: { page: '" + page + "' }, close() {} }; let work;"
                 + "handlers.notificationclick({ notification, waitUntil: (promise) => { work = promise; } });"
@@ -121,7 +121,7 @@ class StudentNotificationsTest {
         browser.awaitThat("return location.pathname === '" + page + "'");
     }
 
-    /** Runs the worker's script in the page, and then a script that calls its handlers. */
+    /** Runs the service worker's code in the page, followed by a script that calls its handlers. */
     private Object withWorker(String script) throws IOException {
         return browser.run("const handlers = {}; const opened = [];"
                 + "const clients = { matchAll: async () => [], openWindow: async (page) => opened.push(page) };"

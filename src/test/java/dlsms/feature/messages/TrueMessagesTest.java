@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** People get no message that is wrong or comes later than it must. */
+/** Checks that users get no message that is wrong or needlessly late. */
 class TrueMessagesTest extends WithCourier {
 
     private List<PersonalNotice.Kind> kindsFor(UserId user) {
@@ -62,7 +62,7 @@ class TrueMessagesTest extends WithCourier {
     }
 
     @Test
-    void placesHaveTheirNamesInTheReadersLanguage() {
+    void placeNamesAreInTheRecipientsLanguage() {
         Seat seat = Dispatch.value(node.gateway
                 .read(
                         Call.bySystem("", Duration.ofSeconds(20)),
@@ -79,14 +79,14 @@ class TrueMessagesTest extends WithCourier {
     }
 
     @Test
-    void anOfferThatRunsOutIsOver() {
+    void expiredOfferSendsAnOfferOverMessage() {
         offerToBen();
         node.clock.forward(Duration.ofMinutes(16));
         awaitLetters(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.OFFER_OVER);
     }
 
     @Test
-    void nobodyIsBlamedForAnOfferThatStaffHaveEnded() {
+    void offerEndedByStaffSendsNoExpiryMessage() {
         offerToBen();
         does(Actor.SYSTEM, new SeatCommand.ChangeUser(BEN, UserChange.NONE.blocked(Optional.of(true))));
         assertThat(kindsFor(BEN)).containsExactly(PersonalNotice.Kind.SEAT_FREE, PersonalNotice.Kind.BLOCKED);
@@ -94,7 +94,7 @@ class TrueMessagesTest extends WithCourier {
 
     @ParameterizedTest
     @CsvSource({"11, CLOSES_SOON", "12, ENDS_SOON"})
-    void peopleAreInvitedToStayOnlyIfThePlaceStaysOpen(int closes, PersonalNotice.Kind expected) {
+    void reminderSuggestsExtendingOnlyIfTheBranchStaysOpen(int closes, PersonalNotice.Kind expected) {
         LocalDate day = LocalDate.ofInstant(inHours(24), ZoneOffset.UTC);
         var hours = new TreeMap<>(Map.of(day, new SpecialDay(List.of(OpenSpan.of(8 * 60, closes * 60)), "")));
         does(Actor.SYSTEM, new SeatCommand.SetOpeningHours(Scope.ALL, Optional.empty(), hours, new TreeSet<>(), true));
@@ -107,9 +107,9 @@ class TrueMessagesTest extends WithCourier {
         awaitLetters(expected);
     }
 
-    /** A restored cluster is in this state: it has no position, and reservations whose time is long over. */
+    /** This is the state of a restored cluster: no message position yet, and reservations that ended long ago. */
     @Test
-    void nobodyHearsOfNoShowsFromBeforeMessagesWereOn() {
+    void noShowsFromBeforeMessagingWasEnabledSendNoMessage() {
         reserve(ANN, inHours(2));
         node.clock.forward(Duration.ofDays(1));
         await().until(() -> {
@@ -121,7 +121,7 @@ class TrueMessagesTest extends WithCourier {
     }
 
     @Test
-    void afterALongOutageMailsLeaveAsSoonAsTheServerWorks() {
+    void emailsAreSentAsSoonAsTheServerRecoversFromAnOutage() {
         switchOn();
         reserve(ANN, inHours(48));
         mail.staysAway = true;
@@ -141,7 +141,7 @@ class TrueMessagesTest extends WithCourier {
     }
 
     @Test
-    void theStateCountsWhatWasSentAndWhatWasNot() {
+    void stateCountsSentAndDroppedMessages() {
         switchOn();
         mail.refuseOnce();
         for (int hour = 2; hour < 5; hour++) {

@@ -29,11 +29,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Against a real server on loopback that answers as receivers do. */
+/** Tests webhook delivery against a real HTTP server on loopback. */
 class WebhookSenderTest {
 
     private static final String HOST = "127.0.0.1";
-    /** From the examples of standardwebhooks.com. */
+    /** The example secret from standardwebhooks.com. */
     private static final String SECRET = "whsec_MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw";
 
     private final List<Map.Entry<Map<String, List<String>>, String>> received = new CopyOnWriteArrayList<>();
@@ -103,7 +103,7 @@ class WebhookSenderTest {
     }
 
     @Test
-    void aMessageSaysWhatHappenedToWhomAndIsSigned() {
+    void webhookContainsTheEventAndUserAndIsSigned() {
         assertThat(send()).isEqualTo(new Delivery.Sent());
         var request = received.getFirst();
         var data = JsonParser.parseString(request.getValue()).getAsJsonObject();
@@ -123,15 +123,15 @@ class WebhookSenderTest {
                 .isEqualTo("v1," + WebhookSender.signature(SECRET, id + "." + time + "." + request.getValue()));
     }
 
-    /** The example of standardwebhooks.com's reference libraries. */
+    /** Uses the test vector from the reference libraries of standardwebhooks.com. */
     @Test
-    void theSignatureIsTheOneThatReceiversExpect() {
+    void signatureMatchesTheStandardWebhooksExample() {
         assertThat(WebhookSender.signature(SECRET, "msg_p5jXN8AQM9LWM0D4loKWxJek.1614265330.{\"test\": 2432232314}"))
                 .isEqualTo("g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=");
     }
 
     @Test
-    void errorsAreRepeatedAndRedirectsAreNotFollowed() {
+    void errorsAreRetriedAndRedirectsAreNotFollowed() {
         for (int code : List.of(500, 429, 401, 302)) {
             status = code;
             assertThat(send())
@@ -145,7 +145,7 @@ class WebhookSenderTest {
     }
 
     @Test
-    void nothingGoesToAHostThatIsNotAllowed() {
+    void nothingIsSentToAHostThatIsNotAllowed() {
         sender.close();
         sender = sender(Set.of("sms.uni.example"));
         assertThat(send())
@@ -161,7 +161,7 @@ class WebhookSenderTest {
     }
 
     @Test
-    void aRemovedWebhookGetsNothing() {
+    void disabledWebhookReceivesNothing() {
         webhook = webhook.offBecause("gone");
         assertThat(send()).isInstanceOf(Delivery.Never.class);
         assertThat(received).isEmpty();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real node whose courier sends mails to a {@link Recorder}. Ann and Ben have addresses. */
+/** A base class with a real node whose courier sends emails to a {@link Recorder}. Ann and Ben have email addresses. */
 abstract class WithCourier {
 
     static final UserId ANN = new UserId(4);
@@ -58,7 +58,7 @@ abstract class WithCourier {
         courier = courier();
     }
 
-    /** Messages are made of what happens from then on. */
+    /** Enables messaging. Only later events create messages. */
     void switchOn() {
         courier.look();
     }

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who waits for a seat hears that one is free, also when they come back later. */
+/** Checks that users on the waitlist are notified of a free seat, even if they reconnect later. */
 @Timeout(60)
 class NotificationsTest {
 
@@ -76,9 +76,9 @@ class NotificationsTest {
                 .isEqualTo(201);
     }
 
-    /** Somebody has the seat and gives it back. */
+    /** Frees the seat by having another user reserve and cancel it. */
     private void free(int seat) {
-        int charlie = 3; // who gives a seat back is not told of it
+        int charlie = 3; // a third user, because the user who frees a seat is not notified
         String slot = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(seat, node.one.clock.now(), node.one.clock.now().plusSeconds(3_600));
         int id = WebNode.json(node.send(post(node.by(charlie, "/reservations"), slot)))
@@ -88,8 +88,8 @@ class NotificationsTest {
                 .isEqualTo(200);
     }
 
-    /** Alice hears that the seat is free, and leaves. Returns the id that she comes back with. */
-    private String hearOf(int seat) throws IOException {
+    /** Has Alice receive the notice for a free seat and disconnect. Returns the event id to resume from. */
+    private String receiveNoticeOf(int seat) throws IOException {
         try (var events = listen(node.by(ALICE, STREAM))) {
             next(events);
             free(seat);
@@ -104,7 +104,7 @@ class NotificationsTest {
     }
 
     @Test
-    void whoListensHearsOfTheirSeatsOnly() throws Exception {
+    void listenerReceivesOnlyTheirOwnNotices() throws Exception {
         try (var alice = listen(node.by(ALICE, STREAM));
                 var bob = listen(node.by(BOB, STREAM))) {
             assertThat(next(alice).data()).isEqualTo("{\"type\": \"connected\", \"user_id\": 1}");
@@ -120,11 +120,11 @@ class NotificationsTest {
     }
 
     @Test
-    void whoComesBackIsToldWhatTheyHaveMissedAlsoByANodeThatWasStartedAnew() throws Exception {
+    void reconnectingListenerReceivesMissedNoticesAfterANodeRestart() throws Exception {
         waitFor(ALICE, 3);
         waitFor(ALICE, 4);
         waitFor(ALICE, 5);
-        String last = hearOf(3);
+        String last = receiveNoticeOf(3);
         free(4);
         node.close();
         start();
@@ -137,11 +137,11 @@ class NotificationsTest {
     }
 
     @Test
-    void whoComesBackIsToldAllOfItWhereOthersHaveListenedMeanwhile() throws Exception {
+    void reconnectingListenerReceivesMissedNoticesWhileOthersAreConnected() throws Exception {
         waitFor(ALICE, 3);
         waitFor(ALICE, 4);
         waitFor(BOB, 5);
-        String last = hearOf(3);
+        String last = receiveNoticeOf(3);
         await().until(() -> node.one.useCases.notices().listeners() == 0);
         free(4);
         try (var bob = listen(node.by(BOB, STREAM))) {
@@ -155,7 +155,7 @@ class NotificationsTest {
         }
     }
 
-    /** Takes as many notices as there is room for. */
+    /** A listener that accepts only {@code room} notices in total. */
     private static final class SlowListener implements NoticeFeed.Listener {
 
         private final List<SeatId> seats = new CopyOnWriteArrayList<>();
@@ -176,7 +176,7 @@ class NotificationsTest {
     }
 
     @Test
-    void whoReadsSlowlyIsToldAllInOrder() {
+    void slowListenerReceivesAllNoticesInOrder() {
         waitFor(ALICE, 3);
         waitFor(ALICE, 4);
         waitFor(ALICE, 5);
@@ -202,7 +202,7 @@ class NotificationsTest {
     }
 
     @Test
-    void whoComesForTheFirstTimeHearsNothingOld() throws Exception {
+    void newListenerReceivesNoOldNotices() throws Exception {
         waitFor(ALICE, 3);
         waitFor(ALICE, 4);
         free(3);
@@ -214,7 +214,7 @@ class NotificationsTest {
     }
 
     @Test
-    void anIdThatIsNoneIsRefused() {
+    void malformedLastEventIdIsRefused() {
         var response = node.send(node.by(ALICE, STREAM).header("Last-Event-ID", "yesterday"));
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body())

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gates report passages, also twice or an hour late, and their keys can do nothing else. */
+/** Tests entrance gates, which may report a passage twice or an hour late, and whose keys permit nothing else. */
 class GatesTest {
 
     private String key;
@@ -55,7 +55,7 @@ class GatesTest {
     }
 
     @Test
-    void repeatedAndOlderPassagesChangeNothing() {
+    void duplicateAndOutdatedGatePassagesAreIgnored() {
         String hers = lane.reserve(ALICE, seat);
         assertThat(said(lane.by(ALICE, hers + ":checkIn", "{}"))).isEqualTo("DESK_NEEDED");
         Instant entered = now();
@@ -72,7 +72,7 @@ class GatesTest {
     }
 
     @Test
-    void somebodyWhoHasEnteredCanSitDownUntilTheyLeave() {
+    void userCanSitDownOnlyBetweenEnteringAndLeaving() {
 
         assertThat(pass("IN", now())).isEqualTo("NOTHING_DUE");
         lane.by(ALICE, LaneLibrary.path(lane.sitDown(ALICE, seat)) + ":end", "{}");
@@ -81,7 +81,7 @@ class GatesTest {
     }
 
     @Test
-    void aLatePassageRemovesTheNoShowAndLeavesTheNextPersonsSeat() {
+    void lateEntryReportRemovesTheNoShowButKeepsTheNextReservation() {
         String hers = lane.reserve(ALICE, seat);
         Instant entered = now();
         lane.after(60, hers, "NO_SHOW");
@@ -93,7 +93,7 @@ class GatesTest {
     }
 
     @Test
-    void aLatePassageGivesAFreeSeatBack() {
+    void lateEntryReportRestoresTheSeatIfItIsStillFree() {
         String hers = lane.reserve(ALICE, seat);
         Instant entered = now();
         lane.after(60, hers, "NO_SHOW");
@@ -102,7 +102,7 @@ class GatesTest {
     }
 
     @Test
-    void aKeyIsOfOneKindAndEndsWithItsAccountsSessions() {
+    void deviceKeyWorksOnlyForItsKindAndIsRevokedBySignOut() {
         assertThat(said(lane.anybody("/v1/presence:code", "{'key':'%s'}".formatted(key))))
                 .isEqualTo("DEVICE_KEY_INVALID");
         lane.staff("/v1/users/student:api:Door:signOut", "{}");
@@ -112,7 +112,7 @@ class GatesTest {
     }
 
     @Test
-    void theDocumentedClientKeepsPassagesUntilTheClusterHasThem(@TempDir Path folder) throws Exception {
+    void documentedGateClientRetriesUntilPassagesAreAccepted(@TempDir Path folder) throws Exception {
         String hers = lane.reserve(ALICE, seat);
         Process refused = client(folder, "an old key", "IN 04A1\n");
         try {

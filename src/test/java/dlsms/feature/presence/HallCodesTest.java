@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The codes for the desks are printed, and read back. */
+/** Prints the QR codes for the desks and decodes them again. */
 @NeedsBrowser
 class HallCodesTest {
 
@@ -55,25 +55,25 @@ class HallCodesTest {
         node.close();
     }
 
-    private void looksFine(String picture) {
+    private void checkLayout(String picture) {
         assertThat(browser.barriers()).isEmpty();
         browser.picture(PICTURES.resolve(picture + ".png"));
         assertThat(browser.isWiderThanWindow()).isFalse();
     }
 
     @Test
-    void aPrintedCodeLeadsToItsSeat() throws Exception {
+    void printedQrCodeLinksToItsSeat() throws Exception {
         browser.open(node.uri("/hall/codes.html?branch=Main%20Library&area=Silent%20Study%20Zone"));
         browser.await("[role=alert]", "sign in first");
-        looksFine("codes-signed-out");
+        checkLayout("codes-signed-out");
         assertThat(browser.run(SIGN_IN)).isEqualTo(200L);
-        browser.complaints(); // the browser tells of the refused request
+        browser.complaints(); // discards the console error for the refused request
 
         browser.open(node.uri("/hall/codes.html?branch=Main%20Library&area=Silent%20Study%20Zone"));
         var code = browser.find(".codes li[data-seat='3'] img");
         browser.await("[role=alert]", "Phones can’t open this address");
         browser.await(".codes li", "Trial only");
-        looksFine("codes");
+        checkLayout("codes");
         String read = read(ImageIO.read(new ByteArrayInputStream(code.picture())));
         assertThat(URI.create(read)).isEqualTo(node.uri("/s/3"));
         assertThat(node.send(node.request("/s/3")).statusCode()).isEqualTo(200);
@@ -85,17 +85,17 @@ class HallCodesTest {
                 .isEqualTo("https://seats.example.org/s/4");
         browser.print(PICTURES.resolve("codes.pdf"));
         String pages = Files.readString(PICTURES.resolve("codes.pdf"), StandardCharsets.ISO_8859_1);
-        assertThat(pages).contains("/Count 2"); // twelve codes are on the first one, three on the second
+        assertThat(pages).contains("/Count 2"); // twelve codes on the first page, three on the second
         browser.resize(768, 1024);
         browser.goDark();
-        looksFine("codes-768-dark");
+        checkLayout("codes-768-dark");
         browser.resize(360, 740);
-        looksFine("codes-360");
+        checkLayout("codes-360");
         assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
-    void onlyAddressesOfSeatsHaveCodes() {
+    void qrCodesAreGeneratedOnlyForSeatUrls() {
         for (String address : List.of("", "https://a.example/", "javascript:alert(1)/s/7", "https://a.example/s/7/x")) {
             String asked = "/code.svg?address=" + URLEncoder.encode(address, StandardCharsets.UTF_8);
             assertThat(node.send(node.request(asked)).statusCode()).as(address).isEqualTo(400);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People check in at a form in a public place, in a real browser. */
+/** Tests check-in at a public kiosk, in a real browser. */
 @NeedsBrowser
 class HallKioskTest {
 
@@ -21,7 +21,7 @@ class HallKioskTest {
 
     private static final String PAGE = "/hall?kiosk&branch=Science%20Library";
 
-    /** In this browser, with a cookie. */
+    /** A script that signs in with a session cookie. */
     private static final String SIGN_IN = """
             const headers = { 'Content-Type': 'application/json' };
             const answer = await fetch('/v1/sessions', { method: 'POST', headers,
@@ -31,13 +31,13 @@ class HallKioskTest {
 
     private static final String STATUS = "return (await fetch('/v1/sessions/current')).status";
 
-    /** All that a page can keep on a device, and what it shows. */
-    private static final String LEFT = """
+    /** A script that returns everything that the page stores on the device or displays. */
+    private static final String PAGE_STATE = """
             return JSON.stringify([{ ...localStorage }, { ...sessionStorage }, document.cookie, document.body.innerHTML,
               [...document.querySelectorAll('input')].map(each => each.value), location.href, history.length]);
             """;
 
-    /** Nobody touches the page meanwhile. */
+    /** A script that advances the page's clock, to simulate idle time. */
     private static final String SECONDS_PASS = """
             const now = Date.now;
             Date.now = () => now() + 1000 * arguments[0];
@@ -58,31 +58,31 @@ class HallKioskTest {
         node.close();
     }
 
-    private void comes(String password) {
-        browser.find("input[name=student_id]").sendKeys("S2021001\n"); // as a scanner does
+    private void signInAsAlice(String password) {
+        browser.find("input[name=student_id]").sendKeys("S2021001\n"); // as a card scanner types it
         browser.find("input[name=password]").sendKeys(password);
         browser.press("form button");
     }
 
-    private void looksFine(String picture) {
+    private void checkLayout(String picture) {
         assertThat(browser.barriers()).isEmpty();
         browser.picture(PICTURES.resolve(picture + ".png"));
         assertThat(browser.isWiderThanWindow()).isFalse();
     }
 
     @Test
-    void somebodySitsDownAndEndsAndNothingIsLeft() {
+    void kioskKeepsNoDataAfterAUserSitsDownAndChecksOut() {
         browser.open(node.uri(PAGE));
         browser.find("input[name=student_id]");
-        looksFine("kiosk-768");
-        Object before = browser.run(LEFT);
+        checkLayout("kiosk-768");
+        Object before = browser.run(PAGE_STATE);
 
-        comes("password123");
+        signInAsAlice("password123");
         browser.find(".free-seats button");
-        looksFine("kiosk-free");
+        checkLayout("kiosk-free");
         browser.press(".free-seats button");
         browser.await("[role=status]", "is yours until");
-        looksFine("kiosk-sits");
+        checkLayout("kiosk-sits");
         assertThat(node.send(node.by(WebNode.ALICE, "/v1/users/me/reservations"))
                         .body())
                 .containsPattern("\"end_time\":\\s*\"[^\"]*:(00|15|30|45):00Z");
@@ -90,34 +90,34 @@ class HallKioskTest {
         browser.press("[data-action=END]");
         browser.await("[role=status]", "is free again");
         browser.goDark();
-        looksFine("kiosk-dark");
+        checkLayout("kiosk-dark");
         browser.press("button.done");
         browser.find("input[name=student_id]");
-        assertThat(browser.run(LEFT)).isEqualTo(before);
+        assertThat(browser.run(PAGE_STATE)).isEqualTo(before);
         assertThat(browser.complaints()).isEmpty();
     }
 
     @Test
-    void whoHasReservedChecksInAndThePageStartsAgainByItself() {
+    void kioskChecksInAReservationAndThenResetsItself() {
         String body = "{\"seat_id\":26,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(node.one.clock.now(), node.one.clock.now().plusSeconds(7_200));
         node.send(post(node.by(WebNode.ALICE, "/v1/reservations"), body));
         browser.open(node.uri(PAGE));
         browser.resize(360, 740);
         browser.find("input[name=student_id]");
-        Object before = browser.run(LEFT);
-        looksFine("kiosk-360");
-        comes("password123");
+        Object before = browser.run(PAGE_STATE);
+        checkLayout("kiosk-360");
+        signInAsAlice("password123");
         browser.press("[data-action=CHECK_IN]");
         browser.await("[role=status]", "is yours until");
-        looksFine("kiosk-checked-in-360");
+        checkLayout("kiosk-checked-in-360");
         browser.run(SECONDS_PASS, 11);
         browser.find("input[name=student_id]");
-        assertThat(browser.run(LEFT)).isEqualTo(before);
+        assertThat(browser.run(PAGE_STATE)).isEqualTo(before);
     }
 
     @Test
-    void itIsNoWayToThePagesOfTheStaffWhoHaveSetItUp() {
+    void kioskEndsAnExistingSessionAndSetsNoSessionCookie() {
         browser.open(node.uri("/icon.svg"));
         assertThat(browser.run(SIGN_IN, "S2021002")).isEqualTo(200L);
         assertThat(browser.run(STATUS)).isEqualTo(200L);
@@ -125,9 +125,9 @@ class HallKioskTest {
         browser.find("input[name=student_id]");
         Awaitility.await().until(() -> browser.run(STATUS).equals(401L));
 
-        comes("wrong-password");
+        signInAsAlice("wrong-password");
         browser.await("[role=alert]", "check the ID and the password");
-        looksFine("kiosk-wrong");
+        checkLayout("kiosk-wrong");
         browser.fill("input[name=password]", "");
         browser.find("input[name=password]").sendKeys("password123");
         browser.press("form button");
@@ -136,7 +136,7 @@ class HallKioskTest {
     }
 
     @Test
-    void theNextPersonFindsTheLanguageOfTheDevice() {
+    void idleKioskReturnsToTheDeviceLanguage() {
         browser.open(node.uri(PAGE));
         browser.press("button[lang=de]");
         browser.await("h1", "Mein Platz");

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A day in a library whose rule of presence asks for the code of a screen, in a real browser. */
+/** Browser tests for a library whose presence rule requires the code shown on a screen. */
 @NeedsBrowser
 class PresenceDayTest {
 
@@ -65,7 +65,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void aPhoneScansTheScreenAndSignsInMinutesLater() throws Exception {
+    void scannedCodeChecksInEvenIfSignInTakesMinutes() throws Exception {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.open("/hall/here.html#key=" + key);
         browser.resize(1280, 720);
@@ -82,7 +82,7 @@ class PresenceDayTest {
         browser.await(".sign-in", "The code is scanned");
         alice.check("presence-sign-in");
         node.one.clock.forward(Duration.ofMinutes(4));
-        alice.open("/"); // the university's sign-in service leads back here
+        alice.open("/"); // as after the redirect from the university's sign-in service
         alice.signIn("S2021001", "password123");
         browser.await("h1", "You are checked in");
         browser.await(".mine", "Seat 38");
@@ -91,7 +91,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void wrongAndOldDigitsAreRefusedAndTheRightOnesCheckIn() {
+    void onlyTheCurrentDigitsCheckIn() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.signIn("/#mine");
         String old = shown("digits");
@@ -110,7 +110,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void aCodeFromAFriendComesTooLateAndStaffHelp() {
+    void forwardedCodeIsTooOldAndStaffCheckInInstead() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.signIn("/");
         String sent = shown("scan_code");
@@ -131,7 +131,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void aScanLetsSomebodySitDownInAnotherTab() {
+    void scannedCodeIsValidInAnotherBrowserTab() {
         alice.signIn("/");
         alice.open("/#here/" + shown("scan_code"));
         browser.await("h1", "You have no reservation here now");
@@ -145,7 +145,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void movingFromAnAreaWithoutProofsNeedsTheDigits() {
+    void movingFromAnAreaWithoutAPresenceRuleRequiresTheCode() {
         alice.staff("/v1/bookingRules:set", "{\"branch\":\"Main Library\",\"presence\":\"none\"}");
         reserve(ALICE, 1);
         alice.signIn("/#mine");
@@ -161,7 +161,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void somebodyReportsAnEmptySeatAndItsUserAnswers() {
+    void userConfirmsPresenceAfterTheirSeatIsReportedEmpty() {
         int id = reserve(ALICE, FIRST_SEAT);
         alice.staff("/v1/reservations/" + id + ":checkIn", "{}");
         alice.open("/s/" + FIRST_SEAT);
@@ -184,7 +184,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void theKioskAsksForTheDigits() {
+    void kioskAsksForThePresenceCode() {
         int id = reserve(BOB, FIRST_SEAT);
         alice.open("/hall?kiosk");
         browser.fill("input[name=student_id]", "S2021002");
@@ -201,7 +201,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void aScreenSaysWhatIsWrongWithItsKeyOrItsConnection() {
+    void screenShowsKeyAndConnectionErrors() {
         alice.open("/hall/here.html");
         browser.fill("[name=key]", "no.key");
         browser.press("form button");
@@ -211,7 +211,7 @@ class PresenceDayTest {
         browser.press("form button");
         browser.await(".expires", "expires on");
 
-        // The code changes soon, so that the test needn't wait for a whole step.
+        // Advance to just before a code change, so that the test need not wait a whole period.
         Duration left = PresenceCodes.left(node.one.clock.now());
         node.one.clock.forward(left.plus(PresenceCodes.STEP).minusSeconds(4));
         alice.open("/hall/here.html");
@@ -229,7 +229,7 @@ class PresenceDayTest {
     }
 
     @Test
-    void anotherSiteShowsTheFreeSeats() throws IOException {
+    void anotherWebsiteCanEmbedTheFreeSeatCounts() throws IOException {
         String script = "<script src='%s' data-branch='%s' data-language='de'></script>"
                 .formatted(node.uri("/free.js"), BRANCH);
         HttpServer site = serve("<!doctype html><html lang=en><title>Library</title><main><h1>Library</h1>" + script);
@@ -280,7 +280,7 @@ class PresenceDayTest {
         return json(node.send(node.byStaff("/v1/reservations/" + id)));
     }
 
-    /** Returns a field of what the screen shows now. */
+    /** Returns a field of the screen's current code. */
     private String shown(String field) {
         String body = new Gson().toJson(Map.of("key", key));
         return json(node.send(post(node.request("/v1/presence:code"), body)))
@@ -293,7 +293,7 @@ class PresenceDayTest {
         browser.press(".digits button");
     }
 
-    /** Waits for the sentence that the pages have for a reason. */
+    /** Waits until the page shows its text for a refusal reason. */
     private void awaitRefusal(String reason, String detail) {
         String script =
                 "return (await import('/refusals.js')).sentence({ reason: arguments[0], detail: arguments[1] })";

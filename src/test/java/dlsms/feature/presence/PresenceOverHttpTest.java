@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Check-in with a screen's code, from the building's network and at the desk, and reports of empty seats. */
+/** Tests check-in by screen code, by the building's network and at the desk, and reports of empty seats. */
 class PresenceOverHttpTest {
 
     private WebNode node;
@@ -57,7 +57,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void onlyAFreshCodeOfTheAreaChecksIn() {
+    void checkInRequiresACurrentCodeOfTheSameArea() {
         lane.seat("'area':'B'");
         lane.rules("'presence':'code'");
         String mine = lane.reserve(ALICE, seat);
@@ -70,7 +70,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void noOtherWayChecksInWithoutTheProof() {
+    void sitDownMoveAndTheOriginalApiAlsoRequireProofOfPresence() {
         lane.rules("'presence':'code'");
         assertThat(said(lane.sitDown(ALICE, seat))).isEqualTo("CODE_NEEDED");
         JsonObject elsewhere = lane.sitDown(BOB, 3);
@@ -85,7 +85,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void wrongDigitsSlowOnlyTheirOwnAccount() {
+    void wrongCodesThrottleOnlyTheAccountThatSentThem() {
         lane.rules("'presence':'code'");
         String hers = lane.reserve(ALICE, seat);
         String his = lane.reserve(BOB, lane.seat("'area':'A'"));
@@ -97,7 +97,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void theTimeOfTheScanCountsWhileSigningInTakesMinutes() {
+    void checkInUsesTheScanTimeWhenSignInIsSlow() {
         lane.rules("'presence':'code'");
         String mine = lane.reserve(ALICE, seat);
         node.one.clock.forward(Duration.ofMinutes(13));
@@ -115,7 +115,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void aTicketIsOfNoUseAtAnotherAddress() {
+    void scanTicketIsRefusedFromAnotherIpAddress() {
         lane.rules("'presence':'code'");
         lane.reserve(ALICE, seat);
         var fromHome = node.by(ALICE, "/v1/presence:arrive").header("X-Forwarded-For", "198.51.100.7");
@@ -143,7 +143,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void whileTheScreensAreOffNoCodeIsNeededAndNoShowsDontCount() {
+    void presenceRuleIsSuspendedWhileScreensAreOffline() {
         lane.rules("'presence':'code','no_shows_max':1,'pause_days':7");
         String hers = lane.reserve(ALICE, seat);
         String his = lane.reserve(BOB, lane.seat("'area':'A'"));
@@ -172,7 +172,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void aSeatThatIsReportedEmptyIsReleasedUnlessItsUserProvesPresence() {
+    void seatReportedEmptyIsReleasedUnlessItsUserProvesPresence() {
         lane.rules("'presence':'code','away_minutes':20");
         String hers = lane.reserve(ALICE, seat);
         checkIn(ALICE, hers, digits("A"));
@@ -193,7 +193,7 @@ class PresenceOverHttpTest {
     }
 
     @Test
-    void anySiteReadsTheFreeSeatsWithoutSigningIn() {
+    void freeSeatCountsArePublicAndAllowAnyOrigin() {
         lane.seat("'area':'A'");
         lane.reserve(ALICE, seat);
         var response = node.send(node.request("/v1/free").header("Origin", "https://www.library.example"));

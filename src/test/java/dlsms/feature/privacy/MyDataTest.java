@@ -43,14 +43,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Alice has used the library with other people, and asks what it stores about her. */
+/** Tests the personal data export for Alice, whose activity also involves other users. */
 @Tier.All
 class MyDataTest {
 
     private static final int CHARLIE = 3;
     private static final int DIANA = 4;
     private static final String OWN = "/v1/users/me/personalData";
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Path PICTURES = Path.of("target/pictures/student");
 
     private static RealPostgres postgres;
@@ -70,7 +70,7 @@ class MyDataTest {
         borrow();
         getMessages();
         change(ALICE, "{'group':'doctoral','email':'alice@uni.example','messages':'offers:mail','reason':'Asked us'}");
-        await().atMost(PATIENCE)
+        await().atMost(TIMEOUT)
                 .untilAsserted(() -> assertThat(lane.get(ALICE, OWN).toString()).contains("Asked us"));
     }
 
@@ -135,7 +135,7 @@ class MyDataTest {
     }
 
     private static Call system() {
-        return Call.bySystem("", PATIENCE);
+        return Call.bySystem("", TIMEOUT);
     }
 
     private static void propose(SeatCommand command) {
@@ -171,7 +171,7 @@ class MyDataTest {
     }
 
     @Test
-    void sheGetsAllOfHers() {
+    void exportContainsAllOfTheUsersData() {
         JsonObject data = lane.get(ALICE, OWN);
         assertThat(data.get("account").toString()).contains("alice@uni.example", "04A1", "offers:mail", "doctoral");
         assertThat(data.getAsJsonObject("account").getAsJsonArray("no_show_times"))
@@ -191,16 +191,16 @@ class MyDataTest {
     }
 
     @Test
-    void sheGetsNoSecretsAndNothingOfOthersButTheNameOfHerHost() {
+    void exportOmitsSecretsAndOtherUsersExceptTheHostsName() {
         assertThat(lane.get(ALICE, OWN).toString())
                 .contains("Bob", "\"has_password\":true")
                 .doesNotContain("$2", "private-", "S2021002", "S2021003", "Charlie", "Diana");
-        // The tokens of this test give every actor that name.
+        // "somebody" is the name that this test's tokens give to every actor.
         assertThat(lane.get(ALICE, OWN).get("audit_entries").toString()).doesNotContain("somebody", "guests");
     }
 
     @Test
-    void onlySheAndStaffOfTheWholeLibraryGetIt() {
+    void onlyTheUserAndLibraryWideStaffCanGetTheExport() {
         String hers = "/v1/users/" + ALICE + "/personalData";
         change(DIANA, "{'staff_of':{'branches':['Lane']}}");
         change(CHARLIE, "{'role':'OPERATOR'}");
@@ -217,14 +217,14 @@ class MyDataTest {
     }
 
     @Test
-    void thePrivacyRecordNamesLoansAndThePublicPage() {
+    void privacyRecordMentionsLoansAndThePublicDrawPage() {
         assertThat(node.send(node.byStaff("/v1/privacyRecord")).body())
                 .contains("long loans", "applications for places", "400 days after the loan", "/draw/N");
     }
 
     @Test
     @NeedsBrowser
-    void sheSeesItOnThePageAndSavesItAndSoDoStaff(@TempDir Path folder) throws Exception {
+    void userAndStaffCanDownloadTheExportFromTheirPages(@TempDir Path folder) throws Exception {
         try (var browser = new Browser(folder.resolve("profile"), 390, 1500)) {
             browser.open(node.uri("/#me"));
             browser.fill("input[name=student_id]", "S2021001");
@@ -284,7 +284,7 @@ class MyDataTest {
     }
 
     private static JsonObject saved(Path folder) {
-        return await().atMost(PATIENCE).ignoreExceptions().until(() -> read(folder), any -> true);
+        return await().atMost(TIMEOUT).ignoreExceptions().until(() -> read(folder), any -> true);
     }
 
     private static JsonObject read(Path folder) throws Exception {

@@ -47,14 +47,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Staff set {@code keep_names_days}, and the days pass. Zora keeps her account, and Yuri's is erased. A search reads
- * all that is stored, before and after.
+ * Checks that {@code keep_names_days} removes personal data from all storage and leaves the report figures unchanged.
+ * Zora keeps her account, and Yuri's is erased. The test searches all stored data before and after.
  */
 @NeedsBrowser
 class NamesGoTest {
 
     private static final int DAYS = 30;
-    private static final Set<String> ALL_BUT_REDIS = Set.of("state", "log", "outbox", "backup", "postgres");
+    private static final Set<String> ALL_STORES_EXCEPT_REDIS = Set.of("state", "log", "outbox", "backup", "postgres");
     private static final List<String> NEED_NAMES =
             List.of("people", "no_show_people", "frequent_no_show_people", "groups", "nameless_reservations");
 
@@ -75,8 +75,8 @@ class NamesGoTest {
         }
 
         /**
-         * Matches the person's number in a decoded record and in a row as JSON. The command that drops names lists the
-         * accounts that it cleans as "user_ids", but it says neither where nor when.
+         * Returns a pattern that matches the user's number in a decoded record or a JSON row. It ignores "user_ids" in
+         * the command that drops names, because that list has neither seats nor times.
          */
         String link() {
             return "user_id\\\\?\"?: ?" + number + "\\b";
@@ -104,7 +104,7 @@ class NamesGoTest {
     }
 
     @Test
-    void namesGoAndFiguresStay() throws IOException {
+    void retentionRemovesNamesEverywhereAndKeepsReportFigures() throws IOException {
         String early = LaneLibrary.path(lane.reserve(9, 1, Duration.ofDays(200), ""));
         history = new ReportHistory(node);
         Person zora = person("Zora Quill", "ZQ4711", "CARD77AA", "zora.quill@example.org");
@@ -113,12 +113,12 @@ class NamesGoTest {
         JsonObject report = report();
         setOnThePage();
 
-        await(() -> assertThat(places(zora.link())).isEqualTo(ALL_BUT_REDIS));
+        await(() -> assertThat(places(zora.link())).isEqualTo(ALL_STORES_EXCEPT_REDIS));
         assertThat(places("passage \\{")).contains("state", "log", "outbox", "backup");
         Stream.concat(zora.words().stream(), yuri.words().stream())
-                .forEach(word -> assertThat(places(word)).as(word).isEqualTo(ALL_BUT_REDIS));
+                .forEach(word -> assertThat(places(word)).as(word).isEqualTo(ALL_STORES_EXCEPT_REDIS));
         lane.staff("/v1/users/" + yuri.number() + ":erase", "{}");
-        // An erasure alone leaves the name in the history of changes.
+        // Erasing an account alone leaves the name in the change history.
         assertThat(places(yuri.name())).contains("log", "outbox", "backup");
         assertThat(filesContain(yuri.name())).isTrue();
         pass(Duration.ofDays(1));
@@ -150,7 +150,7 @@ class NamesGoTest {
         return new Person(number, name, id, card, mail);
     }
 
-    /** Zora enters by the gate and sits down. Yuri waits for her seat, is told, and takes it. */
+    /** Zora enters through the gate and sits down. Yuri joins the waitlist for her seat, is notified, and takes it. */
     private void visit(Person zora, Person yuri) {
         pass(Duration.ofHours(2));
         lane.rules("'week_minutes_max':600");
@@ -163,7 +163,7 @@ class NamesGoTest {
         lane.by(zora.number(), hers + ":checkIn", "{}");
         lane.by(yuri.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
         lane.after(40, hers, "CHECKED_IN");
-        // The state remembers the answer to a request that has an id.
+        // Use a request id, because the state stores the response to such a request.
         node.send(WebNode.post(node.by(zora.number(), hers + ":end").header("Idempotency-Key", "hers"), "{}"));
         String his = LaneLibrary.path(lane.sitDown(yuri.number(), seat));
         lane.by(zora.number(), "/v1/waitlist", "{'seat_id':" + seat + "}");
@@ -238,7 +238,7 @@ class NamesGoTest {
         return found(pattern).keySet();
     }
 
-    /** Returns the matching records by the place that has them. */
+    /** Returns the records that match the pattern, grouped by where they are stored. */
     private Map<String, List<String>> found(String pattern) {
         Map<String, List<String>> places = DecodedRecords.of(node.one.database());
         places.put("backup", DecodedRecords.of(DecodedRecords.backup(node.one.database())));
@@ -261,10 +261,10 @@ class NamesGoTest {
                 .toList();
     }
 
-    /** Redis has only lists of seats, uncompressed, and their index. All of them expire soon. */
+    /** Returns the contents of Redis: only uncompressed seat lists and their index, all of which expire soon. */
     private String redisValues() {
         await(() -> {
-            // The node doesn't store again what it has in memory, so each question is another one.
+            // Vary the query, because the node doesn't write an answer to Redis again if it has it in memory.
             Instant start = node.one.clock.now().plusSeconds(3_600);
             String when = "start_time=%s&end_time=%s".formatted(start, start.plusSeconds(3_600));
             assertThat(node.send(node.by(1, "/v1/branches/Lane/seats?" + when)).body())
@@ -287,7 +287,10 @@ class NamesGoTest {
                 return all""", "0");
     }
 
-    /** The log and the journal are not compressed, so their files show whether a deleted text is still there. */
+    /**
+     * Returns whether the database files contain the text. The log and the journal are uncompressed, so deleted text
+     * shows up.
+     */
     private boolean filesContain(String text) throws IOException {
         try (Stream<Path> files = Files.list(folder.resolve("node/db"))) {
             for (Path file : files.toList()) {
@@ -314,11 +317,11 @@ class NamesGoTest {
         browser.fill("input[name=keep_names_days]", Integer.toString(DAYS));
         browser.enter();
         browser.await("dialog", "cannot be undone");
-        looksWell("ask");
+        checkLayout("ask");
         assertThat(node.one.gateway.machine().history().names().days()).isZero();
         browser.enter();
         browser.await(".keep-names", "knows for 30 days");
-        looksWell("set");
+        checkLayout("set");
     }
 
     private void readOnThePage() {
@@ -343,10 +346,10 @@ class NamesGoTest {
         }
         assertThat(browser.text()).contains("The seat occupancy rate was").doesNotContain("People who stayed away\n");
         browser.resize(1280, ((Number) browser.ask("return document.documentElement.scrollHeight")).intValue());
-        looksWell("report");
+        checkLayout("report");
     }
 
-    private void looksWell(String name) {
+    private void checkLayout(String name) {
         assertThat(browser.barriers()).isEmpty();
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-names-" + name + ".png"));
     }

@@ -57,9 +57,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * "My data" stays complete. The test makes records in which every field is set, and compares their file with
- * personal-fields.txt. A new field, kind of record or table fails until that list says where the file has it, or why
- * it doesn't.
+ * Checks that the "My data" export is complete. The test exports records with every field set, and compares the result
+ * with personal-fields.txt. A new field, record kind or table fails the test until that list says where it is exported,
+ * or why it is not.
  */
 class PersonalDataTest {
 
@@ -68,7 +68,7 @@ class PersonalDataTest {
     private static final Instant NOW = Instant.parse("2026-11-02T08:00:00Z");
     private static final UserId USER = new UserId(1);
 
-    /** The values of types whose own fields say nothing more about a person. */
+    /** Sample values for types whose inner fields need no separate entry in the list. */
     private static final Map<Type, Object> VALUES = Map.ofEntries(
             Map.entry(int.class, 1),
             Map.entry(Integer.class, 1),
@@ -86,7 +86,7 @@ class PersonalDataTest {
             Map.entry(WaitlistId.class, new WaitlistId(1)),
             Map.entry(NoticeId.class, new NoticeId(1, 0)));
 
-    /** The values of fields for which any value of their type would not show in the file. */
+    /** Explicit values for fields where an arbitrary value would not appear in the export. */
     private static final Map<String, Object> CHOSEN = Map.of(
             "Profile.texts",
             Stream.of(ProfileField.values()).map(ProfileField::name).toList(),
@@ -146,7 +146,7 @@ class PersonalDataTest {
     }
 
     @Test
-    void theListNamesEverythingThatIsStored() throws Exception {
+    void personalFieldListCoversEverythingThatIsStored() throws Exception {
         Set<String> stored = new TreeSet<>(fields);
         stored.addAll(kinds(StateRecord.class).toList());
         for (String name :
@@ -163,7 +163,7 @@ class PersonalDataTest {
     }
 
     @Test
-    void theFileHasWhatTheListPromises() {
+    void exportContainsEveryListedField() {
         listed.forEach((name, place) -> {
             if (place.contains(":")) {
                 assertThat(place).as(name).matches("(secret|not): [A-Z].{10,}\\.");
@@ -174,7 +174,7 @@ class PersonalDataTest {
     }
 
     @Test
-    void theFileHasNoSecret() {
+    void exportContainsNoSecrets() {
         assertThat(data.toString()).contains(text("User.name"));
         listed.forEach((name, place) -> {
             if (place.startsWith("secret:")) {
@@ -202,7 +202,7 @@ class PersonalDataTest {
         return tables;
     }
 
-    /** Whether the field at the path is set, in any element of the lists on the way. */
+    /** Returns whether the field at the path is set, in any element of the lists along the path. */
     private static boolean has(Message message, String path) {
         String[] parts = path.split("\\.", 2);
         FieldDescriptor field = message.getDescriptorForType().findFieldByName(parts[0]);
@@ -243,7 +243,7 @@ class PersonalDataTest {
         return plain == String.class ? text(name) : plain.isEnum() ? plain.getEnumConstants()[0] : full(plain);
     }
 
-    /** Each text differs from the others, and can be the address of a browser. */
+    /** Returns a text that is unique to the field and is also a valid push endpoint. */
     private static String text(String field) {
         return "https://push.example/" + field;
     }

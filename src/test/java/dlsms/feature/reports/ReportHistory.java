@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Lives through two weeks in the branch "Lane" by moving a node's clock. The branch is open from 9 to 17 in Tokyo,
- * except on Sundays, and has four seats in one area and two in another.
+ * Simulates two weeks of use in the branch "Lane" by advancing a node's clock. The branch is open from 9:00 to 17:00
+ * Tokyo time, except on Sundays, and has four seats in one area and two in another.
  */
 public final class ReportHistory {
 
@@ -45,11 +45,14 @@ public final class ReportHistory {
                  'days':['MONDAY','TUESDAY','WEDNESDAY','THURSDAY','FRIDAY','SATURDAY']}]}""");
         change("/v1/users/5", "{'group':'law'}");
         change("/v1/users/1", "{'group':'law'}");
-        live();
+        simulate();
     }
 
-    /** The second week has 60 hours of use in the hall and 8 in the attic, less 19 minutes for two late people. */
-    private void live() {
+    /**
+     * Runs the scenario. The second week has 60 hours of use in the hall and 8 in the attic, minus 19 minutes for two
+     * late check-ins.
+     */
+    private void simulate() {
         stay(-7, 9, 17, 0, 1, 2);
         stay(0, 9, 17, 0, 1);
         miss(1, 9, 5, 6);
@@ -64,17 +67,17 @@ public final class ReportHistory {
         moveTo(at(7, 8));
     }
 
-    /** The person with the same number sits on each of the seats, and checks in before the start. */
+    /** Reserves each seat for the user with the matching number, who checks in before the start. */
     private void stay(int day, int from, int until, int... places) {
         lane.rules("'check_in_early_minutes':30");
         moveTo(at(day, from).minus(Duration.ofMinutes(20)));
         for (int place : places) {
-            int user = from == 15 ? 7 : place + 1; // The first person still sits there.
+            int user = from == 15 ? 7 : place + 1; // At 15:00, user 1 is still in the seat.
             checkIn(user, reserve(user, place, at(day, from), at(day, until)));
         }
     }
 
-    /** People reserve an hour in the attic and never come. */
+    /** Has the users reserve an hour in the attic and not show up. */
     private void miss(int day, int from, int... users) {
         moveTo(at(day, from).minus(Duration.ofHours(1)));
         List<String> reserved = IntStream.of(users)
@@ -84,7 +87,7 @@ public final class ReportHistory {
         reserved.forEach(each -> lane.after(0, each, "NO_SHOW"));
     }
 
-    /** The first person reserves from 11 to 16. A report counts the minute of the check-in as missed. */
+    /** Has user 1 reserve from 11:00 to 16:00 and check in late. Reports count the minute of the check-in as missed. */
     private void comeLate(int day, int minutes) {
         moveTo(at(day, 10));
         String reserved = reserve(1, 0, at(day, 11), at(day, 16));

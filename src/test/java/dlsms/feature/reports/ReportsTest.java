@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class ReportsTest {
 
-    /** A Monday in a place that is two hours ahead, which opens from 8 to 12. */
+    /** The start of a Monday at UTC+2. The branch opens from 8:00 to 12:00. */
     private static final Instant MIDNIGHT = Instant.parse("2026-06-28T22:00:00Z");
 
     private static final Calendar CALENDAR = new Calendar(
@@ -83,14 +83,14 @@ class ReportsTest {
     }
 
     @Test
-    void minutesAreThoseOfOpenSeatsByLocalHour() {
+    void openMinutesCountOpenSeatsByLocalHour() {
         assertThat(at(8).open()).isEqualTo(120);
         assertThat(report.areas().getFirst().total().open()).isEqualTo(2 * 4 * 60);
         assertThat(report.areas().getFirst().hours()).hasSize(4);
     }
 
     @Test
-    void aFileHasAllHoursOrAllAreas() {
+    void exportHasOneRowPerHourOrPerArea() {
         var day = LocalDate.of(2026, 12, 7);
         var all = new Reports.Report("Main Library", day, day, report, List.of(), List.of(), Calendar.ALWAYS, false);
         assertThat(lines(ReportTables.HOURS.file(all, false)))
@@ -104,7 +104,7 @@ class ReportsTest {
     }
 
     @Test
-    void lentTimeIsNotOpenAndIsCountedApart() {
+    void lentTimeIsCountedSeparatelyFromOpenTime() {
         List<Slot> twice = List.of(new Slot(hour(-100), hour(9)), new Slot(hour(11), hour(33)));
         List<Seat> seats = List.of(
                 seat(1, false).lent(twice),
@@ -122,12 +122,12 @@ class ReportsTest {
     }
 
     private static List<String> lines(byte[] csv) {
-        String text = new String(csv, StandardCharsets.UTF_8).replace("\ufeff", ""); // Excel's mark
+        String text = new String(csv, StandardCharsets.UTF_8).replace("\ufeff", ""); // the byte order mark for Excel
         return text.lines().toList();
     }
 
     @Test
-    void itIsKnownHowLongPeopleHaveWaited() {
+    void reportShowsTheMedianWaitingTime() {
         assertThat(report.areas().getFirst().waited()).isEmpty();
         for (int minutes : new int[] {90, 5, 20}) {
             report.add(new NamesCommand.Wait(new SeatId(1), hour(10), minutes));
@@ -137,7 +137,7 @@ class ReportsTest {
     }
 
     @Test
-    void onlyOpeningHoursThatHavePassedCanHaveBeenUsed() {
+    void usageCountsOnlyPastOpeningHours() {
         var morning = new BranchReport(
                 new Slot(MIDNIGHT, hour(48)), hour(9).plusSeconds(1_800), List.of(seat(1, false)), seat -> CALENDAR);
         morning.add(reservation(1, 8, 11, Status.CHECKED_IN, 0));
@@ -153,7 +153,7 @@ class ReportsTest {
     }
 
     @Test
-    void aSeatThatChangesHandsCountsOnce() {
+    void backToBackReservationsCountAsOneOccupiedSeat() {
         var counts = new SeatCounts(new Slot(hour(8), hour(12)));
         assertThat(counts.peak()).isEmpty();
         take(counts, 10, 14);
@@ -183,7 +183,7 @@ class ReportsTest {
     }
 
     @Test
-    void theTotalsOfANightGiveTheFiguresOfItsReservation() {
+    void overnightReservationGivesTheSameReportFromDailyTotals() {
         Reservation night = reservation(1, 22, 27, Status.COMPLETED, 12);
         var sums = new DayTotals.Sums();
         new ReservationFigures(CALENDAR, hour(99), sums.of(new Scope("Main", "Silent"))).add(night);
@@ -215,9 +215,9 @@ class ReportsTest {
     }
 
     @Test
-    void whoCameLateUsedLess() {
+    void lateCheckInReducesUsedMinutes() {
         report.add(reservation(1, 8, 10, Status.COMPLETED, 10));
-        report.add(reservation(1, 8, 10, Status.COMPLETED, 10)); // was found twice
+        report.add(reservation(1, 8, 10, Status.COMPLETED, 10)); // a duplicate, which must count once
         assertThat(at(8).reserved()).isEqualTo(60);
         assertThat(at(8).used()).isEqualTo(50);
         assertThat(at(9).used()).isEqualTo(60);
@@ -225,10 +225,10 @@ class ReportsTest {
     }
 
     @Test
-    void aSeatThatNobodyCameForWasTakenUntilItWasReleased() {
+    void noShowCountsAsReservedUntilTheSeatIsReleased() {
         report.add(reservation(1, 8, 10, Status.NO_SHOW, -1));
         report.add(reservation(2, 10, 11, Status.CANCELLED, -1));
-        report.add(reservation(3, -48, -47, Status.COMPLETED, 0)); // another day
+        report.add(reservation(3, -48, -47, Status.COMPLETED, 0)); // outside the report's period
         var area = report.areas().getFirst();
         assertThat(at(8).reserved()).isEqualTo(15);
         assertThat(area.total().reserved()).isEqualTo(15);
@@ -236,18 +236,18 @@ class ReportsTest {
                 .containsExactly(2, 0, 1, 1);
     }
 
-    /** Two people are never at one desk: until her own time begins, the seat is the one's who was there before. */
+    /** After an early check-in, the seat counts for the previous user until the new reservation starts. */
     @Test
-    void aSeatIsNotUsedLongerThanItIsReserved() {
+    void timeBeforeAReservationStartsDoesNotCountAsUse() {
         report.add(reservation(1, 8, 10, Status.COMPLETED, 0));
-        report.add(reservation(2, 10, 12, Status.COMPLETED, -60)); // came at nine
+        report.add(reservation(2, 10, 12, Status.COMPLETED, -60)); // checked in at 9:00
         assertThat(at(9).used()).isEqualTo(60);
         assertThat(report.areas().getFirst().total().used()).isEqualTo(240);
         assertThat(report.areas().getFirst().total().reserved()).isEqualTo(240);
     }
 
     @Test
-    void whoTakesASeatThatNobodyCameForHasItFromThenOn() {
+    void reservationAfterANoShowCountsFromItsCreation() {
         report.add(reservation(1, 8, 10, Status.NO_SHOW, -1)); // released at 8:15
         var taken = hour(8).plus(Duration.ofMinutes(20));
         report.add(new Reservation(

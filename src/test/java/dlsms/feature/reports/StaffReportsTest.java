@@ -25,7 +25,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** A director reads the reports on a {@link ReportHistory}. All expected figures were computed from it by hand. */
+/**
+ * Tests the staff's report page on a {@link ReportHistory}. The expected figures were derived from that scenario
+ * independently of the report code.
+ */
 @NeedsBrowser
 class StaffReportsTest {
 
@@ -82,24 +85,27 @@ class StaffReportsTest {
         return texts(question, ".answer").getFirst();
     }
 
-    /** Six seats were open for 48 hours each, and were used for 67.7 hours. The week before had 24 hours of use. */
+    /**
+     * Six seats were open for 48 hours each, and were used for 67.7 hours in total. The previous week had 24 hours of
+     * use.
+     */
     @Test
-    void itSaysHowFullItWas() {
+    void reportShowsOverallOccupancy() {
         assertThat(answer("full")).isEqualTo("The seats were in use for 24% of the opening hours.");
         assertThat(texts("full", "dd")).containsExactly("24%", "68", "15", "6");
         assertThat(texts("full", "tbody td")).containsExactly("24%", "68", "288", "5", "8%", "24", "288", "3");
         assertThat(String.join(" ", texts("full", "p")))
                 .containsPattern("on Wednesday.* at (13:00|1:00 PM), people used 5 of 6 seats")
                 .contains("on only 1 of 6 open days");
-        looksWell("answers");
-        browser.resize(640, 410); // The page has this size at 200 %.
+        checkLayout("answers");
+        browser.resize(640, 410); // The size of the viewport at 200% zoom.
         assertThat(browser.isWiderThanWindow()).isFalse();
         browser.resize(1280, 820);
     }
 
-    /** Only the open hours of the days that have passed count, so a week that lies ahead changes nothing. */
+    /** Only past opening hours count, so adding a future week changes nothing. */
     @Test
-    void hoursThatLieAheadDoNotMakeItEmptier() {
+    void futureHoursDoNotLowerOccupancy() {
         choose(history.monday, history.monday.plusDays(13));
         browser.await("[data-question=full] tbody", "576");
         assertThat(answer("full")).contains("24% of the opening hours");
@@ -112,7 +118,7 @@ class StaffReportsTest {
     }
 
     @Test
-    void itSaysWhenAndWhere() {
+    void reportShowsTheBusiestTimesAndAreas() {
         assertThat(answer("when"))
                 .containsPattern("on Wednesday at (13:00|1:00 PM) \\(83% in use\\), .* was Tuesday.* \\(38%\\)");
         assertThat(texts("when", ".heat tbody tr:nth-child(3) td"))
@@ -126,18 +132,18 @@ class StaffReportsTest {
         assertThat(texts("where", "h3 + p").getFirst()).startsWith("The fullest library was Lane (24%)");
     }
 
-    /** Each of the four seats was kept for 15 minutes of its hour. */
+    /** Each of the four no-shows blocked its seat for 15 minutes. */
     @Test
-    void itSaysWhoStayedAway() {
+    void reportShowsNoShowsByAreaAndGroup() {
         assertThat(answer("away")).isEqualTo("Nobody came for 4 of 19 reservations (21%), which cost 1 seat hour.");
         assertThat(texts("away", "dd")).containsExactly("2", "1", "1", "3");
         assertThat(texts("away", "tbody tr"))
                 .containsExactly(ATTIC + " 67% 4 6 1", "Hall 0% 0 13 0", "law 27% 3 11", "Without a group 13% 1 8");
     }
 
-    /** The hall had one seat reserved for 18 hours, two for 8, three for 6, and all four for 2. */
+    /** In the hall, one seat was reserved for 18 hours, two seats for 8 hours, three for 6, and all four for 2. */
     @Test
-    void itSaysWhatAChangeWouldBring() {
+    void reportEstimatesTheEffectOfRuleAndSeatChanges() {
         assertThat(answer("change")).contains("With 10 minutes", "0.3 seat hours more", "1 of 15 check-ins");
         assertThat(texts("change", "tbody tr"))
                 .containsExactly(
@@ -154,7 +160,7 @@ class StaffReportsTest {
     }
 
     @Test
-    void thePictureCanBeSavedAndPrinted() throws IOException {
+    void summaryChartCanBeSavedAsSvgAndPng() throws IOException {
         browser.ask("const make = URL.createObjectURL; URL.createObjectURL = file => make(window.saved = file);"
                 + "HTMLAnchorElement.prototype.click = function () { window.savedAs = this.download; };");
         String svg = new String(save("SVG", 1), StandardCharsets.UTF_8);
@@ -184,7 +190,7 @@ class StaffReportsTest {
     }
 
     @Test
-    void aYearIsTheLongestPeriodAndAnEmptyOneIsExplained() {
+    void periodIsLimitedToAYearAndAnEmptyPeriodIsExplained() {
         LocalDate last = history.monday.plusDays(6);
         choose(last.minusDays(365), last);
         browser.await("[data-question=full] dd", "92");
@@ -194,11 +200,11 @@ class StaffReportsTest {
         assertThat(browser.barriers()).isEmpty();
         browser.find(".report .chip:last-of-type").sendKeys(Keys.ENTER);
         browser.await("[data-question=none]", "No seat was used in this period");
-        looksWell("none");
+        checkLayout("none");
     }
 
     @Test
-    void itWarnsOfHistoryThatIsNotKept() {
+    void reportWarnsIfThePeriodExceedsRetention() {
         history.change("/v1/settings", "{'retention_days':800}");
         choose(history.monday.minusDays(830), history.monday.minusDays(790));
         browser.await(".incomplete", "The figures may be too low");
@@ -208,29 +214,29 @@ class StaffReportsTest {
     }
 
     @Test
-    void itReadsWellInEachLanguageAndOnAPhone() {
-        speak("de", "Berichte");
+    void reportIsReadableInEachLanguageAndOnAPhone() {
+        switchLanguage("de", "Berichte");
         assertThat(answer("away")).startsWith("Zu 4 von 19 Reservierungen kam niemand (21 %)");
         browser.resize(390, 820);
         assertThat(browser.isWiderThanWindow()).isFalse();
-        looksWell("de-phone");
-        speak("zh", "报表");
+        checkLayout("de-phone");
+        switchLanguage("zh", "报表");
         assertThat(answer("away")).startsWith("19 次预约中有 4 次无人到场");
         browser.goDark();
-        looksWell("zh-dark");
+        checkLayout("zh-dark");
         browser.tell("Emulation.setEmulatedMedia", Map.of("features", List.of()));
-        speak("en", "Reports");
+        switchLanguage("en", "Reports");
     }
 
-    private void speak(String language, String title) {
+    private void switchLanguage(String language, String title) {
         browser.resize(1280, 820);
         browser.set(".menu footer select", language);
         browser.await("h1", title);
         showTheSecondWeek();
     }
 
-    /** Takes a picture of the whole page. */
-    private static void looksWell(String name) {
+    /** Checks accessibility and console errors, and takes a screenshot of the whole page. */
+    private static void checkLayout(String name) {
         assertThat(browser.barriers()).isEmpty();
         assertThat(browser.complaints()).isEmpty();
         int width = ((Number) browser.ask("return innerWidth")).intValue();

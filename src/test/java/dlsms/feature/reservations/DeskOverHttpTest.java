@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What staff of a branch look at all day. */
+/** Tests the lists that branch staff use at the desk. */
 class DeskOverHttpTest {
 
     private WebNode node;
@@ -49,7 +49,7 @@ class DeskOverHttpTest {
     }
 
     @Test
-    void aNodeThatStopsSaysSo() {
+    void stoppingNodeRespondsWithNotReady() {
         node.stops();
 
         HttpResponse<String> answer = node.send(node.by(ALICE, "/v1/reservations"));
@@ -59,7 +59,7 @@ class DeskOverHttpTest {
     }
 
     @Test
-    void staffSeeWhoHasABranchsSeatsAndWhoWaitsThere() {
+    void staffListABranchsReservationsAndWaitlist() {
         int first = reserve(ALICE, 3, 10, 60);
         int second = reserve(BOB, 3, 60, 120);
         int tomorrow = reserve(BOB, 3, 1_500, 1_560);
@@ -91,10 +91,10 @@ class DeskOverHttpTest {
     }
 
     @Test
-    void longListsComeInPages() {
+    void longListsArePaginated() {
         List<Integer> reserved =
                 List.of(reserve(ALICE, 3, 10, 60), reserve(BOB, 3, 60, 90), reserve(ALICE, 3, 120, 180));
-        List<Integer> waiting = List.of(waits(ALICE, 3), waits(BOB, 3), waits(BOB, 2));
+        List<Integer> waiting = List.of(joinWaitlist(ALICE, 3), joinWaitlist(BOB, 3), joinWaitlist(BOB, 2));
 
         assertThat(pages("/v1/seats/3/reservations", "reservations"))
                 .containsExactly(reserved.subList(0, 2), reserved.subList(2, 3));
@@ -105,13 +105,13 @@ class DeskOverHttpTest {
                 .contains("page_token is not the next_page_token of another page");
     }
 
-    private int waits(int student, int seat) {
+    private int joinWaitlist(int student, int seat) {
         return json(node.send(post(node.by(student, "/v1/waitlist"), "{\"seat_id\":" + seat + "}")))
                 .get("id")
                 .getAsInt();
     }
 
-    /** The ids of two at a time. */
+    /** Reads a list with a page size of two, and returns the ids on each page. */
     private List<List<Integer>> pages(String path, String list) {
         var found = new ArrayList<List<Integer>>();
         String token = "";

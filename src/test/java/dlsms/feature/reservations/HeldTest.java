@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A user's reservations are read from memory and then from the disk, and shown as of the first moment. */
+/** A user's reservations are read from memory first and from disk second. The result must reflect the first read. */
 class HeldTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
@@ -34,14 +34,14 @@ class HeldTest {
     }
 
     @Test
-    void whatEndsBetweenTheTwoReadsIsStillLive() {
+    void reservationCancelledBetweenTheTwoReadsIsShownAsActive() {
         var held = new Reservations.Held(List.of(reservation(2, Status.CONFIRMED)), 2);
         var past = List.of(reservation(1, Status.CANCELLED), reservation(2, Status.CANCELLED));
         assertThat(held.with(past)).containsExactly(reservation(1, Status.CANCELLED), reservation(2, Status.CONFIRMED));
     }
 
     @Test
-    void whatIsMadeAndEndsBetweenTheTwoReadsIsNotThereYet() {
+    void reservationCreatedAndCancelledBetweenTheTwoReadsIsOmitted() {
         var held = new Reservations.Held(List.of(reservation(2, Status.CONFIRMED)), 2);
         assertThat(held.with(List.of(reservation(3, Status.CANCELLED))))
                 .containsExactly(reservation(2, Status.CONFIRMED));

@@ -10,11 +10,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page offers the starts that the rules allow, by the clock of the branch. */
+/** Checks that the page offers the start times that the rules allow, in the branch's time zone. */
 @NeedsBrowser
 class PossibleStartsTest {
 
-    /** Zone, opening and closing, step, days ahead, now: what is offered. */
+    /** A script that returns the offered start times. Arguments: zone, opening, closing, step, days ahead, now. */
     private static final String OFFERED = """
             const { clock, useZone } = await import('/times.js');
             const { starts } = await import('/student/reservations/starts.js');
@@ -26,11 +26,11 @@ class PossibleStartsTest {
             """;
 
     @Test
-    void stepsCountFromLocalMidnight(@TempDir Path folder) throws Exception {
+    void startTimeStepsCountFromLocalMidnight(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder.resolve("node"));
                 var browser = new Browser(folder.resolve("profile"), 390, 780)) {
             browser.open(node.uri("/icon.svg"));
-            // In India from 09:30 to 12:30: at 10:00 and 11:00.
+            // India, open from 09:30 to 12:30 local time: the starts are 10:00 and 11:00.
             assertThat(browser.run(
                             OFFERED,
                             "Asia/Kolkata",
@@ -40,7 +40,7 @@ class PossibleStartsTest {
                             null,
                             "2026-03-03T12:00:00Z"))
                     .isEqualTo(List.of("2026-03-04 04:30 05:30"));
-            // In Berlin on the day on which there is no time from 02:00 to 03:00: at 01:20, 03:20 and 04:00.
+            // Berlin, on the day that skips 02:00 to 03:00: the starts are 01:20, 03:20 and 04:00 local time.
             assertThat(browser.run(
                             OFFERED,
                             "Europe/Berlin",
@@ -50,7 +50,7 @@ class PossibleStartsTest {
                             null,
                             "2026-03-28T12:00:00Z"))
                     .isEqualTo(List.of("2026-03-29 00:20 01:20 02:00"));
-            // Every ten minutes are too many to choose from; tomorrow is not open yet.
+            // Ten-minute steps would give too many choices, and tomorrow cannot be reserved yet.
             assertThat(browser.run(
                             OFFERED,
                             "UTC",
@@ -63,9 +63,9 @@ class PossibleStartsTest {
         }
     }
 
-    /** In the first seconds of a minute, a wish for now still begins with the minute before. */
+    /** In the first seconds of a minute, a search for "now" still starts in the previous minute. */
     @Test
-    void aSeatThatSomebodyHasJustTakenIsNotFreeForLess(@TempDir Path folder) throws Exception {
+    void seatThatWasJustTakenIsNotShownAsPartlyFree(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder.resolve("node"));
                 var browser = new Browser(folder.resolve("profile"), 390, 780)) {
             browser.open(node.uri("/icon.svg"));
@@ -78,9 +78,9 @@ class PossibleStartsTest {
         }
     }
 
-    /** In a library that never closes, with seats for the same day only. */
+    /** The library never closes, and seats can be reserved for the same day only. */
     @Test
-    void aWishEndsWhereTheNextDayIsNotOpenYet(@TempDir Path folder) throws Exception {
+    void requestedPeriodEndsAtMidnightIfTheNextDayCannotBeReservedYet(@TempDir Path folder) throws Exception {
         try (var node = WebNode.withSampleData(folder.resolve("node"));
                 var browser = new Browser(folder.resolve("profile"), 390, 780)) {
             browser.open(node.uri("/icon.svg"));

@@ -70,7 +70,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void whoLosesASeatByStaffIsToldWhy() {
+    void userSeesTheReasonWhenStaffCancelTheirReservation() {
         int id = json(reserve(ALICE, slot(3, 10, 60))).get("id").getAsInt();
         String path = "/v1/reservations/" + id + ":cancel";
         assertThat(node.send(post(node.byStaff(path), "{\"reason\":\"" + "x".repeat(201) + "\"}"))
@@ -99,7 +99,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void whatOneCanDoAtASeatIsSaidByTheRulesThemselves() {
+    void listedSeatActionsMatchTheRules() {
         assertThat(action(ALICE, "SIT_DOWN").get("allowed").getAsBoolean()).isTrue();
         int id = json(reserve(ALICE, slot(3, 10, 60))).get("id").getAsInt();
 
@@ -121,7 +121,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void aSeatThatIsTakenIsAConflictWhichNamesTheTime() {
+    void reservingATakenSeatReturnsAConflictWithItsTime() {
         reserve(ALICE, slot(3, 10, 60));
         HttpResponse<String> refused = reserve(BOB, slot(3, 30, 90));
 
@@ -133,7 +133,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void staffSetRulesAndPeopleAreToldWhichAndWhenItWorks() {
+    void staffSetRulesAndRefusalsSayWhenReservingIsPossible() {
         String rules = "{\"branch\":\"main library\",\"minutes_max\":60,\"ahead_hours_max\":1}";
         assertThat(node.send(post(node.by(ALICE, "/v1/bookingRules:set"), rules))
                         .statusCode())
@@ -157,7 +157,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void aStayFromSittingDownToLeaving() {
+    void userSitsDownTakesABreakAndChecksOut() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"away_minutes\":30}"));
         JsonObject there =
                 json(node.send(post(node.by(ALICE, "/v1/seats/3:sitDown"), "{\"end_time\":\"" + minutes(90) + "\"}")));
@@ -193,7 +193,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void seatsSideBySideForThreeWeeksOrNone() {
+    void weeklyBatchReservesAllSeatsOrNone() {
         JsonObject made = reserveSeveral(slot(3, 10, 60) + "," + slot(4, 10, 60) + "],\"weeks\":3}");
         assertThat(seats(made)).containsExactly(3, 4, 3, 4, 3, 4);
         JsonObject refused = reserveSeveral(slot(5, 10, 60) + "," + slot(4, 10, 60) + "]}");
@@ -207,7 +207,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void aFreeSeatIsHeldForWhoHasWaited() {
+    void releasedSeatIsHeldForTheFirstUserOnTheWaitlist() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"hold_minutes\":10}"));
         int id = json(reserve(ALICE, slot(3, 10, 60))).get("id").getAsInt();
         JsonObject waits = json(node.send(post(node.by(BOB, "/v1/waitlist"), "{\"seat_id\":3}")));
@@ -226,7 +226,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void whoSaysUntilWhenIsToldAtOnceOfAFreeSeat() {
+    void waitlistEntryWithAnEndTimeIsNotifiedImmediatelyIfASeatIsFree() {
         String span = slot(0, 20, 60).replace("start_time", "desired_time").replace("end_time", "desired_end_time");
         JsonObject told = json(node.send(
                 post(node.by(BOB, "/v1/waitlist"), span.replace("\"seat_id\":0", "\"branch\":\"Main Library\""))));
@@ -256,7 +256,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void aReportCountsWhatIsOverToo() {
+    void reportCountsCancelledReservationsToo() {
         int id = json(reserve(ALICE, slot(3, 10, 60))).get("id").getAsInt();
         node.send(post(node.by(ALICE, "/v1/reservations/" + id + ":cancel"), ""));
         reserve(BOB, slot(3, 10, 60));
@@ -281,7 +281,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void theLibraryIsClosedOnTheHolidaysOfACalendar() {
+    void importedHolidaysCloseTheLibrary() {
         String day = minutes(3 * 24 * 60).toString().substring(0, 10);
         String calendar = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nDTSTART;VALUE=DATE:" + day.replace("-", "")
                 + "\nSUMMARY:Holiday\nEND:VEVENT\nEND:VCALENDAR\n";
@@ -303,7 +303,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void onlyAskingReservesNothing() {
+    void validateOnlyRequestReservesNothing() {
         String asks = slot(3, 10, 60).replace("}", ",\"validate_only\":true}");
         assertThat(json(reserve(ALICE, asks)).get("id").getAsInt()).isZero();
         assertThat(json(reserve(BOB, slot(3, 10, 60))).get("id").getAsInt()).isPositive();
@@ -311,7 +311,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void placesAreFoundAsPeopleTypeThem() {
+    void branchAndAreaNamesMatchIgnoringCaseAndTrailingSpace() {
         for (String list : List.of("/seats?area=Silent%20Study%20Zone", "/areas")) {
             var exact = json(node.send(node.by(ALICE, "/v1/branches/Main%20Library" + list)));
             assertThat(exact.toString()).contains("Main Library");
@@ -322,7 +322,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void aRepeatedRequestIsDoneOnceAndSaysSo() {
+    void repeatedRequestRunsOnceAndIsMarkedAsReplayed() {
         var first = node.send(post(node.by(ALICE, "/v1/reservations").header("Idempotency-Key", "k"), slot(3, 10, 60)));
         var again = node.send(post(node.by(ALICE, "/v1/reservations").header("Idempotency-Key", "k"), slot(3, 10, 60)));
 
@@ -332,7 +332,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void whatComesNextComesFirstPageByPage() {
+    void upcomingReservationsAreListedFirstAcrossPages() {
         reserve(ALICE, slot(1, 300, 360));
         reserve(ALICE, slot(2, 10, 60));
         int cancelled = json(reserve(ALICE, slot(3, 70, 80))).get("id").getAsInt();
@@ -366,7 +366,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void aSeatSaysWhenItIsFreeForAsLong() {
+    void availabilityReturnsTheNextFreePeriodOfTheSameLength() {
         reserve(ALICE, slot(3, 10, 60));
         reserve(BOB, slot(3, 90, 120));
         String path = "/v1/seats/3/availability?start_time=" + minutes(0) + "&end_time=" + minutes(40);
@@ -379,7 +379,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void whoHasAListIsToldThatItIsStillRight() {
+    void unchangedSeatListReturnsNotModified() {
         String path = "/v1/branches/Main%20Library/seats";
         String tag =
                 node.send(node.by(ALICE, path)).headers().firstValue("ETag").orElseThrow();
@@ -392,7 +392,7 @@ class ReservationsOverHttpTest {
     }
 
     @Test
-    void aBackupIsAFile() throws Exception {
+    void backupIsDownloadedAsAFile() throws Exception {
         try (var file = node.open(node.byStaff("/v1/node/backup")).body()) {
             assertThat(file.readAllBytes()).hasSize(300_000);
         }

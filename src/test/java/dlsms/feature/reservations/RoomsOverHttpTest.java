@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rooms with guests who confirm, and with approval by staff. */
+/** Tests room reservations that need confirmation by guests or approval by staff. */
 class RoomsOverHttpTest {
 
     private static final int CHARLIE = 3;
@@ -40,7 +40,7 @@ class RoomsOverHttpTest {
     }
 
     @Test
-    void aRoomCountsWhenItsGuestsHaveConfirmed() {
+    void roomCheckInRequiresTheGuestsConfirmation() {
         lane.rules("'confirmations_min':2");
         assertThat(said(lane.reserve(ALICE, seat, Duration.ZERO, ""))).isEqualTo("TOO_FEW_GUESTS");
         assertThat(said(lane.reserve(ALICE, seat, Duration.ZERO, BOB_AND_CHARLIE + ",'people':5")))
@@ -64,7 +64,7 @@ class RoomsOverHttpTest {
     }
 
     @Test
-    void aRoomThatIsNotConfirmedInTimeIsCancelledAndAllAreTold() {
+    void unconfirmedRoomIsCancelledAndHostAndGuestsAreNotified() {
         lane.rules("'confirmations_min':2,'confirm_minutes':60");
         String room = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, BOB_AND_CHARLIE));
         lane.by(BOB, room + ":answer", "{'accept':true}");
@@ -74,7 +74,7 @@ class RoomsOverHttpTest {
     }
 
     @Test
-    void aRoomIsNotExtendedIntoAGuestsOtherRoom() {
+    void roomExtensionIsRefusedIfAGuestIsInAnotherRoomThen() {
         String forBob = ",'guests':['S2021002']";
         String first = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, forBob));
         String second = LaneLibrary.path(
@@ -89,7 +89,7 @@ class RoomsOverHttpTest {
     }
 
     @Test
-    void nobodyTriesOutWhoHasAnAccount() {
+    void guessingGuestIdsIsRateLimited() {
         for (int guess = 0; guess < 20; guess++) {
             assertThat(said(lane.reserve(ALICE, seat, TOMORROW, ",'guests':['x" + guess + "']")))
                     .isEqualTo("GUEST_UNKNOWN");
@@ -98,7 +98,7 @@ class RoomsOverHttpTest {
     }
 
     @Test
-    void staffApproveRefuseOrLetTheDeadlinePass() {
+    void roomRequestsAreApprovedRefusedOrExpire() {
         lane.rules("'approval_hours':4");
         String approved = LaneLibrary.path(lane.reserve(ALICE, seat, TOMORROW, ""));
         String refused = LaneLibrary.path(lane.reserve(BOB, seat, Duration.ofDays(2), ""));

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** A day at the desk, in a real browser. Each test has a person and a seat of its own. */
+/** Tests the staff's desk page in a real browser. Each test uses its own user and seat. */
 @NeedsBrowser
 class StaffDeskTest {
 
@@ -37,9 +37,9 @@ class StaffDeskTest {
         browser.find("[data-seat='1']");
     }
 
-    /** Nothing is open that another test has left. */
+    /** Reloads the page to close anything that another test left open. */
     @BeforeEach
-    void look() {
+    void reloadPage() {
         browser.open(node.uri("/staff"));
         browser.find("[data-seat='1']");
     }
@@ -50,7 +50,7 @@ class StaffDeskTest {
         node.close();
     }
 
-    /** For two hours from now on. @return its number */
+    /** Reserves a seat for the next two hours, and returns the reservation's number. */
     private static int reserve(int user, int seat) {
         return reserve(user, seat, Duration.ofHours(2));
     }
@@ -91,7 +91,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void whoIsDueIsCheckedInWithOneButton() {
+    void staffCheckInADueReservationWithOneClick() {
         int id = reserve(1, 1);
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-due.png"));
         browser.press(".todo button[aria-label='Check in: Alice Johnson']");
@@ -103,7 +103,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void aScannedCardAndEnterCheckIn() {
+    void scanningACardAndPressingEnterChecksIn() {
         change(2, "{\"card\":\"4711\"}");
         int id = reserve(2, 2);
         browser.press("#find");
@@ -117,7 +117,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void aPersonGetsAMailAddressAndALanguage() {
+    void staffSetAUsersEmailAddressAndLanguage() {
         change(6, "{\"card\":\"4716\"}");
         browser.press("#find");
         browser.keys("4716", Keys.ENTER);
@@ -134,7 +134,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void somebodyIsBookedForWithTheKeyboardOnly() {
+    void staffReserveForAUserWithTheKeyboardOnly() {
         browser.press("#find");
         browser.keys("20", Keys.ENTER);
         browser.find("dialog [name=who]:focus");
@@ -150,8 +150,8 @@ class StaffDeskTest {
     }
 
     @Test
-    void aFreeTimeIsPressedToBookIt() {
-        // The driver presses the middle of the line, which lies behind the seats' names late in the day.
+    void clickingAFreeTimeOpensTheReservationDialog() {
+        // The driver clicks the middle of the row, which is hidden behind the seat labels late in the day.
         browser.ask("document.querySelector('.grid').scrollLeft = 0");
         browser.press("[data-seat='22'] .track");
         browser.find("dialog select[name=seat]");
@@ -162,7 +162,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void aReservationIsMovedAndExtendedWithTheKeys() {
+    void reservationIsMovedAndExtendedWithArrowKeys() {
         int id = reserve(4, 4);
         browser.find(block(id)).sendKeys(Keys.ARROW_DOWN);
         browser.find("[data-seat='5'] " + block(id) + ".moved").sendKeys(Keys.ARROW_RIGHT);
@@ -189,9 +189,9 @@ class StaffDeskTest {
         assertThat(newestOf(5).get("seat_id").getAsInt()).isEqualTo(7);
     }
 
-    /** A narrow block is moved by its middle as well, as late in the evening, when little of the day is left. */
+    /** A narrow block, such as one late in the evening, must also be draggable by its middle. */
     @Test
-    void aShortReservationIsDraggedToo() {
+    void shortReservationCanBeDragged() {
         int id = reserve(10, 14, Duration.ofMinutes(15));
         browser.drag(block(id), 0, 39);
         browser.await("dialog h2", "Jack Wilson");
@@ -201,7 +201,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void whoLosesASeatIsToldWhy() {
+    void userSeesTheReasonWhenStaffCancelTheirReservation() {
         int id = reserve(6, 8);
         browser.press(block(id));
         browser.fill("dialog [name=reason]", "Fire drill");
@@ -212,7 +212,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void whoWaitsIsGivenASeat() {
+    void staffAssignASeatToAUserOnTheWaitlist() {
         String wait = "{\"user\":\"7\",\"branch\":\"Main Library\"}";
         assertThat(StaffPagesTest.ask(node, post(node.byStaff("/v1/waitlist"), wait))
                         .statusCode())
@@ -226,7 +226,7 @@ class StaffDeskTest {
     }
 
     @Test
-    void whatPeopleTypeStaysText() {
+    void markupInAUserNameIsShownAsText() {
         String name = "<script>alert(1)</script> \\\"Ann\\\" & 'Bo' 👩‍🔬 " + "long ".repeat(28) + "end";
         change(9, "{\"name\":\"%s\"}".formatted(name));
         int id = reserve(9, 10);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** Students change their minds, come with friends, and never end without a next step. */
+/** Tests how students change reservations and reserve for groups, and that the page always offers a next step. */
 @NeedsBrowser
 class StudentChangesTest {
 
@@ -32,7 +32,7 @@ class StudentChangesTest {
     private StudentAtPage alice;
     private Browser browser;
 
-    /** It is still ahead if midnight passes during a test. */
+    /** A day that is still in the future if midnight passes during a test. */
     private LocalDate soon;
 
     @BeforeEach
@@ -80,7 +80,7 @@ class StudentChangesTest {
     }
 
     @Test
-    void leavingAndChangingAreTakenBackUntilSomebodyElseIsAsked() {
+    void checkOutAndSeatChangeCanBeUndoneUntilTheSeatIsOffered() {
         alice.signIn("/");
         alice.showArea(HALL);
         browser.press(".sheet .main");
@@ -114,7 +114,7 @@ class StudentChangesTest {
         assertThat(browser.complaints()).isEmpty();
     }
 
-    /** It lies in another branch, and beyond the two weeks that the page usually offers. */
+    /** The reservation is in another branch, and beyond the two weeks that the page usually offers. */
     @Test
     void aFutureReservationIsShownOnThePlanAndChanged() {
         LocalDate day = soon.plusDays(30);
@@ -139,10 +139,10 @@ class StudentChangesTest {
         browser.await(".undo", "Changed to A21");
         assertThat(held()).containsExactly(held(A1 + 20, at(day, 11), at(day, 14)));
 
-        anotherSeatAndACancellationAreTakenBack(day);
+        undoSeatChangeAndCancellation(day);
     }
 
-    private void anotherSeatAndACancellationAreTakenBack(LocalDate day) {
+    private void undoSeatChangeAndCancellation(LocalDate day) {
         browser.pressText("Change");
         browser.find(".asks");
         browser.press(".when");
@@ -163,7 +163,7 @@ class StudentChangesTest {
     }
 
     @Test
-    void threeSeatsTogetherAreReservedEveryWeekButOne() {
+    void weeklyGroupReservationCanSkipAFullWeek() {
         alice.othersTake(A1 + 1, at(soon, 0), Duration.ofHours(20));
         for (int seat = A1; seat < A1 + 24; seat++) {
             alice.othersTake(seat, at(soon.plusWeeks(1), 9), Duration.ofHours(2));
@@ -199,7 +199,7 @@ class StudentChangesTest {
     }
 
     @Test
-    void atNightTheMorningIsOfferedAndDraggingSetsTheTime() {
+    void closedLibraryOffersTheNextMorningAndDraggingSetsTheTime() {
         LocalDate day = soon.plusDays(2);
         alice.staff(
                 "/v1/openingHours:set",
@@ -212,7 +212,7 @@ class StudentChangesTest {
         browser.press(".none .then");
         pressSeat(A1 + 2);
         int width = browser.find(".sheet .day").width();
-        browser.drag(".sheet .day", width / 4, 0); // from the middle of twelve hours
+        browser.drag(".sheet .day", width / 4, 0); // starts at the middle of the twelve-hour bar
         browser.await(".sheet .main", "5:00");
         alice.check("dragged");
         browser.press(".sheet .main");
@@ -220,9 +220,9 @@ class StudentChangesTest {
         assertThat(held()).containsExactly(held(A1 + 2, at(day, 14), at(day, 17)));
     }
 
-    /** The library's clocks show noon, whenever this runs. */
+    /** The time zone is chosen so that it is always around noon in the library. */
     @Test
-    void theKeyboardChoosesQuickTimesChangesAndUndoes() {
+    void studentReservesChangesAndUndoesWithTheKeyboard() {
         int fromNoon = alice.node.one.clock.now().atZone(ZoneOffset.UTC).getHour() - 12;
         String hours = "{\"time_zone\":\"Etc/GMT%+d\",\"week\":[{\"days\":%s,\"opens\":\"08:00\",\"closes\":\"%s\"}]}";
         String days = new Gson().toJson(DayOfWeek.values());
@@ -260,7 +260,7 @@ class StudentChangesTest {
     }
 
     @Test
-    void whoLosesARaceOrFindsTheAreaFullIsLedOn() {
+    void pageSuggestsAlternativesAfterALostRaceOrInAFullArea() {
         alice.signIn("/");
         alice.showArea(HALL);
         browser.ask("const ask = fetch; const held = new Promise(resolve => { window.release = resolve; });"

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What students can have changes while their page is open. */
+/** Tests the student's page when offers and availability change while it is open. */
 @NeedsBrowser
 class StudentOffersTest {
 
@@ -36,9 +36,9 @@ class StudentOffersTest {
         alice.close();
     }
 
-    /** The one of the time that she waits for, whichever place and time she looks at meanwhile. */
+    /** Accepting reserves the offered seat and time, whichever branch and day the page is showing. */
     @Test
-    void anOfferedSeatIsTakenFromAnywhere() {
+    void offerCanBeAcceptedWhileViewingAnotherBranch() {
         alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
         Instant start = alice.node.one.clock.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.HOURS);
         String wish = "{\"user\":\"%d\",\"seat_id\":%d,\"%s\":\"%s\",\"%s\":\"%s\"}";
@@ -66,7 +66,7 @@ class StudentOffersTest {
     }
 
     @Test
-    void whoWaitsForASeatThatIsRetiredReadsWhichOneItWas() {
+    void waitlistNoticeNamesTheRetiredSeat() {
         alice.staff("/v1/bookingRules:set", "{\"hold_minutes\":10}");
         alice.othersTake(FIRST_SEAT, Duration.ofHours(1));
         alice.staff("/v1/waitlist", "{\"user\":\"%d\",\"seat_id\":%d}".formatted(ALICE, FIRST_SEAT));
@@ -77,7 +77,7 @@ class StudentOffersTest {
     }
 
     @Test
-    void aPageThatWasOpenBeforeLearnsThatTheLibraryIsClosed() {
+    void openPageShowsThatTheBranchHasClosed() {
         alice.signIn("/");
         browser.find(".sheet .main");
         alice.staff("/v1/openingHours:set", "{\"branch\":\"Engineering Library\",\"closed_all_week\":true}");

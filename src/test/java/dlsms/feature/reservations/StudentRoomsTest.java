@@ -77,7 +77,7 @@ class StudentRoomsTest {
     }
 
     @Test
-    void theCodeOnTheDoorOfARoomLeadsToItsReservation() {
+    void qrCodeOnARoomsDoorOpensItsReservationForm() {
         setRules("{\"approval_hours\":24}");
         alice.signIn("/s/" + ROOM);
         browser.await(".desk .main", "Reserve G3");
@@ -89,7 +89,7 @@ class StudentRoomsTest {
     }
 
     @Test
-    void somebodyWithASeatCanMoveToOneThatMustBeReserved() {
+    void userWithASeatCanMoveToASeatThatRequiresAReservation() {
         setRules("{\"reservation_needed\":true}");
         alice.signIn("/s/" + ROOM);
         browser.pressText("Reserve G3");
@@ -137,7 +137,7 @@ class StudentRoomsTest {
     }
 
     @Test
-    void aFixedSlotOfTheChosenDayIsReserved() {
+    void studentReservesFixedSlotsOnTheChosenDay() {
         LocalDate day = LocalDate.ofInstant(now(), zone()).plusDays(3);
         setRules("{\"slots\":\"08:00-13:00, 13:00-18:00\",\"reserve_before_minutes\":60}");
         setRules("{\"first_day\":\"%s\",\"last_day\":\"%s\",\"slots\":\"%s\"}"
@@ -165,7 +165,7 @@ class StudentRoomsTest {
     }
 
     @Test
-    void seatsThatAreOnlyForNowAreReservedAndExtendedInSteps() {
+    void immediateOnlySeatsAreReservedAndExtendedInSteps() {
         setRules("{\"only_for_now\":true,\"length_step_minutes\":45}");
         alice.signIn("/");
         browser.press(".when");
@@ -187,7 +187,7 @@ class StudentRoomsTest {
     }
 
     @Test
-    void theRulesAreReadWithTheirDaysAndTheirReason() {
+    void rulesAreShownWithTheirDatesAndReason() {
         LocalDate today = LocalDate.ofInstant(now(), zone());
         setRules("""
                 {"explanation":"Rooms are <scarce>.","people_min":3,"confirmations_min":2,"approval_hours":48,

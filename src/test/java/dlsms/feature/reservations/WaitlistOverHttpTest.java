@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 class WaitlistOverHttpTest extends OnOneNode {
 
-    private JsonObject waits(String wish) {
+    private JsonObject joinWaitlist(String wish) {
         return json(node.send(post(node.by(BOB, "/v1/waitlist"), "{" + wish + "}")));
     }
 
@@ -31,13 +31,13 @@ class WaitlistOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whoWaitsForADayThatIsClosedHearsItOnceAndWhy() {
+    void waitingUserGetsOneNoticeWithTheReasonWhenTheDayIsClosed() {
         LocalDate day =
                 LocalDate.ofInstant(node.one.clock.now(), ZoneOffset.UTC).plusDays(3);
         Instant start = day.atTime(10, 0).toInstant(ZoneOffset.UTC);
         String slot = span(start).replace("desired_time", "start_time").replace("desired_end_time", "end_time");
         node.send(post(node.by(ALICE, "/v1/reservations"), "{\"seat_id\":3," + slot + "}"));
-        assertThat(waits("\"seat_id\":3," + span(start)).get("place").getAsInt())
+        assertThat(joinWaitlist("\"seat_id\":3," + span(start)).get("place").getAsInt())
                 .isEqualTo(1);
 
         String closed = "{\"special_days\":[{\"date\":\"" + day
@@ -48,8 +48,8 @@ class WaitlistOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whoWaitsForASeatThatIsRetiredWaitsNoLonger() {
-        waits("\"seat_id\":3");
+    void retiringASeatEndsItsWaitlistEntries() {
+        joinWaitlist("\"seat_id\":3");
         String retired = "{\"retired\":true,\"cancel_reservations\":true,\"reason\":\"Broken\"}";
         node.send(node.byStaff("/v1/seats/3")
                 .header("Content-Type", "application/json")
@@ -59,34 +59,34 @@ class WaitlistOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whoIsTakenOffTheListHearsIt() {
-        int entry = waits("\"seat_id\":3").get("id").getAsInt();
+    void userIsNotifiedWhenStaffRemoveThemFromTheWaitlist() {
+        int entry = joinWaitlist("\"seat_id\":3").get("id").getAsInt();
         node.send(node.byStaff("/v1/waitlist/" + entry).DELETE());
         assertThat(notices()).containsOnlyOnce("TAKEN_OFF_WAITLIST");
 
-        int own = waits("\"seat_id\":3").get("id").getAsInt();
+        int own = joinWaitlist("\"seat_id\":3").get("id").getAsInt();
         node.send(node.by(BOB, "/v1/waitlist/" + own).DELETE());
         assertThat(notices()).containsOnlyOnce("TAKEN_OFF_WAITLIST");
     }
 
     @Test
-    void nobodyWaitsForATimeThatIsOver() {
+    void waitlistEntryForThePastIsRefused() {
         Instant over = node.one.clock.now().truncatedTo(ChronoUnit.SECONDS).minusSeconds(600);
-        assertThat(waits("\"seat_id\":3,\"desired_time\":\"" + over + "\"")
+        assertThat(joinWaitlist("\"seat_id\":3,\"desired_time\":\"" + over + "\"")
                         .get("reason")
                         .getAsString())
                 .isEqualTo("ALREADY_OVER");
-        assertThat(waits("\"seat_id\":3," + span(over.minus(Duration.ofDays(1))))
+        assertThat(joinWaitlist("\"seat_id\":3," + span(over.minus(Duration.ofDays(1))))
                         .get("reason")
                         .getAsString())
                 .isEqualTo("ALREADY_OVER");
     }
 
     @Test
-    void anAreaIsWaitedForByItself() {
+    void userCanJoinTheWaitlistForAnArea() {
         JsonObject seat = json(node.send(node.by(BOB, "/v1/seats/3")));
         String place = "\"branch\":" + seat.get("branch") + ",\"area\":";
-        assertThat(waits(place + seat.get("area")).get("area")).isEqualTo(seat.get("area"));
-        assertThat(waits(place + "\"Cellar\"").get("reason").getAsString()).isEqualTo("AREA_UNKNOWN");
+        assertThat(joinWaitlist(place + seat.get("area")).get("area")).isEqualTo(seat.get("area"));
+        assertThat(joinWaitlist(place + "\"Cellar\"").get("reason").getAsString()).isEqualTo("AREA_UNKNOWN");
     }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures what a list of seats costs one node: made anew, found in its memory, found in Redis. Without gRPC. */
+/** Measures the cost of a seat list on one node, without gRPC: uncached, cached in memory, and cached in Redis. */
 @Command(
         name = "cache-bench",
         mixinStandardHelpOptions = true,
@@ -38,10 +38,10 @@ public final class CacheBench implements Runnable {
     private static final String UNTIL = "2030-01-01 12:00";
     private static final int DIGITS = 3;
 
-    /** On a busy machine too it is to be Redis' answers that are measured, not that there were none. */
-    private static final Duration PATIENT = Duration.ofSeconds(5);
+    /** The Redis timeout. It is long, so that a busy machine measures responses rather than timeouts. */
+    private static final Duration REDIS_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final long MADE_MAX = 10;
+    private static final long MISSES_MAX = 10;
     private static final long LOCAL_BYTES = 8 << 20;
 
     @Option(names = "--seconds", defaultValue = "5", description = "measured, each")
@@ -81,7 +81,7 @@ public final class CacheBench implements Runnable {
                 long before = made(node, variant);
                 var measured = load(node, branch, clients, seconds);
                 print(variant.name() + " | " + seats + " | " + clients, measured);
-                if (made(node, variant) - before > MADE_MAX) {
+                if (made(node, variant) - before > MISSES_MAX) {
                     throw new IllegalStateException("these were made anew, not found");
                 }
             }
@@ -96,7 +96,7 @@ public final class CacheBench implements Runnable {
             }
             var usual = CacheSettings.DEFAULT;
             var settings = new CacheSettings(
-                    PATIENT,
+                    REDIS_TIMEOUT,
                     usual.settle(),
                     usual.ttl(),
                     variant.localBytes().get(),
@@ -109,7 +109,7 @@ public final class CacheBench implements Runnable {
         }
     }
 
-    // Once a minute the key in Redis comes to its end; else a cached answer is made once.
+    // Returns the number of cache misses. Apart from the first, one occurs each minute, when the Redis key expires.
     private static long made(OneNode node, Variant variant) {
         return variant.localBytes().isPresent() ? node.cache().figures().misses() : 0;
     }

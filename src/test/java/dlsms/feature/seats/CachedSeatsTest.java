@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node with a cache answers as one without. */
+/** Checks that a node returns the same seat lists with and without a cache. */
 @Tier.All
 class CachedSeatsTest {
 
@@ -78,14 +78,14 @@ class CachedSeatsTest {
     }
 
     @Test
-    void whateverIsAskedAndWhateverHappensBetweenTheAnswerIsTheOneThatIsMadeAnew() {
+    void cachedListsMatchUncachedListsUnderRandomQueriesAndChanges() {
         var random = new Random(42);
         Instant base = one.clock.now().truncatedTo(ChronoUnit.HOURS).plus(Duration.ofHours(1));
         for (int round = 0; round < 300; round++) {
             switch (random.nextInt(4)) {
                 case 0 -> reserve(new SeatId(1 + random.nextInt(50)), base.plus(Duration.ofHours(random.nextInt(24))));
                 case 1 -> one.clock.forward(Duration.ofMinutes(random.nextInt(20)));
-                default -> {} // asks again
+                default -> {} // no change before the next query
             }
             assertSame(filter(random), window(random, base));
         }
@@ -94,9 +94,9 @@ class CachedSeatsTest {
         assertThat(figures.misses()).isPositive();
     }
 
-    // Nothing is written between the two looks: only time passes.
+    // Nothing is written between the queries; only the clock advances.
     @Test
-    void whatIsFreeNowIsNotFreeForEver() {
+    void cachedAvailabilityExpiresWhenAReservationStarts() {
         Instant start = one.clock.now().truncatedTo(ChronoUnit.MINUTES).plus(Duration.ofMinutes(5));
         reserve(SEAT, start);
         assertThat(find(ALL)).filteredOn(Seats.SeatView::available).hasSize(50);
@@ -112,7 +112,7 @@ class CachedSeatsTest {
     }
 
     @Test
-    void aListInWhichNothingHasChangedIsTheSameObject() {
+    void unchangedListIsReturnedAsTheSameObject() {
         List<Seats.SeatView> before = find(ALL);
         assertThat(reserve(SEAT, one.clock.now().plus(Duration.ofDays(1)))).isPresent();
         assertThat(find(ALL)).isSameAs(before);
@@ -122,7 +122,7 @@ class CachedSeatsTest {
     }
 
     @Test
-    void aSeatThatIsAddedIsInTheListOfBranches() {
+    void addingASeatUpdatesTheCachedBranchList() {
         assertThat(branches()).isEqualTo(branches());
         var command = new SeatCommand.AddSeat("Attic", "Under the roof", true, true, false);
         ok(one.useCases.seats().add(call(), command));
@@ -131,7 +131,7 @@ class CachedSeatsTest {
     }
 
     @Test
-    void whatNoBranchCanBeCalledIsAnsweredAndNotKept() {
+    void queryWithAnOverlongBranchNameIsAnsweredButNotCached() {
         long before = one.cache().figures().localBytes();
         var filter =
                 new Seats.Filter("x".repeat(100_000), "", Optional.empty(), Optional.empty(), false, List.of(), false);
@@ -141,7 +141,7 @@ class CachedSeatsTest {
     }
 
     @Test
-    void equalQuestionsAreOneHoweverTheyAreWritten() {
+    void equivalentTimeFormatsShareOneCacheEntry() {
         ok(one.useCases.seats().find(call(), ALL, "2030-01-01 10:00", "2030-01-01T12:00:00Z"));
         ok(one.useCases.seats().find(call(), ALL, "2030-01-01T11:00:00.000+01:00", "2030-01-01 12:00:00"));
 
@@ -149,7 +149,7 @@ class CachedSeatsTest {
     }
 
     @Test
-    void whileReadersWaitForRedisTheNodeGoesOn() {
+    void writesSucceedWhileReadersWaitForRedis() {
         redis.pause();
         try {
             Instant tomorrow = one.clock.now().plus(Duration.ofDays(1));
@@ -171,7 +171,7 @@ class CachedSeatsTest {
         String from = start.map(Times::format).orElse("");
         String to = start.map(moment -> Times.format(moment.plus(Duration.ofHours(1))))
                 .orElse("");
-        // Time passes between two looks: where they differ for that alone, they don't again.
+        // The two queries run at slightly different times and may differ for that reason, so try three times.
         assertThat(Stream.generate(() -> ok(one.useCases.seats().find(call(), filter, from, to))
                                 .equals(ok(plain.find(call(), filter, from, to))))
                         .limit(3))

@@ -31,7 +31,7 @@ class LiveSeatsTest extends OnOneNode {
 
     private static final String LIVE = "/v1/branches/Main%20Library/live";
 
-    /** One event: its id, and its data. */
+    /** A server-sent event. */
     private record Event(String id, JsonObject data) {
 
         int seats() {
@@ -51,7 +51,9 @@ class LiveSeatsTest extends OnOneNode {
         return new BufferedReader(new InputStreamReader(body, StandardCharsets.UTF_8));
     }
 
-    /** Java's own says that there is more wherever the end is not reached, and a reader would wait for it. */
+    /**
+     * Wraps {@code GZIPInputStream}, whose {@code available()} returns 1 until the end and would make a reader block.
+     */
     private static InputStream unzipped(InputStream body) throws IOException {
         return new FilterInputStream(new GZIPInputStream(body)) {
             @Override
@@ -83,7 +85,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void firstAllSeatsThenThoseThatChange() throws Exception {
+    void streamSendsAllSeatsFirstAndThenOnlyChanges() throws Exception {
         try (var events = watch(node.by(ALICE, LIVE))) {
             Event all = next(events);
             assertThat(all.isComplete()).isTrue();
@@ -99,7 +101,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void aReservationBehindThoseThatAreShownIsNotTold() throws Exception {
+    void reservationAfterTheLastListedOneSendsNoEvent() throws Exception {
         for (int hour = 1; hour <= 9; hour++) {
             reserveByStaff(3, hour);
         }
@@ -120,7 +122,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void whatConcernsOneAloneIsToldToThatOne() throws Exception {
+    void personalNoticeIsSentOnlyToItsUser() throws Exception {
         try (var alice = watch(node.by(ALICE, LIVE));
                 var bob = watch(node.by(BOB, LIVE))) {
             Event all = next(alice);
@@ -134,33 +136,33 @@ class LiveSeatsTest extends OnOneNode {
             assertThat(events)
                     .filteredOn(event -> event.seats() == 0)
                     .singleElement()
-                    .satisfies(told -> assertThat(told.data().toString()).contains("\"RESERVED\"", "\"seat_id\":3"));
+                    .satisfies(received -> assertThat(received.data().toString()).contains("\"RESERVED\"", "\"seat_id\":3"));
 
             assertThat(next(bob).seats()).isEqualTo(1);
             reserveByStaff(4, 1);
-            assertThat(next(bob).seats()).isEqualTo(1); // nothing in between
+            assertThat(next(bob).seats()).isEqualTo(1); // Bob received no notice event in between
         }
     }
 
-    /** Reads one change whenever it has room. */
+    /** A watcher that accepts only {@code room} changes in total. */
     private static final class SlowWatcher implements SeatFeed.Watcher {
 
-        private final List<SeatFeed.Change> told = new CopyOnWriteArrayList<>();
+        private final List<SeatFeed.Change> received = new CopyOnWriteArrayList<>();
         private volatile int room = 1;
 
         @Override
         public boolean isReady() {
-            return told.size() < room;
+            return received.size() < room;
         }
 
         @Override
         public void tell(SeatFeed.Change change) {
-            told.add(change);
+            received.add(change);
         }
     }
 
     @Test
-    void whoReadsSlowlyIsToldAllTogetherLater() throws Exception {
+    void slowWatcherReceivesMissedChangesInOneEvent() throws Exception {
         var slow = new SlowWatcher();
         var call = new Call(Actor.SYSTEM, "", Duration.ofSeconds(10), Call.Freshness.LINEARIZABLE);
         var begun = node.feed.watch(call, "Main Library", 0, slow).join();
@@ -171,18 +173,18 @@ class LiveSeatsTest extends OnOneNode {
                 reserve(seat);
                 next(quick);
             }
-            assertThat(slow.told).hasSize(1);
+            assertThat(slow.received).hasSize(1);
             slow.room = 2;
             watch.ready();
-            await().until(() -> slow.told.size() == 2);
-            assertThat(slow.told.getLast().seats())
+            await().until(() -> slow.received.size() == 2);
+            assertThat(slow.received.getLast().seats())
                     .extracting(view -> view.seat().id().value())
                     .containsExactly(3, 4, 5);
         }
     }
 
     @Test
-    void compressedEventsCanBeReadAsTheyCome() throws Exception {
+    void compressedEventsAreReadableAsTheyArrive() throws Exception {
         try (var events = watch(node.by(ALICE, LIVE).header("Accept-Encoding", "gzip"))) {
             assertThat(next(events).seats()).isEqualTo(25);
             reserve(3);
@@ -191,7 +193,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void whoComesBackIsToldWhatTheyHaveMissed() throws Exception {
+    void reconnectingClientReceivesMissedChanges() throws Exception {
         String last;
         try (var events = watch(node.by(ALICE, LIVE))) {
             next(events);
@@ -208,7 +210,7 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void whoHasMissedNothingIsToldSo() throws Exception {
+    void upToDateClientReceivesAnEmptyEventOnReconnect() throws Exception {
         String last;
         try (var events = watch(node.by(ALICE, LIVE))) {
             last = next(events).id();
@@ -223,14 +225,14 @@ class LiveSeatsTest extends OnOneNode {
     }
 
     @Test
-    void anIdOfBeforeARestoreBeginsAnew() throws Exception {
+    void eventIdFromBeforeARestoreGetsAllSeats() throws Exception {
         try (var events = watch(node.by(ALICE, LIVE).header("Last-Event-ID", "999999999"))) {
             assertThat(next(events).isComplete()).isTrue();
         }
     }
 
     @Test
-    void whoLeavesIsForgotten() throws Exception {
+    void disconnectedWatcherIsRemoved() throws Exception {
         try (var events = watch(node.by(ALICE, LIVE))) {
             next(events);
             assertThat(node.feed.watchers()).isEqualTo(1);

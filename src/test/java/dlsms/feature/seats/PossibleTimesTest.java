@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody is told that a seat is free for a time that they can't reserve. */
+/** Checks that a seat is never shown as free for a time that the caller may not reserve. */
 class PossibleTimesTest {
 
     private WebNode node;
@@ -44,7 +44,7 @@ class PossibleTimesTest {
     }
 
     @Test
-    void aSeatIsNotFreeForLongerThanTheRulesAllow() {
+    void availabilityQueryIsRefusedForTimesThatTheRulesForbid() {
         String seat = "/v1/seats/3/availability";
         String seats = "/v1/branches/Main%20Library/seats";
         assertThat(reason(seat + window(0, 90))).isEqualTo("LONGER_THAN_ALLOWED");
@@ -57,7 +57,7 @@ class PossibleTimesTest {
     }
 
     @Test
-    void aListIsShownWhereAnyPartOfThePlaceAllowsTheTime() {
+    void seatsAreListedIfAnyBranchAllowsTheDuration() {
         node.send(post(node.byStaff("/v1/bookingRules:set"), "{\"branch\":\"Main Library\",\"minutes_max\":120}"));
         for (String branch : List.of("-", "Main%20Library")) {
             assertThat(json(node.send(node.by(ALICE, "/v1/branches/" + branch + "/seats" + window(0, 90))))
@@ -68,13 +68,13 @@ class PossibleTimesTest {
     }
 
     @Test
-    void aTimeThatIsOverIsNotFree() {
+    void availabilityQueryForThePastIsRefused() {
         assertThat(reason("/v1/seats/3/availability?start_time=2020-01-01T10:00&end_time=2020-01-01T11:00"))
                 .isEqualTo("ALREADY_OVER");
     }
 
     @Test
-    void noSuchRuleBindsStaffOfTheBranch() {
+    void branchStaffAreExemptFromDurationLimits() {
         var change = node.byStaff("/v1/users/" + ALICE)
                 .header("Content-Type", "application/json")
                 .method(
@@ -88,7 +88,7 @@ class PossibleTimesTest {
     }
 
     @Test
-    void noSuchRuleBindsStaff() {
+    void libraryStaffAreExemptFromDurationAndStartRules() {
         assertThat(json(node.send(node.byStaff("/v1/seats/3/availability" + window(7, 90))))
                         .get("available")
                         .getAsBoolean())

@@ -24,7 +24,7 @@ class SeatListCodecTest {
     private final SeatListCodec codec = new SeatListCodec();
 
     @Test
-    void whatIsEncodedComesBack() {
+    void seatListsSurviveARoundTrip() {
         var views = new ArrayList<Seats.SeatView>();
         for (int bits = 0; bits < 16; bits++) {
             for (Seats.Status status : Seats.Status.values()) {
@@ -51,14 +51,14 @@ class SeatListCodecTest {
                 views.add(new Seats.SeatView(seat, status, (bits & 8) != 0, times(bits)));
             }
         }
-        assertComesBack(new SeatList.Found(views));
-        assertComesBack(new SeatList.Found(List.of()));
-        assertComesBack(new SeatList.Branches(List.of(new Seats.Branch("A", 1, 2, 3), new Seats.Branch("B", 0, 0, 0))));
-        assertComesBack(new SeatList.Branches(List.of()));
+        assertRoundTrip(new SeatList.Found(views));
+        assertRoundTrip(new SeatList.Found(List.of()));
+        assertRoundTrip(new SeatList.Branches(List.of(new Seats.Branch("A", 1, 2, 3), new Seats.Branch("B", 0, 0, 0))));
+        assertRoundTrip(new SeatList.Branches(List.of()));
     }
 
     @Test
-    void anAreaStandsThereOnce() {
+    void areaNameIsEncodedOnlyOnce() {
         var views = new ArrayList<Seats.SeatView>();
         for (int id = 1; id <= 1_000; id++) {
             var seat = new Seat(
@@ -70,7 +70,7 @@ class SeatListCodecTest {
     }
 
     @Test
-    void whatWasNeverEncodedIsRefused() {
+    void malformedBytesAreRejected() {
         byte[] bytes = codec.encode(new SeatList.Branches(List.of(new Seats.Branch("A", 1, 2, 3))));
         for (int length = 0; length < bytes.length; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);
@@ -83,7 +83,7 @@ class SeatListCodecTest {
         assertThatIllegalArgumentException().isThrownBy(() -> codec.decode(many));
     }
 
-    /** None, or as many as there are bits. */
+    /** Returns seat times with one taken period for each set bit, or empty if no bit is set. */
     private static Optional<SeatTimes> times(int bits) {
         Instant noon = Instant.parse("2026-12-18T12:00:00.000001Z");
         var taken = Stream.iterate(noon, from -> from.plusSeconds(3_600))
@@ -97,7 +97,7 @@ class SeatListCodecTest {
                         bits % 2 == 0, Optional.of(noon).filter(any -> bits > 4), taken, Optional.empty()));
     }
 
-    private void assertComesBack(SeatList list) {
+    private void assertRoundTrip(SeatList list) {
         assertThat(codec.decode(codec.encode(list))).isEqualTo(list);
     }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where many ask for a long list that changes, the pause ends when the test says so. */
+/** Tests the throttling of long seat lists that change often. The test decides when each delay ends. */
 class SeatListsTest {
 
     private static final SeatQuery ALL = new SeatQuery.Find(
@@ -47,7 +47,7 @@ class SeatListsTest {
     }
 
     @Test
-    void whoAsksAgainAtOnceIsAnsweredTogetherWithOthersAndWithAllThatWasDoneMeanwhile() throws InterruptedException {
+    void rapidQueriesForALongListShareOneUpToDateResult() throws InterruptedException {
         addSeats(200);
         int before = ask().join();
         long made = one.cache().figures().misses();
@@ -65,7 +65,7 @@ class SeatListsTest {
     }
 
     @Test
-    void whoHasNoTimeToWaitIsAnsweredAtOnce() {
+    void queryWithAShortTimeoutIsNotDelayed() {
         addSeats(200);
         int before = ask().join();
         addSeats(1);
@@ -76,7 +76,7 @@ class SeatListsTest {
     }
 
     @Test
-    void aShortListIsMadeAsOftenAsItIsAskedFor() {
+    void shortListIsRebuiltWithoutDelay() {
         int before = ask().join();
         addSeats(1);
 

@@ -52,7 +52,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void anybodyReadsWhatIsWrittenOnADesk() {
+    void seatLabelIsReadableWithoutSigningIn() {
         node.send(WebNode.patch(node.byStaff("/v1/seats/3"), "{\"label\":\"A9\"}"));
         assertThat(json(node.send(node.request("/v1/seats/3/label"))).toString())
                 .isEqualTo("{\"label\":\"A9\"}");
@@ -67,7 +67,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void floorTwoComesBeforeFloorTen() {
+    void floorTwoIsSortedBeforeFloorTen() {
         String seats = "/v1/branches/New%20Library/seats";
         for (int floor : new int[] {10, 2, 1}) {
             node.send(post(node.byStaff(seats), "{\"area\":\"Floor " + floor + "\"}"));
@@ -77,7 +77,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void seatsAreFoundByWhatStaffSayOfThem() {
+    void staffSetSeatFeaturesAndStudentsFilterByThem() {
         JsonObject seat = json(change("{\"quiet\":true,\"window\":true,\"people\":4,\"label\":\"A-3\"}"));
         assertThat(seat.get("features").toString()).contains("window", "quiet");
         assertThat(seat.get("people").getAsInt()).isEqualTo(4);
@@ -101,7 +101,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void aBranchAndAnAreaHaveNewNamesAndTheirOldIds() {
+    void updatedBranchesAndAreasKeepTheirIds() {
         String branch = patch("/v1/branches/Main%20Library", "{\"name\":\"New Library\",\"contact\":\"Desk 1\"}");
         assertThat(branch).contains("\"id\":\"Main Library\"", "\"name\":\"New Library\"", "\"contact\":\"Desk 1\"");
         assertThat(node.send(node.by(ALICE, "/v1/branches")).body()).contains("New Library");
@@ -128,7 +128,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void aNewSeatHasAllThatWasSaidOfIt() {
+    void newSeatHasAllRequestedProperties() {
         String body = "{\"area\":\"Hall\",\"features\":[\"power\",\"quiet\"],\"label\":\"H1\"";
         JsonObject seat = json(node.send(post(node.byStaff("/v1/branches/Annex/seats"), body + ",\"people\":4}")));
         assertThat(seat.get("features").toString()).isEqualTo("[\"power\",\"quiet\"]");
@@ -143,7 +143,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void aSeatHasItsPlaceOnThePlan() {
+    void seatPositionCanBeSetValidatedAndCleared() {
         assertThat(json(change("{\"position\":{\"x\":2500,\"y\":10000}}"))
                         .get("position")
                         .toString())
@@ -157,7 +157,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void aSeatThatIsGoneIsInNoListAndComesBack() {
+    void retiredSeatIsHiddenUntilItIsRestored() {
         String list = "/v1/branches/Main%20Library/seats";
         String seat = "\"id\":3,";
         assertThat(node.send(node.by(ALICE, list)).body()).contains(seat);
@@ -176,7 +176,7 @@ class SeatsOverHttpTest {
     }
 
     @Test
-    void aSeatIsClosedForAWhile() {
+    void seatCanBeClosedForAPeriod() {
         assertThat(reserve(2, 3).statusCode()).isEqualTo(200);
         JsonObject refused = json(change("{" + closing(1, 5) + "}"));
         assertThat(refused.get("reason").getAsString()).isEqualTo("SEAT_HAS_RESERVATIONS");

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The live seats as a stream of gRPC. */
+/** Tests the live seat stream over gRPC. */
 @Timeout(30)
 class WatchSeatsTest {
 
@@ -53,7 +53,7 @@ class WatchSeatsTest {
     }
 
     @Test
-    void whoWatchesIsToldWhatChangesAndComesBackWhereTheyWere() {
+    void watcherReceivesChangesAndCanResumeFromAnIndex() {
         Iterator<SeatsChange> changes = watch(0);
         SeatsChange all = changes.next();
         assertThat(all.getComplete()).isTrue();

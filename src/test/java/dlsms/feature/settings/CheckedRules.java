@@ -3,7 +3,7 @@ package dlsms.feature.settings;
 import dlsms.core.seat.command.SeatCommand;
 import dlsms.service.Result;
 
-/** Gives tests of other packages the check through which rules for booking go before they are proposed. */
+/** Exposes the validation of booking rules to tests in other packages. */
 public final class CheckedRules {
 
     private CheckedRules() {}

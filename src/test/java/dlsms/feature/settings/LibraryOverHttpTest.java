@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Name, logo and links of the library: everybody sees them, staff change them. */
+/** Tests the library's name, logo and links, which are public and which only staff may change. */
 class LibraryOverHttpTest {
 
     private static final String LOGO = "data:image/svg+xml;base64,"
@@ -45,7 +45,7 @@ class LibraryOverHttpTest {
     }
 
     @Test
-    void everybodySeesWhatStaffHaveSet() {
+    void brandingIsPublicAndOnlyStaffCanChangeIt() {
         change("{\"colour\":\"#1d4f91\"}");
         var named = change("{\"name\":\"University Library\",\"imprint_url\":\"https://a.example/\"}");
         assertThat(named.statusCode()).isEqualTo(200);
@@ -70,13 +70,13 @@ class LibraryOverHttpTest {
                 "{\"privacy_url\":\"http://a.example/\"}",
                 "{\"privacy_url\":\"https://a.example/ \"}"
             })
-    void whatIsNoSuchThingIsRefused(String body) {
+    void invalidColoursLogosAndLinksAreRefused(String body) {
         assertThat(json(change(body)).get("reason").getAsString()).isEqualTo("BAD_VALUE");
     }
 
     @Test
     @NeedsBrowser
-    void thePagesShowIt(@TempDir Path profile) {
+    void pagesShowTheLibrarysNameAndLinks(@TempDir Path profile) {
         change("{\"name\":\"University Library\",\"colour\":\"#1d4f91\",\"logo\":\"" + LOGO
                 + "\",\"privacy_url\":\"https://a.example/privacy\"}");
         try (var browser = new Browser(profile, 390, 844)) {

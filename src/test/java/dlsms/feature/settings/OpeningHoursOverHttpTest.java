@@ -42,7 +42,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aWeekIsSetAndSeenDayByDayInTheTimeOfThePlace() {
+    void weeklyHoursAreReturnedPerDayInTheBranchsTimeZone() {
         JsonObject set = set("set", WEEK);
         assertThat(set.get("branch").getAsString()).isEqualTo("Main Library");
         assertThat(set.getAsJsonArray("week")).hasSize(2);
@@ -59,7 +59,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aTimeWithoutAZoneIsOneOfThePlace() {
+    void timeWithoutAZoneUsesTheBranchsTimeZone() {
         set("set", "{\"branch\":\"Main Library\",\"time_zone\":\"Asia/Tokyo\"}");
         LocalDate then = LocalDate.ofInstant(node.one.clock.now(), TOKYO).plusDays(3);
         Instant start = then.atTime(14, 0).atZone(TOKYO).toInstant();
@@ -83,7 +83,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whoWantsASeatWhileItIsClosedIsToldUntilWhen() {
+    void refusalDuringAClosureSaysWhenTheBranchReopens() {
         LocalDate today = LocalDate.ofInstant(node.one.clock.now(), TOKYO);
         LocalDate then = today.plusDays(3);
         set("set", "{\"time_zone\":\"Asia/Tokyo\"}");
@@ -117,7 +117,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void whatCannotBeIsRefusedByName() {
+    void invalidOpeningHoursAreRefusedWithAnExplanation() {
         assertThat(set("set", "{\"time_zone\":\"Europe/Atlantis\"}")
                         .get("detail")
                         .getAsString())
@@ -144,7 +144,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void aWeekWithoutTimesIsClosedOnlyWhereThatIsSaid() {
+    void emptyWeekMeansClosedOnlyIfClosedAllWeekIsSet() {
         LocalDate monday = LocalDate.parse("2027-03-01");
         JsonObject closed =
                 set("set", "{\"branch\":\"Main Library\",\"time_zone\":\"Asia/Tokyo\",\"closed_all_week\":true}");
@@ -164,7 +164,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void timesOfOpeningComeInTheOrderOfTheDay() {
+    void openingPeriodsAreSortedByTime() {
         String times = "{\"opens\":\"14:00\",\"closes\":\"18:00\"%s},{\"opens\":\"08:00\",\"closes\":\"12:00\"%s}";
         String days = ",\"days\":[\"MONDAY\"]";
         JsonObject set = set(
@@ -182,7 +182,7 @@ class OpeningHoursOverHttpTest extends OnOneNode {
     }
 
     @Test
-    void holidaysAreFoundFirstAndThenChosen() {
+    void holidaysCanBePreviewedAndImportedSelectively() {
         LocalDate first = LocalDate.ofInstant(node.one.clock.now(), TOKYO).plusDays(10);
         String events = """
                 BEGIN:VCALENDAR

@@ -9,12 +9,12 @@ import dlsms.service.Result;
 import dlsms.wire.v1.BookingRules;
 import java.util.List;
 
-/** Turns a file of rules for booking into commands, with the conversion and the checks of the API. */
+/** Converts a file of booking rules to commands, using the API's conversion and validation. */
 public final class RuleFiles {
 
     private RuleFiles() {}
 
-    /** Reads one object or a list of them. Names need no quotes, and texts can have single ones. */
+    /** Parses a JSON object or a list of objects. Keys need no quotes, and strings may use single quotes. */
     public static List<SeatCommand.SetBookingRules> commands(String json) {
         JsonElement file = JsonParser.parseString(json);
         List<JsonElement> places = file.isJsonArray() ? file.getAsJsonArray().asList() : List.of(file);

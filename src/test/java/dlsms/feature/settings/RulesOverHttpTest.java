@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tries the rules for booking as people whose clock or time zone differs from the server's. */
+/** Tests the booking rules for users whose clock or time zone differs from the node's. */
 class RulesOverHttpTest {
 
     private WebNode node;
@@ -33,7 +33,7 @@ class RulesOverHttpTest {
     }
 
     @Test
-    void whoseClockIsSlowIsToldTheEarliestStart() {
+    void startTooFarInThePastIsRefusedWithTheEarliestValidStart() {
         Instant now = node.one.clock.now();
         String wanted = "{\"seat_id\":3,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
                 .formatted(now.minusSeconds(1_200), now.plusSeconds(3_600));
@@ -53,18 +53,20 @@ class RulesOverHttpTest {
         return json(node.send(post(node.byStaff(path), body)));
     }
 
-    /** In a library of its own, where nothing else is set. */
+    /** Adds a seat to the branch "Lane", which has no other settings, and returns its id. */
     private int seat(String area) {
         return staff("/v1/branches/Lane/seats", "{\"area\":\"%s\"}".formatted(area))
                 .get("id")
                 .getAsInt();
     }
 
-    private void lies(String zone) {
+    private void setTimeZone(String zone) {
         staff("/v1/openingHours:set", "{\"branch\":\"Lane\",\"time_zone\":\"%s\"}".formatted(zone));
     }
 
-    /** Times say no zone, so they are those of the library. Answers the reason of a refusal, else the status. */
+    /**
+     * Reserves a seat for times in the branch's time zone. Returns the refusal's reason or the reservation's status.
+     */
     private String reserve(int student, int seat, String start, String end) {
         String wanted = "{\"seat_id\":%d,\"start_time\":\"%s\",\"end_time\":\"%s\"}".formatted(seat, start, end);
         JsonObject answer = json(node.send(post(node.by(student, "/v1/reservations"), wanted)));
@@ -76,9 +78,9 @@ class RulesOverHttpTest {
     }
 
     @Test
-    void whereClocksAreHalfAnHourOffFullHoursArePossible() {
+    void hourlyStartsFollowLocalTimeInHalfHourTimeZones() {
         int seat = seat("A");
-        lies("Asia/Kolkata");
+        setTimeZone("Asia/Kolkata");
         staff("/v1/bookingRules:set", "{\"branch\":\"Lane\",\"start_step_minutes\":60}");
         assertThat(reserve(ALICE, seat, inDays(2) + "T10:00", inDays(2) + "T11:00"))
                 .isEqualTo("CONFIRMED");
@@ -87,16 +89,16 @@ class RulesOverHttpTest {
     }
 
     @Test
-    void nobodyHasTomorrowByBeginningBeforeMidnight() {
+    void startingBeforeMidnightDoesNotBypassTheDaysAheadLimit() {
         int seat = seat("A");
-        lies("UTC");
+        setTimeZone("UTC");
         staff("/v1/bookingRules:set", "{\"branch\":\"Lane\",\"ahead_days_max\":0}");
         assertThat(reserve(ALICE, seat, inDays(0) + "T23:59", inDays(1) + "T23:00"))
                 .isEqualTo("DAY_NOT_OPEN_YET");
     }
 
     @Test
-    void whoHadADeskMayHaveARoomInWhateverOrder() {
+    void dailyLimitOfAnAreaIgnoresReservationsInOtherAreas() {
         int room = seat("Rooms");
         int desk = seat("Desks");
         staff("/v1/bookingRules:set", "{\"branch\":\"Lane\",\"area\":\"Rooms\",\"day_minutes_max\":120}");

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nobody closes or opens a whole library by mistake. */
+/** Checks that the opening hours page keeps staff from closing or opening a whole branch by mistake. */
 @NeedsBrowser
 class StaffHoursTest {
 
@@ -73,7 +73,7 @@ class StaffHoursTest {
     }
 
     @Test
-    void staffSayWhatAWeekWithoutTimesMeans() {
+    void staffMustChooseWhetherAnEmptyWeekIsClosedOrInherited() {
         set(
                 "set",
                 "{\"branch\":\"Main Library\",\"week\":"
@@ -99,9 +99,9 @@ class StaffHoursTest {
         assertThat(day(inDays(2))).contains("open_periods\":[{");
     }
 
-    /** The browser's own may be another one. */
+    /** The browser's time zone may differ, and must not be saved instead. */
     @Test
-    void aLibraryKeepsTheTimeZoneOfAllLibraries() {
+    void branchInheritsTheLibrarysTimeZoneWhenHoursAreSaved() {
         set("set", "{\"time_zone\":\"Asia/Tokyo\"}");
         set("set", "{\"branch\":\"Main Library\"}");
         open();
@@ -116,23 +116,23 @@ class StaffHoursTest {
     }
 
     @Test
-    void theFormForADayNamesTheArea() {
+    void dayFormShowsTheSelectedArea() {
         open();
         browser.set("select[name=area]", "Group Study Zone");
         browser.press(".calendar .day");
         browser.await("dialog h2", "Group Study Zone");
     }
 
-    /** The next time of opening takes the place of the one that was removed, with the same button. */
+    /** After the first tap, the next period's remove button moves under the finger. */
     @Test
-    void aDoubleTapRemovesOneTimeOfOpening() {
+    void doubleTapRemovesOnlyOneOpeningPeriod() {
         set(
                 "set",
                 "{\"branch\":\"Main Library\",\"week\":["
                         + "{\"days\":[\"MONDAY\"],\"opens\":\"8:00\",\"closes\":\"12:00\"},"
                         + "{\"days\":[\"MONDAY\"],\"opens\":\"14:00\",\"closes\":\"18:00\"},"
                         + "{\"days\":[\"MONDAY\"],\"opens\":\"19:00\",\"closes\":\"22:00\"}]}");
-        browser.resize(768, 400); // the dialog fills this height, so it doesn't move when it loses a line
+        browser.resize(768, 400); // the dialog fills this height, so it stays put when a row is removed
         open();
         browser.pressText("Change");
         browser.ask("window.tapped = [];"
@@ -146,7 +146,7 @@ class StaffHoursTest {
     }
 
     @Test
-    void thePageAsksWhichColumnIsWhich() throws IOException {
+    void importAsksStaffToMapUnknownColumns() throws IOException {
         Path table = folder.resolve("hours.csv");
         Files.writeString(table, "branch;day;Auf;Zu\nMain Library;%s;8:00;12:00\n".formatted(inDays(5)));
         open();
@@ -167,7 +167,7 @@ class StaffHoursTest {
     }
 
     @Test
-    void thePreviewSaysThatATableWithoutLibrariesIsForAll() throws IOException {
+    void previewShowsThatATableWithoutBranchesAppliesToAll() throws IOException {
         Path table = folder.resolve("all.csv");
         Files.writeString(table, "day,opens,closes\nMonday,8:00,12:00\n");
         open();
@@ -178,7 +178,7 @@ class StaffHoursTest {
     }
 
     @Test
-    void staffCancelReservationsThatAnImportedTableCloses() throws IOException {
+    void importCanCancelReservationsOnNewlyClosedDays() throws IOException {
         set("set", "{\"branch\":\"Main Library\",\"week\":[]}");
         LocalDate day = inDays(3);
         String reservation = reserve(day);
@@ -203,7 +203,7 @@ class StaffHoursTest {
                 .contains("CANCELLED");
     }
 
-    /** @return its number */
+    /** Reserves a seat on the given day, and returns the reservation's id. */
     private static String reserve(LocalDate day) {
         Instant start = day.atTime(10, 0).toInstant(ZoneOffset.UTC);
         String body = "{\"user\":\"1\",\"seat_id\":1,\"start_time\":\"%s\",\"end_time\":\"%s\"}"
@@ -224,7 +224,7 @@ class StaffHoursTest {
     }
 
     @Test
-    void onlyDaysThatAreTickedAreClosed() throws IOException {
+    void holidayImportClosesOnlyTheSelectedDays() throws IOException {
         Path calendar = folder.resolve("holidays.ics");
         Files.writeString(calendar, """
                 BEGIN:VCALENDAR

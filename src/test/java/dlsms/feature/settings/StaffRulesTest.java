@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Staff set rules, make a screen's key and decide on reservations. Each test has an area or a group of its own. */
+/** Staff set booking rules, create a screen's key and approve reservations. Each test uses its own area or group. */
 @NeedsBrowser
 class StaffRulesTest {
 
@@ -52,7 +52,7 @@ class StaffRulesTest {
     }
 
     @Test
-    void rulesWithDaysAreMadeMovedAndRemoved() {
+    void rulesForADateRangeAreCreatedMovedAndRemoved() {
         openRulesOf("exams");
         browser.pressText("Add rules for certain days");
         browser.set("dialog [name=first_day]", "2031-01-18");
@@ -68,7 +68,7 @@ class StaffRulesTest {
         assertThat(rules("group=exams&day=2031-02-06").toString()).contains("\"minutes_max\":120", "Exam <b>weeks");
         assertThat(rules("group=exams&day=2031-02-07").has("minutes_max")).isFalse();
         browser.run("scrollTo(0, 0)");
-        looksWell("rules-days");
+        checkLayout("rules-days");
 
         browser.set(".period [name=first_day]", "2031-01-25");
         save();
@@ -82,7 +82,7 @@ class StaffRulesTest {
     }
 
     @Test
-    void slotsAreAddedInheritedAndSwitchedOff() {
+    void fixedSlotRulesAreAddedInheritedAndDisabled() {
         openRulesOf("guest");
         assertThat(browser.texts(".rules [name=slots]")).isEmpty();
         add("slots");
@@ -99,7 +99,7 @@ class StaffRulesTest {
 
         browser.set("[name=place]", "#" + SILENT);
         browser.await(".source", "In effect: 08:00-13:00, 13:00-18:00. Set for: Main Library · group guest.");
-        looksWell("rules-inherited");
+        checkLayout("rules-inherited");
         browser.press("[name=slots-off]");
         save();
         browser.fill("[name=minutes_min]", "30");
@@ -109,7 +109,7 @@ class StaffRulesTest {
     }
 
     @Test
-    void presenceIsSetAndAScreenGetsItsKey() {
+    void staffSetAPresenceRuleAndCreateAScreenKey() {
         open("rules");
         browser.set("[name=place]", "#" + SILENT);
         add("presence");
@@ -122,7 +122,7 @@ class StaffRulesTest {
         save();
         browser.await(".presence", "No screen has fetched a code yet.");
         browser.run("document.querySelector('.presence').scrollIntoView({ block: 'center' })");
-        looksWell("rules-presence");
+        checkLayout("rules-presence");
         String key = makeScreenKey();
 
         var suspend = new PresenceCommand.SuspendPresence(new Scope("Main Library", SILENT));
@@ -132,7 +132,7 @@ class StaffRulesTest {
                 .join();
         open("today");
         browser.await(".screens-off", SILENT + ": the screens have been off since");
-        looksWell("today-screens-off");
+        checkLayout("today-screens-off");
         JsonObject code = call(node.request("/v1/presence:code"), "{'key':'%s'}".formatted(key));
         assertThat(code.get("area").getAsString()).isEqualTo(SILENT);
         browser.awaitNo(".screens-off");
@@ -148,7 +148,7 @@ class StaffRulesTest {
         assertThat(get("/v1/reservations/" + id).get("proof").getAsString()).isEqualTo("desk");
         open("reports");
         browser.await(".proven tbody tr", SILENT + " 1 0 0 1 0");
-        looksWell("reports-proven");
+        checkLayout("reports-proven");
     }
 
     private static void withdraw(String key) {
@@ -164,7 +164,7 @@ class StaffRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"de", "zh"})
-    void everyRuleOfTheApiHasASentenceThatFitsOnAPhone(String language) {
+    void everyRuleHasATranslatedLabelThatFitsOnAPhone(String language) {
         browser.ask("localStorage.setItem('dlsms.language', arguments[0])", language);
         try {
             openRulesOf("phone");
@@ -179,7 +179,7 @@ class StaffRulesTest {
                     .hasSize(BookingRule.values().length)
                     .noneMatch(sentence -> sentence.contains("staff."));
             browser.press("[name=networks]");
-            looksWell("rules-" + language);
+            checkLayout("rules-" + language);
         } finally {
             browser.ask("localStorage.removeItem('dlsms.language')");
             browser.resize(1280, 900);
@@ -189,10 +189,10 @@ class StaffRulesTest {
     private static String makeScreenKey() {
         browser.pressText("Make a key for a screen or a gate");
         browser.fill("dialog [name=name]", "Door 1");
-        looksWell("key-form");
+        checkLayout("key-form");
         browser.pressText("Make the key");
         browser.await("dialog", "api:Door 1");
-        looksWell("key");
+        checkLayout("key");
         String address = browser.find(".device-key").getText();
         assertThat(address).startsWith(node.uri("/hall/here.html#key=").toString());
         return address.substring(address.indexOf('=') + 1);
@@ -215,11 +215,11 @@ class StaffRulesTest {
         browser.await("nav a[href='#approvals']", "2");
         browser.press("nav a[href='#approvals']");
         browser.await(".approvals tbody", "G1 has not answered");
-        looksWell("approvals");
+        checkLayout("approvals");
         browser.press(".approvals button.name");
         browser.await("dialog", "waits for approval until");
         browser.await("dialog", "3 people");
-        looksWell("reservation-party");
+        checkLayout("reservation-party");
         browser.pressText("Approve");
         browser.await(".said", "is approved.");
         browser.await("nav a[href='#approvals']", "1");
@@ -237,7 +237,7 @@ class StaffRulesTest {
         browser.pressText("Edit");
         browser.press("dialog [name=group_room]");
         browser.fill("dialog [name=people]", "4");
-        looksWell("seat-group-room");
+        checkLayout("seat-group-room");
         browser.press("dialog button.main");
         browser.await(".said", "The seats are changed.");
         assertThat(get("/v1/seats/" + seat).toString()).contains("group_room");
@@ -281,19 +281,19 @@ class StaffRulesTest {
     private static void add(String rule) {
         browser.pressText("Add a rule");
         browser.find("dialog [data-rule]");
-        looksWell("rules-add");
+        checkLayout("rules-add");
         browser.press("dialog [data-rule=" + rule + "]");
         browser.awaitThat("return document.activeElement.name === '" + rule + "'");
     }
 
-    /** The message of an earlier save may still be shown, so this waits for the end of the action itself. */
+    /** Saves and waits for the request to finish, because the message from an earlier save may still be visible. */
     private static void save() {
         browser.pressText("Save");
         browser.awaitThat("return import('/staff/desk.js').then(({ desk }) => !desk.isBusy)");
         assertThat(browser.texts(".alert")).isEmpty();
     }
 
-    private static void looksWell(String picture) {
+    private static void checkLayout(String picture) {
         browser.picture(StaffPagesTest.PICTURES.resolve("staff-" + picture + ".png"));
         assertThat(browser.barriers()).isEqualTo(List.of());
         assertThat(browser.isWiderThanWindow()).isFalse();

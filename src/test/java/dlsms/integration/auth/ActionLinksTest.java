@@ -78,7 +78,7 @@ class ActionLinksTest {
     }
 
     @Test
-    void aMessageHasTheLinksForWhatItIsAbout() {
+    void eachNoticeKindHasItsOwnActionLinks() {
         assertThat(actions(PersonalNotice.Kind.SEAT_FREE)).containsExactly(Action.TAKE_SEAT, Action.LEAVE_WAITLIST);
         assertThat(actions(PersonalNotice.Kind.CHECK_IN_SOON)).containsExactly(Action.CHECK_IN, Action.GIVE_BACK);
         assertThat(actions(PersonalNotice.Kind.ENDS_SOON)).containsExactly(Action.STAY_LONGER);
@@ -86,7 +86,7 @@ class ActionLinksTest {
     }
 
     @Test
-    void aLinkSaysWhatItWasWrittenFor() {
+    void linkSurvivesARoundTripAndIsValid() {
         for (PersonalNotice.Kind kind : PersonalNotice.Kind.values()) {
             for (ActionLink link : ActionLinks.of(notice(kind))) {
                 assertThat(ActionLinks.read(text(link))).contains(link);
@@ -96,7 +96,7 @@ class ActionLinksTest {
     }
 
     @Test
-    void itIsGoodForItsUserAlone() {
+    void linkIsValidOnlyForItsUserAndCluster() {
         assertThat(links.isValid(checkIn(), BEN, NOON)).isFalse();
         String asBen = checkIn().replaceFirst("c1-", "c2-");
         assertThat(ActionLinks.read(asBen).orElseThrow().user()).isEqualTo(BEN.id());
@@ -105,27 +105,27 @@ class ActionLinksTest {
     }
 
     @Test
-    void itIsGoodForItsActionAndTargetAlone() {
+    void linkIsValidOnlyForItsActionAndTarget() {
         assertThat(links.isValid(checkIn().replaceFirst("c", "g"), ANN, NOON)).isFalse();
         assertThat(links.isValid(checkIn().replaceFirst("-7-", "-8-"), ANN, NOON))
                 .isFalse();
     }
 
     @Test
-    void itEndsADayAfterTheReservation() {
+    void linkExpiresADayAfterTheReservationEnds() {
         Instant end = TWO.plus(Duration.ofDays(1));
         assertThat(links.isValid(checkIn(), ANN, end.minusMillis(1))).isTrue();
         assertThat(links.isValid(checkIn(), ANN, end)).isFalse();
     }
 
     @Test
-    void itEndsWhenItsUserSignsOutEverywhere() {
+    void linkExpiresWhenItsUserSignsOutEverywhere() {
         User later = ANN.with(ANN.standing().signedOutAt(NOON));
         assertThat(links.isValid(checkIn(), later, NOON)).isFalse();
     }
 
     @Test
-    void otherTextsAreNoLinks() {
+    void malformedLinksAreInvalid() {
         for (String text : List.of(
                 "",
                 "c1",

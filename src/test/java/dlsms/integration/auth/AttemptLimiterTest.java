@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Strangers who try passwords are slowed down, and nobody else is. */
+/** Checks that password guessing is throttled without affecting legitimate users. */
 class AttemptLimiterTest {
 
     private static final CallerAddress CAMPUS = new CallerAddress(false, 1);
@@ -20,7 +20,7 @@ class AttemptLimiterTest {
     private long nanos;
     private final AttemptLimiter attempts = new AttemptLimiter(() -> nanos);
 
-    /** @return whether the password was looked at */
+    /** Makes a sign-in attempt with a wrong password, and returns whether the limiter allowed it. */
     private boolean fails(String studentId, CallerAddress from) {
         if (!(attempts.logIn(studentId, from) instanceof Try attempt)) {
             return false;
@@ -42,12 +42,12 @@ class AttemptLimiterTest {
         return (Refused) attempts.logIn(studentId, from);
     }
 
-    private void passes(Duration time) {
+    private void advance(Duration time) {
         nanos += time.toNanos();
     }
 
     @Test
-    void whoTriesManyPasswordsOfAnAccountHasToWaitAndIsToldForHowLong() {
+    void repeatedFailuresForAnAccountAreRefusedWithARetryTime() {
         assertThat(IntStream.range(0, 50).filter(i -> fails("S1", ELSEWHERE)).count())
                 .isEqualTo(Limit.LOGIN_FAILURES.atOnce());
         Refused refused = refused("S1", ELSEWHERE);
@@ -57,13 +57,13 @@ class AttemptLimiterTest {
         assertThat(attempts.logIn("S2", ELSEWHERE)).as("another account").isInstanceOf(Try.class);
         assertThat(attempts.logIn("S1", CAMPUS)).as("another address").isInstanceOf(Try.class);
 
-        passes(Duration.ofMillis(refused.retryMillis()));
+        advance(Duration.ofMillis(refused.retryMillis()));
         assertThat(fails("S1", ELSEWHERE)).isTrue();
         assertThat(fails("S1", ELSEWHERE)).isFalse();
     }
 
     @Test
-    void whoTriesManyAccountsHasToWaitAndThoseWhoUseTheSameAddressDoNot() {
+    void guessingManyAccountsIsThrottledExceptForKnownUsersOfTheAddress() {
         succeeds("S1", CAMPUS);
         assertThat(IntStream.range(0, 500)
                         .filter(i -> fails("victim" + i, CAMPUS))
@@ -75,7 +75,7 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void strangersKeepNobodyWaitingWhereTheAccountHasBeenUsed() {
+    void attackersCannotLockAUserOutOfAKnownAddress() {
         attempts.uses("S1", CAMPUS);
         for (int address = 100; address < 200; address++) {
             for (int i = 0; i < 10; i++) {
@@ -83,7 +83,7 @@ class AttemptLimiterTest {
             }
         }
         assertThat(refused("S1", ELSEWHERE).limit()).isEqualTo(Limit.LOGIN_FAILURES_PER_ACCOUNT);
-        // Some sit behind the same address as the right one.
+        // Some attackers share the legitimate user's address.
         for (int i = 0; i < 300; i++) {
             assertThat(fails("S1", CAMPUS)).isTrue();
         }
@@ -94,16 +94,16 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void oneAddressAloneLocksNobodyOutElsewhere() {
+    void failuresFromOneAddressDoNotLockTheAccountElsewhere() {
         for (int second = 0; second < 100_000; second += 10) {
             fails("S1", ELSEWHERE);
-            passes(Duration.ofSeconds(10));
+            advance(Duration.ofSeconds(10));
         }
         assertThat(attempts.logIn("S1", CAMPUS)).isInstanceOf(Try.class);
     }
 
     @Test
-    void aPasswordThatNobodyLookedAtIsNoFailure() {
+    void uncheckedPasswordDoesNotCountAsAFailure() {
         for (int i = 0; i < 100; i++) {
             try (var attempt = (Try) attempts.logIn("S1", ELSEWHERE)) {
                 assertThat(attempt.failed()).isFalse();
@@ -112,7 +112,7 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void oneAddressHasSoManyPasswordsLookedAtAtATime() {
+    void concurrentPasswordChecksAreLimitedPerAddress() {
         var begun = new ArrayList<Try>();
         while (attempts.logIn("S" + begun.size(), ELSEWHERE) instanceof Try attempt) {
             begun.add(attempt);
@@ -126,7 +126,7 @@ class AttemptLimiterTest {
     }
 
     @Test
-    void oneAddressMakesSoManyAccounts() {
+    void registrationsAreLimitedPerAddress() {
         int made = 0;
         while (attempts.register(ELSEWHERE) instanceof Try attempt) {
             attempt.close();
@@ -134,13 +134,13 @@ class AttemptLimiterTest {
         }
         assertThat(made).isEqualTo(Limit.REGISTRATIONS_PER_ADDRESS.atOnce());
         assertThat(attempts.register(CAMPUS)).isInstanceOf(Try.class);
-        passes(Limit.REGISTRATIONS_PER_ADDRESS.each());
+        advance(Limit.REGISTRATIONS_PER_ADDRESS.each());
         assertThat(attempts.register(ELSEWHERE)).isInstanceOf(Try.class);
         assertThat(attempts.register(ELSEWHERE)).isInstanceOf(Refused.class);
     }
 
     @Test
-    void noTableGrowsForEver() {
+    void rateLimiterTracksABoundedNumberOfKeys() {
         var budget = new RateLimiter<Integer>(() -> nanos, 2, Duration.ofSeconds(1), 1_000);
         for (int key = 0; key < 5_000; key++) {
             budget.spend(key);

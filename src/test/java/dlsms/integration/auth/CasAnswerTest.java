@@ -27,7 +27,7 @@ class CasAnswerTest {
     }
 
     @Test
-    void attributesAreElements() throws Exception {
+    void attributesAreReadFromChildElements() throws Exception {
         assertThat(success("""
                   <cas:user> s1 </cas:user>
                   <cas:attributes>
@@ -45,7 +45,7 @@ class CasAnswerTest {
     }
 
     @Test
-    void attributesOfOlderServersHaveTheirNamesInAttributes() throws Exception {
+    void nameValueAttributesOfOlderServersAreRead() throws Exception {
         assertThat(success("""
                   <cas:user>s1</cas:user>
                   <cas:attribute name="displayName" value="Ada Meyer"/>
@@ -62,7 +62,7 @@ class CasAnswerTest {
     }
 
     @Test
-    void aFailureIsToldWithItsCode() {
+    void authenticationFailureIsReportedWithItsCode() {
         assertThatThrownBy(() -> read("""
                         <cas:authenticationFailure code="INVALID_TICKET">
                           Ticket ST-1 not recognized
@@ -71,15 +71,15 @@ class CasAnswerTest {
                 .hasMessageContaining("INVALID_TICKET: Ticket ST-1 not recognized");
     }
 
-    /** A server that doesn't escape names would let people choose who they are. */
+    /** A CAS server that doesn't escape names would otherwise let users inject another identity. */
     @ParameterizedTest
     @ValueSource(strings = {"", "<cas:user/>", "<cas:user>s1</cas:user><cas:user>admin</cas:user>", "<user>s1"})
-    void anAnswerNamesOnePerson(String content) {
+    void responseMustNameExactlyOneUser(String content) {
         assertThatThrownBy(() -> success(content)).isInstanceOf(Refused.class);
     }
 
     @Test
-    void entitiesReadNoFiles(@TempDir Path folder) throws Exception {
+    void xmlEntitiesAreRefused(@TempDir Path folder) throws Exception {
         Path secret = Files.writeString(folder.resolve("secret"), "s1");
         String answer = "<serviceResponse><authenticationSuccess><user>&a;</user></authenticationSuccess>"
                 + "</serviceResponse>";

@@ -18,7 +18,7 @@ class CasSessionsTest {
     private final CasSessions sessions = new CasSessions(() -> secrets, () -> now);
 
     @Test
-    void aNameIsValidAsLongAsASession() {
+    void sessionNameExpiresWithTheSession() {
         String name = sessions.name(ADA).orElseThrow();
         assertThat(sessions.user(name)).contains(ADA);
         now = now.plus(Tokens.LIFETIME);
@@ -28,7 +28,7 @@ class CasSessionsTest {
     }
 
     @Test
-    void nobodyCanMakeANameForSomebodyElse() {
+    void forgedSessionNamesAreRejected() {
         String name = sessions.name(ADA).orElseThrow();
         String key = name.substring(name.lastIndexOf('-'));
         for (String wrong : List.of(
@@ -38,7 +38,7 @@ class CasSessionsTest {
     }
 
     @Test
-    void secretsCanChange() {
+    void sessionNameStaysValidUntilItsSecretIsRemoved() {
         String name = sessions.name(ADA).orElseThrow();
         secrets = List.of("another secret with its 32 bytes".getBytes(StandardCharsets.US_ASCII), new byte[32]);
         assertThat(sessions.user(name)).contains(ADA);

@@ -32,7 +32,7 @@ class ConfirmationTokensTest {
     }
 
     @Test
-    void anotherNodeReadsTheSamePerson() {
+    void confirmationTokenIsReadableByAnotherNode() {
         var other = new Tokens(() -> List.of(secret(2), secret(1)), () -> now).confirmations();
         var unknown = new Person(Optional.empty(), "s2021002", "Ben", Optional.empty(), Optional.empty());
         for (Person person : List.of(ADA, unknown)) {
@@ -42,7 +42,7 @@ class ConfirmationTokensTest {
     }
 
     @Test
-    void itExpiresAfterAMinute() {
+    void confirmationTokenExpiresAfterAMinute() {
         String statement = tokens.confirmations().issue(ADA).orElseThrow();
         now = now.plusSeconds(59);
         assertThat(tokens.confirmations().read(statement)).contains(ADA);
@@ -51,7 +51,7 @@ class ConfirmationTokensTest {
     }
 
     @Test
-    void neitherKindOfTokenStandsForTheOther() {
+    void sessionAndConfirmationTokensAreNotInterchangeable() {
         String session =
                 tokens.issue(new Actor(new UserId(1), Role.STAFF, "Lena"), "l7").orElseThrow();
         assertThat(tokens.confirmations().read(session)).isEmpty();
@@ -60,7 +60,7 @@ class ConfirmationTokensTest {
     }
 
     @Test
-    void nobodyElseCanMakeOne() {
+    void confirmationTokenRequiresTheCurrentSecret() {
         String statement = tokens.confirmations().issue(ADA).orElseThrow();
         secrets = List.of(secret(2));
         assertThat(tokens.confirmations().read(statement)).isEmpty();

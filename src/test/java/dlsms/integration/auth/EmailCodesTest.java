@@ -17,7 +17,7 @@ class EmailCodesTest {
     private final EmailCodes codes = new EmailCodes(() -> new byte[] {1, 2, 3}, () -> nanos);
 
     @Test
-    void aCodeIsForOneAccountAndAddress() {
+    void codeIsValidOnlyForOneAccountAndAddress() {
         String code = codes.code(ANN, EMAIL, NOON);
         assertThat(code).matches("[0-9]{6}");
         assertThat(codes.isCode(ANN, EMAIL, code.substring(0, 3) + " " + code.substring(3), NOON))
@@ -28,7 +28,7 @@ class EmailCodesTest {
     }
 
     @Test
-    void aCodeIsGoodForHalfAnHourAtLeast() {
+    void codeIsValidForThirtyToSixtyMinutes() {
         for (int minutes = 0; minutes < 60; minutes += 10) {
             Instant sent = NOON.plus(Duration.ofMinutes(minutes));
             String code = codes.code(ANN, EMAIL, sent);
@@ -40,7 +40,7 @@ class EmailCodesTest {
     }
 
     @Test
-    void wrongCodesAreSlowedDownForEachAccount() {
+    void wrongCodesAreThrottledPerAccount() {
         for (int i = 0; i < 10; i++) {
             assertThat(codes.waitMillis(EmailCodes.Limit.WRONG, ANN)).isZero();
             codes.count(EmailCodes.Limit.WRONG, ANN);

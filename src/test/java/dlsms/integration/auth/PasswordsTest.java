@@ -23,13 +23,13 @@ class PasswordsTest {
     }
 
     @Test
-    void theHashOfTheSampleDataIsOfItsPassword() {
+    void sampleHashMatchesTheSamplePassword() {
         assertThat(matches("password123", Optional.of(SAMPLE))).isTrue();
         assertThat(matches("password124", Optional.of(SAMPLE))).isFalse();
     }
 
     @Test
-    void aHashIsOfItsPasswordAlone() {
+    void hashIsSaltedAndMatchesOnlyItsPassword() {
         String hash = hash("correct horse", Optional.empty());
 
         assertThat(hash).startsWith("$2b$12$");
@@ -39,7 +39,7 @@ class PasswordsTest {
     }
 
     @Test
-    void aRepeatedRequestGetsTheSameHashAndNobodyElseDoes() {
+    void saltIsRepeatableOnlyForTheSameUserAndRequest() {
         byte[] secret = new byte[32];
         byte[] salt = Passwords.salt(secret, "S1", "request-1");
 
@@ -54,12 +54,12 @@ class PasswordsTest {
         long start = System.nanoTime();
         assertThat(matches("password123", Optional.empty())).isFalse();
 
-        // No processor hashes faster at cost 12, so a slow machine can't make this fail.
+        // No processor hashes in under 40 ms at cost 12, and a slow machine cannot fail a lower bound.
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofMillis(40));
     }
 
     @Test
-    void anEmptyOrOverlongPasswordIsJustWrong() {
+    void emptyOrOverlongPasswordDoesNotMatch() {
         String long72 = "x".repeat(72);
         String hash = hash(long72, Optional.empty());
 
@@ -75,7 +75,7 @@ class PasswordsTest {
     }
 
     @Test
-    void whenTooManyWaitTheNextIsToldSoAtOnce() throws Exception {
+    void passwordCheckIsRefusedImmediatelyWhenTheQueueIsFull() throws Exception {
         var hold = new CountDownLatch(1);
         List<CompletableFuture<Boolean>> taken = new ArrayList<>();
         taken.add(passwords
@@ -95,7 +95,7 @@ class PasswordsTest {
         }
     }
 
-    // Nobody waits for these any more, so they cost nothing when their turn comes.
+    // Queues a check whose caller has already given up, so that it is skipped without hashing.
     private Optional<CompletableFuture<Boolean>> more() {
         return passwords.matches(Passwords.Lane.FIRST, "password123", Optional.of(SAMPLE), () -> false);
     }

@@ -1,6 +1,6 @@
 package dlsms.integration.auth;
 
-/** Real bcrypt at its lowest work factor. The usual one would take a quarter of the tests' processor time. */
+/** Real bcrypt at its lowest cost factor. The default cost would take a quarter of the test suite's CPU time. */
 public final class QuickPasswords {
 
     /** The hash of password123. */

@@ -36,7 +36,7 @@ class TokensTest {
     private final Tokens tokens = new Tokens(() -> secret.stream().toList(), () -> now);
 
     @Test
-    void aTokenSaysWhoItIsFor() {
+    void tokenIdentifiesItsUser() {
         String token = tokens.issue(ALICE).orElseThrow();
 
         assertThat(tokens.verify(token))
@@ -49,7 +49,7 @@ class TokensTest {
     }
 
     @Test
-    void itHoldsTheClaimsThatClientsOfTheOriginalRead() throws Exception {
+    void tokenHasTheClaimsThatClientsOfTheOriginalSystemRead() throws Exception {
         JWTClaimsSet claims = SignedJWT.parse(tokens.issue(ALICE).orElseThrow()).getJWTClaimsSet();
 
         assertThat(claims.getIntegerClaim("user_id")).isEqualTo(1);
@@ -78,7 +78,7 @@ class TokensTest {
     }
 
     @Test
-    void anOperatorIsNoUserButStaff() {
+    void operatorTokenHasStaffRightsWithoutAnAccount() {
         var operator = new Actor(new UserId(0), Role.STAFF, "operator");
 
         assertThat(tokens.verify(tokens.issue(operator, "").orElseThrow()))
@@ -86,7 +86,7 @@ class TokensTest {
     }
 
     @Test
-    void afterADayItIsExpiredAlsoWhereItWasVerifiedBefore() {
+    void tokenExpiresAfterADayEvenIfCached() {
         String token = tokens.issue(ALICE).orElseThrow();
         assertThat(tokens.verify(token)).isInstanceOf(TokenStatus.Valid.class);
 
@@ -99,7 +99,7 @@ class TokensTest {
     }
 
     @Test
-    void aTokenOfAnotherSecretIsForged() {
+    void tokenSignedWithAnotherSecretIsInvalid() {
         String forged =
                 new Tokens(() -> List.of(secretOf(2)), () -> now).issue(ALICE).orElseThrow();
 
@@ -107,7 +107,7 @@ class TokensTest {
     }
 
     @Test
-    void aTokenWhoseClaimsWereChangedIsForged() {
+    void tokenWithModifiedClaimsIsInvalid() {
         String[] parts = tokens.issue(ALICE).orElseThrow().split("\\.");
         String claims = new String(Base64.getUrlDecoder().decode(parts[1]), StandardCharsets.UTF_8);
         String staff = claims.replace("\"staff\":false", "\"staff\":true");
@@ -119,7 +119,7 @@ class TokensTest {
     }
 
     @Test
-    void aTokenThatNobodySignedIsForged() {
+    void unsignedTokenIsInvalid() {
         JWTClaimsSet claims = claims().build();
         String bare = new PlainJWT(claims).serialize();
 
@@ -128,7 +128,7 @@ class TokensTest {
     }
 
     @Test
-    void onlyTheOneAlgorithmIsTakenEvenWithTheRightSecret() throws Exception {
+    void otherAlgorithmsAreRejectedEvenWithTheRightSecret() throws Exception {
         secret = Optional.of(Arrays.copyOf(secretOf(1), 64));
         var other = new SignedJWT(new JWSHeader(JWSAlgorithm.HS512), claims().build());
         other.sign(new MACSigner(secret.orElseThrow()));
@@ -137,7 +137,7 @@ class TokensTest {
     }
 
     @Test
-    void aTokenThatNeverExpiresOrIsForNobodyIsInvalid() throws Exception {
+    void tokenWithoutAnExpiryOrAValidUserIdIsInvalid() throws Exception {
         assertThat(tokens.verify(signed(claims().expirationTime(null)))).isEqualTo(new TokenStatus.Invalid());
         assertThat(tokens.verify(signed(claims().claim("user_id", null)))).isEqualTo(new TokenStatus.Invalid());
         assertThat(tokens.verify(signed(claims().claim("user_id", -1)))).isEqualTo(new TokenStatus.Invalid());
@@ -147,14 +147,14 @@ class TokensTest {
     }
 
     @Test
-    void whatIsNoTokenIsInvalid() {
+    void malformedTokensAreInvalid() {
         for (String text : new String[] {"", ".", "..", "a.b.c", "null", "\0", "{}", "x".repeat(1 << 20)}) {
             assertThat(tokens.verify(text)).isEqualTo(new TokenStatus.Invalid());
         }
     }
 
     @Test
-    void whenTheSecretChangesOldTokensAreInvalidAlsoWhereTheyWereVerifiedBefore() {
+    void changingTheSecretInvalidatesCachedTokens() {
         String token = tokens.issue(ALICE).orElseThrow();
         assertThat(tokens.verify(token)).isInstanceOf(TokenStatus.Valid.class);
 
@@ -163,9 +163,9 @@ class TokensTest {
         assertThat(tokens.verify(tokens.issue(ALICE).orElseThrow())).isInstanceOf(TokenStatus.Valid.class);
     }
 
-    /** One node after the other: so at each moment some are a step behind the rest. */
+    /** Nodes are updated one at a time, so some are always one step behind the others. */
     @Test
-    void inThreeStepsASecretIsReplacedWithoutLoggingAnybodyOut() {
+    void threeStepSecretRotationSignsNobodyOut() {
         byte[] old = secretOf(1);
         byte[] fresh = secretOf(2);
         var steps = List.of(List.of(old), List.of(old, fresh), List.of(fresh, old), List.of(fresh));
@@ -183,7 +183,7 @@ class TokensTest {
     }
 
     @Test
-    void aFingerprintTellsSecretsApartAndIsForgottenWithItsNode() {
+    void fingerprintsRevealNodesWithADifferentSecret() {
         Tokens here = tokensOf(List.of(secretOf(1)));
         assertThat(here.prints().own()).singleElement().asString().matches("[0-9a-f]{16}");
         here.prints().heard("n2", tokensOf(List.of(secretOf(2))).prints().told());
@@ -207,7 +207,7 @@ class TokensTest {
     }
 
     @Test
-    void withoutASecretNobodyCanTell() {
+    void tokensCannotBeIssuedOrVerifiedWithoutASecret() {
         String token = tokens.issue(ALICE).orElseThrow();
         secret = Optional.empty();
 
@@ -227,7 +227,7 @@ class TokensTest {
     }
 
     @Test
-    void moreTokensThanAreRememberedAreStillVerified() {
+    void tokensAreStillVerifiedWhenTheCacheIsFull() {
         var many = new Tokens(() -> secret.stream().toList(), () -> now);
         String first = many.issue(ALICE).orElseThrow();
         for (int number = 0; number < Tokens.VERIFIED_MAX + 10; number++) {

@@ -27,7 +27,7 @@ class UniversityClaimsTest {
     }
 
     @Test
-    void theSubjectIdentifiesAPersonForGood() throws Exception {
+    void subjectClaimIsThePermanentIdentity() throws Exception {
         assertThat(person("name=name", Map.of()).identity())
                 .contains(new ExternalIdentity("https://login.example.org", "7f3a"));
         assertThat(person("subject=oid", Map.of("oid", "c0ffee")).identity())
@@ -46,7 +46,7 @@ class UniversityClaimsTest {
         "s2021001@gmail.example, s2021001@gmail.example",
         "@uni.example, @uni.example"
     })
-    void onlyTheNamedDomainIsCutOff(String told, String studentId) throws Exception {
+    void onlyTheConfiguredDomainIsStripped(String told, String studentId) throws Exception {
         assertThat(person("domain=uni.example", Map.of("preferred_username", told))
                         .studentId())
                 .isEqualTo(studentId);
@@ -55,7 +55,7 @@ class UniversityClaimsTest {
     }
 
     @Test
-    void aMailAddressIsReadIfItIsOne() throws Exception {
+    void emailClaimIsUsedOnlyIfValid() throws Exception {
         assertThat(person("email=mail", Map.of("mail", "ann@uni.example")).email())
                 .contains("ann@uni.example");
         assertThat(person("email=mail", Map.of("mail", "ann")).email()).isEmpty();
@@ -64,7 +64,7 @@ class UniversityClaimsTest {
     }
 
     @Test
-    void aClaimGivesARoleAndTakesItAway() throws Exception {
+    void claimGrantsAndRevokesARole() throws Exception {
         String options = "staff=groups:librarians,operator=groups:admins";
         assertThat(role(options, Map.of("groups", List.of("x", "librarians")))).contains(Role.STAFF);
         assertThat(role(options, Map.of("groups", List.of("admins")))).contains(Role.OPERATOR);
@@ -86,9 +86,9 @@ class UniversityClaimsTest {
         assertThat(person(options, Map.of("groups", List.of())).group()).contains("");
     }
 
-    /** A librarian who has left must not stay staff because nobody says whether they administer servers. */
+    /** A librarian who has left must lose the staff role, even if the operator claim is missing. */
     @Test
-    void noOfOneClaimCountsWithoutTheOther() throws Exception {
+    void staffRoleIsRevokedEvenIfTheOperatorClaimIsMissing() throws Exception {
         String options = "staff=groups:librarians,operator=roles:admin";
         assertThat(role(options, Map.of("groups", List.of()))).contains(Role.STUDENT);
         assertThat(role(options, Map.of("roles", List.of("admin")))).isEmpty();
@@ -116,7 +116,7 @@ class UniversityClaimsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"student_id", "student_id=", "mail=email", "staff=groups"})
-    void anInvalidOptionIsNamed(String text) {
+    void invalidClaimOptionIsRejected(String text) {
         assertThatThrownBy(() -> UniversityClaims.parse(text)).isInstanceOf(IllegalArgumentException.class);
     }
 }

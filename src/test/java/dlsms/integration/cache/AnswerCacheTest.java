@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Two nodes and a real Redis that does as it should. */
+/** Tests the caches of two nodes with a real, healthy Redis. */
 @Tier.All
 class AnswerCacheTest {
 
@@ -61,7 +61,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void whatOneNodeMadeAnotherFindsInRedisAndThenInItsOwnMemory() {
+    void anotherNodeFindsAnAnswerInRedisAndThenCachesItLocally() {
         CacheKey key = key("Main", 7, "q");
         one.putIntoRedis(key);
 
@@ -74,7 +74,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void anotherVersionIsAnotherAnswer() {
+    void eachVersionHasItsOwnAnswer() {
         one.putIntoRedis(key("Main", 7, "q"));
 
         assertThat(two.ask(key("Main", 8, "q"))).isEqualTo(right(key("Main", 8, "q")));
@@ -83,7 +83,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void sixtyFourWhoAskAtOnceHaveItMadeOnce() throws Exception {
+    void concurrentRequestsComputeTheAnswerOnce() throws Exception {
         CacheKey key = key("Main", 7, "q");
         var go = new CountDownLatch(1);
         var answers = new ArrayList<CompletableFuture<String>>();
@@ -109,7 +109,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void whoJoinsOneThatBreaksIsNotBroken() {
+    void waitingCallerSucceedsIfTheSharedComputationFails() {
         CacheKey key = key("Main", 7, "q");
         var made = new CompletableFuture<CachedAnswer<String>>();
         var first = one.cache.answer(key, NOW, () -> made);
@@ -121,7 +121,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void whoJoinsOneThatTakesTooLongDoesNotWaitForIt() {
+    void waitingCallerStopsWaitingForASlowComputation() {
         CacheKey key = key("Main", 7, "q");
         one.cache.answer(key, NOW, CompletableFuture::new);
 
@@ -129,7 +129,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void whoJoinsOneThatHoldsAtAnotherTimeOnlyHasItsOwnMade() {
+    void waitingCallerRecomputesIfTheSharedAnswerHasExpired() {
         CacheKey key = key("Main", 7, "q");
         var made = new CompletableFuture<CachedAnswer<String>>();
         one.cache.answer(key, NOW.minusSeconds(60), () -> made);
@@ -140,7 +140,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void anAnswerThatHoldsForATimeIsFoundOnlyThen() {
+    void answerIsNotReturnedAfterItsValidityEnds() {
         CacheKey key = key("Main", 7, "q");
         Instant end = NOW.plusSeconds(60);
         var early = new CachedAnswer<>("until the hour", 7, Instant.MIN, end);
@@ -157,7 +157,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void withoutRedisEachNodeKeepsItsOwn() {
+    void localCacheWorksWithoutRedis() {
         var place = new AnswerCache.Settings(Optional.empty(), SETTINGS);
         try (var alone = new TestCache(place)) {
             CacheKey key = key("Main", 7, "q");
@@ -170,7 +170,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void keysLiveForTheirTimeAndSoDoesTheirIndex() {
+    void keysAndTheirIndexHaveATtl() {
         CacheKey key = key("Main", 7, "q");
         one.putIntoRedis(key);
 
@@ -181,7 +181,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void afterItsTimeAKeyIsGone() {
+    void keyExpiresAfterItsTtl() {
         var settings =
                 new CacheSettings(Duration.ofSeconds(5), Duration.ZERO, Duration.ofMillis(50), 1 << 20, 10_000, 128);
         try (var shortLived = TestCache.on(redis.uri(), settings)) {
@@ -191,7 +191,7 @@ class AnswerCacheTest {
     }
 
     @Test
-    void anAnswerThatIsTooLargeIsGivenAndNotPutIntoRedis() {
+    void oversizedAnswerIsReturnedButNotStoredInRedis() {
         CacheKey key = key("Main", 7, "x".repeat(SETTINGS.answerBytesMax()));
 
         assertThat(one.ask(key)).isEqualTo(right(key));
@@ -200,8 +200,8 @@ class AnswerCacheTest {
     }
 
     @Test
-    void whatAChangeMadeOldIsTakenAwayEverywhereAndNothingElse() {
-        // More than are taken away at once.
+    void changeInvalidatesOnlyOutdatedAnswersOnAllNodes() {
+        // Store more keys than one invalidation batch deletes.
         for (int batch = 1; batch <= 6; batch++) {
             int stores = 100 * batch;
             IntStream.range(stores - 100, stores).forEach(i -> one.askLater(key("Main", 7, "q" + i)));
@@ -228,7 +228,7 @@ class AnswerCacheTest {
         assertThat(redis.command("EXISTS", new CacheKey("c1", CacheKey.ALL, 8, "q").text()))
                 .isEqualTo("0");
         assertThat(redis.command("EXISTS", key("Main", 7, "q1").text())).isEqualTo("0");
-        // The three that are left, and their indexes.
+        // Three answers remain, each with its index.
         assertThat(redis.keys()).isEqualTo(6);
         long bytes = two.cache.figures().localBytes();
         assertThat(bytes).isPositive().isLessThan(1_000);

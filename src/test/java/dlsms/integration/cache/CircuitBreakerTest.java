@@ -12,7 +12,7 @@ class CircuitBreakerTest {
     private final CircuitBreaker breaker = new CircuitBreaker(nanos::get);
 
     @Test
-    void someFailuresInARowOpenItAndASuccessBetweenThemDoesNot() {
+    void onlyConsecutiveFailuresOpenTheBreaker() {
         fail(CircuitBreaker.FAILURES_MAX - 1);
         breaker.succeeded();
         fail(CircuitBreaker.FAILURES_MAX - 1);
@@ -25,7 +25,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void afterThePauseOneTriesAndOpensItForAllIfItGoesWell() {
+    void successfulTrialCallAfterThePauseClosesTheBreaker() {
         fail(CircuitBreaker.FAILURES_MAX);
         pass(CircuitBreaker.PAUSE_MIN);
 
@@ -38,7 +38,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void thePauseGrowsWithEachTryThatFailsUpToALimit() {
+    void pauseDoublesWithEachFailedTrialUpToALimit() {
         fail(CircuitBreaker.FAILURES_MAX);
         for (Duration pause = CircuitBreaker.PAUSE_MIN;
                 pause.compareTo(CircuitBreaker.PAUSE_MAX) < 0;
@@ -57,7 +57,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void whoTriesAndNeverSaysWhatCameOfItKeepsNobodyAwayForGood() {
+    void unreportedTrialCallDoesNotBlockLaterTrials() {
         fail(CircuitBreaker.FAILURES_MAX);
         pass(CircuitBreaker.PAUSE_MIN);
         assertThat(breaker.allows()).isTrue();
@@ -66,7 +66,7 @@ class CircuitBreakerTest {
     }
 
     @Test
-    void failuresOfCallsThatBeganBeforeItOpenedDoNotMakeThePauseLonger() {
+    void failuresOfEarlierCallsDoNotExtendThePause() {
         fail(CircuitBreaker.FAILURES_MAX);
         fail(64);
         pass(CircuitBreaker.PAUSE_MIN);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Others write into the same Redis, under our keys too: by mistake, or to have us say what is not true. */
+/** Tests a Redis in which other clients write to the cache's keys, by mistake or to forge answers. */
 @Tier.All
 class ForeignValuesTest {
 
@@ -52,19 +52,19 @@ class ForeignValuesTest {
     }
 
     @Test
-    void garbageIsNotThereAndIsReplaced() {
+    void garbageValueIsAMissAndIsReplaced() {
         for (String garbage : new String[] {"x", "\u0001", "\u0001".repeat(100), right(KEY)}) {
             redis.flush();
             redis.command("SET", KEY.text(), garbage);
             try (var node = TestCache.on(redis)) {
-                assertMadeAndPutThere(node);
+                assertComputedAndStored(node);
                 assertThat(node.redis().badValues()).isEqualTo(1);
             }
         }
     }
 
     @Test
-    void anOlderAnswerCopiedToANewerKeyIsNotThere() {
+    void answerCopiedToANewerKeyIsAMiss() {
         CacheKey newer = key("Main", 8, "q");
         one.putIntoRedis(KEY);
         redis.command("RENAME", KEY.text(), newer.text());
@@ -74,25 +74,25 @@ class ForeignValuesTest {
     }
 
     @Test
-    void anotherTypeIsNotThereAndIsReplaced() {
+    void valueOfTheWrongTypeIsAMissAndIsReplaced() {
         redis.command("RPUSH", KEY.text(), "x");
 
-        assertMadeAndPutThere(one);
+        assertComputedAndStored(one);
         assertThat(one.redis().badValues()).isEqualTo(1);
         assertThat(one.redis().errors()).isZero();
     }
 
     @Test
-    void aHugeValueIsNotRead() {
+    void oversizedRedisValueIsNotRead() {
         redis.command("SETRANGE", KEY.text(), Integer.toString(100 << 20), "x");
 
-        assertMadeAndPutThere(one);
+        assertComputedAndStored(one);
         assertThat(one.redis().badValues()).isEqualTo(1);
         assertThat(one.redis().errors()).isZero();
     }
 
     @Test
-    void anAnswerOfAnotherReleaseIsNotThere() {
+    void answerFromAnotherReleaseIsAMiss() {
         CacheKey unreadable = key("Main", 7, "unreadable");
         one.putIntoRedis(unreadable);
 
@@ -102,7 +102,7 @@ class ForeignValuesTest {
     }
 
     @Test
-    void anotherTypeInThePlaceOfTheIndexGoes() {
+    void indexOfTheWrongTypeIsDeleted() {
         redis.command("SET", INDEX, "x");
         one.ask(KEY);
         await().atMost(SOON).until(() -> redis.command("TYPE", INDEX).equals("none"));
@@ -116,7 +116,7 @@ class ForeignValuesTest {
     }
 
     @Test
-    void namesInTheIndexThatAreNotOursAreNotTakenAway() {
+    void foreignKeysListedInTheIndexAreNotDeleted() {
         redis.command("SET", "their:key", "x");
         redis.command("ZADD", INDEX, "1", "their:key");
         one.putIntoRedis(KEY);
@@ -128,7 +128,7 @@ class ForeignValuesTest {
     }
 
     @Test
-    void whatOthersPublishChangesNoAnswer() {
+    void foreignInvalidationMessagesCauseNoWrongAnswer() {
         one.ask(KEY);
         redis.command("PUBLISH", Invalidation.CHANNEL, "nonsense");
         redis.command("PUBLISH", Invalidation.CHANNEL, "another-cluster 99 Main");
@@ -139,7 +139,7 @@ class ForeignValuesTest {
         assertThat(one.ask(KEY)).isEqualTo(right(KEY));
     }
 
-    private void assertMadeAndPutThere(TestCache node) {
+    private void assertComputedAndStored(TestCache node) {
         assertThat(node.ask(KEY)).isEqualTo(right(KEY));
         assertThat(node.made).hasValue(1);
         await().atMost(SOON).until(() -> node.redis().stores() == 1);

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** What Redis has not done is tried again, whatever became of the connection. */
+/** Checks that an unfinished invalidation is retried, whatever happened to the connection. */
 @Tier.All
 class InvalidatorTest {
 
-    /** Its command ends neither well nor with an error of Redis: it is cancelled. */
+    /** The pending command is cancelled, so it neither succeeds nor gets a Redis error. */
     @Test
-    void aConnectionThatIsLetGoInTheMiddleLosesNoScope() {
+    void invalidationIsRetriedAfterTheConnectionIsReplaced() {
         try (var redis = RealRedis.start("invalidator-test");
                 var relay = TcpRelay.to(redis.port());
                 var link = new RedisLink(address(relay.port()), Invalidation.CHANNEL, (channel, message) -> {})) {

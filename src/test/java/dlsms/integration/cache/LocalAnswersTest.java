@@ -24,7 +24,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void anAnswerIsFoundOnlyAtTimesForWhichItHolds() {
+    void answerIsFoundOnlyDuringItsValidity() {
         CacheKey key = key("Main", 7, "q");
         answers.put(key, new CachedAnswer<>("a", 7, NOW, NOW.plusSeconds(60)), 10);
 
@@ -35,7 +35,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void aNewVersionTakesThePlaceOfTheOlderAnswerToTheSameQuery() {
+    void newVersionReplacesTheOlderAnswerToTheSameQuery() {
         put(key("Main", 7, "q"), "a");
         put(key("Science", 3, "q"), "c");
         assertThat(answers.last(key("Main", 9, "q"))).contains("a");
@@ -49,7 +49,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void whatComesLateIsNotKept() {
+    void olderVersionDoesNotReplaceANewerAnswer() {
         put(key("Main", 9, "q"), "new");
         put(key("Main", 7, "q"), "late");
 
@@ -58,7 +58,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void itNeverTakesMoreThanItMayAndLetsGoOfWhatWasNotUsedForLongest() {
+    void leastRecentlyUsedAnswerIsEvictedAtTheSizeLimit() {
         for (int i = 0; i < 8; i++) {
             answers.put(key("Main", 7, "q" + i), answer("a" + i, 7), 1_000);
         }
@@ -72,7 +72,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void oneAnswerMayNotTakeThePlaceOfAllOthers() {
+    void oversizedAnswerIsNotCached() {
         put(key("Main", 7, "q"), "a");
         answers.put(key("Main", 7, "large"), answer("b", 7), 1_001);
 
@@ -81,7 +81,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void theSameKeyIsCountedOnce() {
+    void replacedAnswerNoLongerCountsTowardsTheSize() {
         answers.put(key("Main", 7, "q"), answer("a", 7), 700);
         answers.put(key("Main", 7, "q"), answer("b", 7), 300);
 
@@ -90,7 +90,7 @@ class LocalAnswersTest {
     }
 
     @Test
-    void whatIsOlderThanToldIsDroppedAndNothingElse() {
+    void dropRemovesOnlyOlderVersionsOfTheGivenScope() {
         put(key("Main", 7, "q"), "a");
         put(key("Science", 7, "q"), "b");
         answers.drop("Main", 7);

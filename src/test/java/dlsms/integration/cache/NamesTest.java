@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Keys, messages and addresses as they stand outside. */
+/** Tests the external formats of cache keys, invalidation messages and Redis addresses. */
 class NamesTest {
 
     @Test
-    void noTwoBranchesHaveOneScopeWhateverTheirNames() {
+    void differentBranchNamesHaveDifferentScopes() {
         var scopes = new TreeSet<>(List.of(CacheKey.ALL, CacheKey.CATALOGUE));
         List<String> names = List.of("Main Library", "Main+Library", "*", "%2A", "@", "a:b", "a", "", "keys", "ä");
         names.forEach(name -> scopes.add(CacheKey.branch(name)));
@@ -25,14 +25,14 @@ class NamesTest {
     }
 
     @Test
-    void aKeyNamesClusterScopeVersionAndAHashOfTheQuery() {
+    void keyContainsClusterScopeVersionAndQueryHash() {
         assertThat(new CacheKey("c1", CacheKey.branch("Main Library"), 42, "branches").text())
                 .matches("dlsms:c1:Main\\+Library:42:[0-9a-f]{32}");
         assertThat(CacheKey.index("c1", CacheKey.ALL)).isEqualTo("dlsms:c1:*:keys");
     }
 
     @Test
-    void aMessageSaysWhichAnswersAreOfNoMoreUse() {
+    void invalidationMessageSurvivesARoundTrip() {
         var gone = new Invalidation("c1", 42, "Main+Library");
 
         assertThat(new String(gone.bytes(), StandardCharsets.UTF_8)).isEqualTo("c1 42 Main+Library");
@@ -42,14 +42,14 @@ class NamesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"", "c1", "c1 42", "c1 x Main", "c1 -1 Main", "c1 42 Main Library", "c1 9999999999999999999 M"})
-    void whatElseIsPublishedThereIsNone(String message) {
+    void malformedInvalidationMessagesAreIgnored(String message) {
         assertThat(Invalidation.parse(message.getBytes(StandardCharsets.UTF_8))).isEmpty();
         assertThat(Invalidation.parse(("c1 42 " + "x".repeat(5_000)).getBytes(StandardCharsets.UTF_8)))
                 .isEmpty();
     }
 
     @Test
-    void anAddressHasManyPartsThatMayBeLeftOut() {
+    void redisAddressIsParsedWithOptionalParts() {
         var whole = RedisAddress.of("rediss://us%20er:p%40ss+w@redis.example:7000/3", Optional.empty());
         var uri = whole.uri(Duration.ofSeconds(1));
         var short_ =
@@ -82,7 +82,7 @@ class NamesTest {
                 "redis://:secret@h h",
                 "redis-sentinel://h"
             })
-    void aWrongAddressIsSaidToBeWrongWithoutBeingShown(String text) {
+    void invalidAddressIsRejectedWithoutRevealingIt(String text) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> RedisAddress.of(text, Optional.empty()))
                 .withMessageContaining("redis://")

@@ -22,14 +22,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The client's own queues are bounded too: what Redis doesn't take is refused, not kept. */
+/** Tests the connection to Redis. The client's queues are bounded, so excess commands fail instead of piling up. */
 @Tier.All
 class RedisLinkTest {
 
     private static final String CHANNEL = "c";
 
     @Test
-    void commandsThatRedisDoesNotAnswerAreRefusedBeyondTheLimit() {
+    void unansweredCommandsAreRefusedBeyondTheLimit() {
         try (var redis = RealRedis.start("redis-link-test");
                 var relay = TcpRelay.to(redis.port());
                 var link = link(relay.port())) {
@@ -48,7 +48,7 @@ class RedisLinkTest {
     }
 
     @Test
-    void withoutAConnectionNothingIsKeptForLater() {
+    void commandsFailInsteadOfQueueingWhileDisconnected() {
         try (var redis = RealRedis.start("redis-link-test");
                 var link = link(redis.port())) {
             var commands = link.commands().orElseThrow();
@@ -60,9 +60,9 @@ class RedisLinkTest {
         }
     }
 
-    /** Many callers may find Redis silent at once, and each says so. */
+    /** Many callers may time out at the same moment, and each asks for a reconnect. */
     @Test
-    void renewedManyTimesAtOnceItHasTwoConnections() {
+    void concurrentReconnectsLeaveExactlyTwoConnections() {
         try (var redis = RealRedis.start("redis-link-test");
                 var link = link(redis.port())) {
             awaitTwoConnections(redis);
@@ -78,9 +78,9 @@ class RedisLinkTest {
         }
     }
 
-    /** To hear is what Redis may refuse for itself; and it lets go of whoever may no longer. */
+    /** Redis can deny subscriptions separately, and disconnects subscribers who lose the permission. */
     @Test
-    void aSubscriptionThatIsRefusedIsTriedAgain() {
+    void refusedSubscriptionIsRetried() {
         try (var redis = RealRedis.start("redis-link-test")) {
             redis.command("ACL", "SETUSER", "default", "resetchannels");
             var heard = new AtomicInteger();
@@ -111,12 +111,12 @@ class RedisLinkTest {
         });
     }
 
-    /** And not more later: a try that was begun too often would end by then. */
+    /** Waits until there are exactly two connections for three seconds, long enough for any extra attempt to finish. */
     static void awaitTwoConnections(RealRedis redis) {
         await("two connections").during(Duration.ofSeconds(3)).atMost(SOON).until(() -> connections(redis) == 2);
     }
 
-    // The one that asks is in the list too.
+    // Returns the number of connections, excluding the one that runs this query.
     private static long connections(RealRedis redis) {
         return redis.command("CLIENT", "LIST").lines().count() - 1;
     }
@@ -128,7 +128,7 @@ class RedisLinkTest {
     }
 
     @Test
-    void aServerShowsWhoItIs(@TempDir Path folder) throws IOException {
+    void tlsConnectionRequiresATrustedServerCertificate(@TempDir Path folder) throws IOException {
         Path keys = Authority.in(folder.resolve("ca"), Instant.now()).issue("r1", List.of("127.0.0.1"), Instant.now());
         Path strangers =
                 Authority.in(folder.resolve("other"), Instant.now()).issue("r1", List.of("127.0.0.1"), Instant.now());

@@ -16,27 +16,27 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /**
- * Three nodes share Redis while their state changes all the time, and answers are put there at once: nobody is given an
- * answer that is older than the state was when it was asked for.
+ * Checks that no reader gets an answer older than the state at the time of its request. Three nodes share Redis while
+ * the state changes continuously, and they store answers without delay.
  *
- * <p>It was seen to fail at once with the version left out of {@link CacheKey#text}, in Redis' names and in the MAC
- * alike.
+ * <p>The test fails immediately if the version is omitted from {@link CacheKey#text}, and thus from both the Redis key
+ * and the MAC.
  */
 @Tier.All
 class SharedAnswersTest {
 
     private static final int READERS = 12;
 
-    /** How many answers a reader asks for at least. All go on until answers came from Redis and from memory alike. */
+    /** The minimum number of reads per reader. Readers continue until both Redis and local memory have had hits. */
     private static final int READS = 400;
 
-    /** The newest version that is acknowledged; all nodes have it. */
+    /** The newest acknowledged version, which all nodes have applied. */
     private final AtomicLong state = new AtomicLong(1);
 
     private final AtomicBoolean over = new AtomicBoolean();
 
     @Test
-    void noAnswerIsOlderThanTheStateWasWhenItWasAskedFor() {
+    void answersAreNeverOlderThanTheStateAtRequestTime() {
         try (var redis = RealRedis.start("shared-answers-test");
                 var one = TestCache.on(redis);
                 var two = TestCache.on(redis);
@@ -94,7 +94,7 @@ class SharedAnswersTest {
 
     private static void pause() {
         try {
-            Thread.sleep(2); // the pace of the writes
+            Thread.sleep(2); // paces the writes
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
-/** What stands under our keys is an answer only if a node of the cluster put it there, for this very key. */
+/** Checks that a cached value is accepted only if a node of the cluster signed it for exactly that key. */
 class SignedAnswerCodecTest {
 
     private static final CacheKey KEY = new CacheKey("c1", "Main+Library", 42, "seats?branch=Main+Library");
@@ -18,7 +18,7 @@ class SignedAnswerCodecTest {
             new SignedAnswerCodec("secret of the cluster".getBytes(StandardCharsets.UTF_8));
 
     @Test
-    void whatIsClosedCanBeOpened() {
+    void signedAnswerSurvivesARoundTrip() {
         CachedAnswer<byte[]> opened =
                 codec.open(KEY, codec.close(KEY, answer(FROM, Instant.MAX))).orElseThrow();
 
@@ -31,7 +31,7 @@ class SignedAnswerCodecTest {
     }
 
     @Test
-    void anyFlippedBitIsFound() {
+    void everyFlippedBitIsDetected() {
         byte[] bytes = codec.close(KEY, answer(FROM, Instant.MAX));
         for (int bit = 0; bit < bytes.length * 8; bit++) {
             byte[] flipped = bytes.clone();
@@ -41,7 +41,7 @@ class SignedAnswerCodecTest {
     }
 
     @Test
-    void anyLengthThatIsNotItsOwnIsFound() {
+    void truncatedOrExtendedValueIsRejected() {
         byte[] bytes = codec.close(KEY, answer(FROM, Instant.MAX));
         for (int length = 0; length < bytes.length; length++) {
             assertThat(codec.open(KEY, Arrays.copyOf(bytes, length))).isEmpty();
@@ -50,7 +50,7 @@ class SignedAnswerCodecTest {
     }
 
     @Test
-    void anAnswerCopiedFromAnotherKeyIsNone() {
+    void answerCopiedFromAnotherKeyIsRejected() {
         byte[] bytes = codec.close(KEY, answer(FROM, Instant.MAX));
 
         assertThat(codec.open(new CacheKey("c1", KEY.scope(), 43, KEY.query()), bytes))
@@ -63,7 +63,7 @@ class SignedAnswerCodecTest {
     }
 
     @Test
-    void whoDoesNotKnowTheSecretCanNotMakeOne() {
+    void answerSignedWithAnotherSecretIsRejected() {
         var forger = new SignedAnswerCodec("a guess".getBytes(StandardCharsets.UTF_8));
 
         assertThat(codec.open(KEY, forger.close(KEY, answer(FROM, Instant.MAX))))

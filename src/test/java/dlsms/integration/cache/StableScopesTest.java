@@ -15,12 +15,12 @@ class StableScopesTest {
     private final StableScopes stableScopes = new StableScopes(AFTER, nanos::get);
 
     @Test
-    void whatIsSeenForTheFirstTimeMayBeOld() {
+    void scopeSeenForTheFirstTimeCountsAsStable() {
         assertThat(stableScopes.is(key("Main", 7, "q"))).isTrue();
     }
 
     @Test
-    void aNewVersionIsSettledAfterAWhile() {
+    void newVersionBecomesStableAfterADelay() {
         stableScopes.is(key("Main", 7, "q"));
         assertThat(stableScopes.is(key("Main", 8, "q"))).isFalse();
         nanos.addAndGet(AFTER.toNanos() - 1);
@@ -31,7 +31,7 @@ class StableScopesTest {
     }
 
     @Test
-    void anOlderVersionIsNot() {
+    void olderVersionIsNotStable() {
         stableScopes.is(key("Main", 8, "q"));
         assertThat(stableScopes.is(key("Main", 7, "q"))).isFalse();
         assertThat(stableScopes.is(key("Main", 8, "q"))).isTrue();
@@ -39,7 +39,7 @@ class StableScopesTest {
     }
 
     @Test
-    void itRemembersNoMoreScopesThanItMay() {
+    void numberOfTrackedScopesIsBounded() {
         stableScopes.is(key("Main", 7, "q"));
         stableScopes.is(key("Main", 8, "q"));
         for (int i = 0; i < StableScopes.SCOPES_MAX; i++) {

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The cache of one node, with texts for answers. Its timeout is long, for the machine may be busy. */
+/** One node's cache, with strings as answers. Its timeout is long, because the machine may be busy. */
 final class TestCache implements AutoCloseable {
 
     static final Duration SOON = Duration.ofSeconds(20);
@@ -36,7 +36,7 @@ final class TestCache implements AutoCloseable {
         cache.start();
     }
 
-    /** One that is connected. */
+    /** Creates a cache, and waits until it is connected to Redis. */
     static TestCache on(RealRedis redis) {
         return on(redis.uri(), SETTINGS);
     }
@@ -59,7 +59,7 @@ final class TestCache implements AutoCloseable {
         return new CacheKey(CLUSTER.id(), CacheKey.branch(branch), version, query);
     }
 
-    /** As a node does that has this state: the answer, which is made if need be. */
+    /** Returns the answer for the key, computing it on a cache miss. */
     String ask(CacheKey key) {
         return askLater(key).orTimeout(SOON.toSeconds(), TimeUnit.SECONDS).join();
     }
@@ -74,7 +74,7 @@ final class TestCache implements AutoCloseable {
         return answer(right(key), key);
     }
 
-    /** The one right answer. */
+    /** Returns the correct answer for the key. */
     static String right(CacheKey key) {
         return key.query() + " of " + key.scope() + " at " + key.version();
     }
@@ -83,7 +83,7 @@ final class TestCache implements AutoCloseable {
         return new CachedAnswer<>(value, key.version(), Instant.MIN, Instant.MAX);
     }
 
-    /** Has the answer made, and waits until it stands in Redis. */
+    /** Computes the answer, and waits until it is stored in Redis. */
     void putIntoRedis(CacheKey key) {
         long before = redis().stores();
         ask(key);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Whatever is wrong with Redis, answers are right, and nobody waits for them longer than the timeout. */
+/** Checks that answers stay correct, and take no longer than the timeout, however Redis fails. */
 @Tier.All
 class TroubledRedisTest {
 
@@ -29,7 +29,7 @@ class TroubledRedisTest {
 
     private final AtomicLong versions = new AtomicLong(100);
     private RealRedis redis;
-    private long looks;
+    private long ownConnections;
 
     @BeforeEach
     void start() {
@@ -42,7 +42,7 @@ class TroubledRedisTest {
     }
 
     @Test
-    void awayAtTheStartItIsFoundWhenItComes() {
+    void cacheConnectsWhenRedisStartsLate() {
         redis.stop();
         try (var node = new TestCache(redis.uri(), SETTINGS)) {
             assertRight(node);
@@ -54,7 +54,7 @@ class TroubledRedisTest {
     }
 
     @Test
-    void awayInTheMiddleItIsFoundAgain() {
+    void cacheReconnectsAfterARedisOutage() {
         try (var node = TestCache.on(redis)) {
             awaitShared(node);
             redis.stop();
@@ -67,7 +67,7 @@ class TroubledRedisTest {
     }
 
     @Test
-    void aConnectionThatBreaksBreaksNoAnswer() {
+    void droppedConnectionsCauseNoWrongAnswer() {
         try (var relay = TcpRelay.to(redis.port());
                 var node = TestCache.on(RealRedis.uri(relay.port()), SETTINGS)) {
             for (int i = 0; i < 20; i++) {
@@ -79,13 +79,13 @@ class TroubledRedisTest {
     }
 
     @Test
-    void slowItIsLeftAloneAfterSomeAnswersAndFoundAgainWhenItIsQuick() {
+    void slowRedisIsBypassedUntilItRecovers() {
         try (var relay = TcpRelay.to(redis.port());
                 var node = TestCache.on(RealRedis.uri(relay.port()), IMPATIENT)) {
             relay.delay(Duration.ofMillis(500));
             awaitOpen(node);
             long errors = node.redis().errors();
-            // Most of these find the breaker open; only the tries between wait, one at a time.
+            // Most of these calls find the breaker open. Only the trial calls wait, one at a time.
             for (int i = 0; i < 1_000; i++) {
                 assertRight(node);
             }
@@ -96,9 +96,9 @@ class TroubledRedisTest {
         }
     }
 
-    // A machine that is gone without a word leaves connections that never break.
+    // A server that disappears silently leaves connections that never report an error.
     @Test
-    void silentForGoodItIsConnectedAnew() {
+    void cacheReconnectsWhenAConnectionGoesSilent() {
         try (var relay = TcpRelay.to(redis.port());
                 var node = TestCache.on(RealRedis.uri(relay.port()), IMPATIENT)) {
             relay.hold(TcpRelay.Way.TO_SERVER);
@@ -113,16 +113,16 @@ class TroubledRedisTest {
         }
     }
 
-    /** That were ever made by others than this method. */
+    /** Returns the total number of connections that Redis has accepted, excluding this method's own. */
     private long connections() {
-        looks += 1;
+        ownConnections += 1;
         var matcher = Pattern.compile("total_connections_received:([0-9]+)").matcher(redis.command("INFO", "stats"));
         assertThat(matcher.find()).isTrue();
-        return Long.parseLong(matcher.group(1)) - looks;
+        return Long.parseLong(matcher.group(1)) - ownConnections;
     }
 
     @Test
-    void pausedItKeepsNobodyWaitingButTheFewWhoTry() {
+    void pausedRedisDelaysOnlyAFewTrialCalls() {
         try (var node = TestCache.on(redis.uri(), IMPATIENT)) {
             redis.pause();
             try {
@@ -139,7 +139,7 @@ class TroubledRedisTest {
     }
 
     @Test
-    void silentToManyAtOnceItIsLeftWithTwoConnections() {
+    void concurrentTimeoutsLeaveExactlyTwoConnections() {
         try (var node = TestCache.on(redis.uri(), IMPATIENT)) {
             awaitShared(node);
             redis.pause();
@@ -161,7 +161,7 @@ class TroubledRedisTest {
     }
 
     @Test
-    void fullItStillGivesWhatItHas() {
+    void fullRedisStillServesStoredAnswers() {
         try (var node = TestCache.on(redis);
                 var other = TestCache.on(redis)) {
             CacheKey kept = key("Main", 7, "kept");
@@ -175,7 +175,7 @@ class TroubledRedisTest {
             assertThat(other.ask(kept)).isEqualTo(right(kept));
             assertThat(other.made).hasValue(0);
             assertThat(node.redis().readsBreaker()).isEqualTo(CircuitBreaker.State.CLOSED.ordinal());
-            // What is old can be taken away, or it would stay full.
+            // Deleting outdated keys must still work, or Redis would stay full.
             node.cache.changed(new TreeMap<>(Map.of("Main", 8L)));
             await().atMost(SOON)
                     .until(() -> redis.command("EXISTS", kept.text()).equals("0"));
@@ -185,7 +185,7 @@ class TroubledRedisTest {
     }
 
     @Test
-    void flushedOrStartedAnewItIsFilledAgain() {
+    void cacheRefillsRedisAfterAFlushOrRestart() {
         try (var node = TestCache.on(redis);
                 var other = TestCache.on(redis)) {
             CacheKey key = key("Main", 7, "q");
@@ -201,7 +201,7 @@ class TroubledRedisTest {
     }
 
     @Test
-    void aPasswordThatIsMissingOrWrongIsAsIfItWereAway() {
+    void missingOrWrongPasswordIsTreatedAsAnOutage() {
         redis.command("CONFIG", "SET", "requirepass", "right");
         try (var without = new TestCache(redis.uri(), SETTINGS);
                 var wrong = new TestCache("redis://:wrong@127.0.0.1:" + redis.port(), SETTINGS);
@@ -212,13 +212,13 @@ class TroubledRedisTest {
         }
     }
 
-    /** Asks for something that nobody has asked for yet. */
+    /** Checks that a query that has never been cached gets the correct answer. */
     private void assertRight(TestCache node) {
         CacheKey key = key("Main", versions.incrementAndGet(), "q");
         assertThat(node.ask(key)).isEqualTo(right(key));
     }
 
-    /** Until Redis takes what this node makes, and answers it. */
+    /** Waits until this node stores answers in Redis and reads from it again. */
     private void awaitShared(TestCache node) {
         long before = node.redis().stores();
         await("answers to be shared").atMost(SOON).until(() -> {

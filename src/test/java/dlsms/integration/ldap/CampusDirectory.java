@@ -30,7 +30,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A university's directory on loopback. It answers as the documentation of a {@link DirectoryProduct} says. */
+/** An LDAP server on loopback that behaves as the documentation of a {@link DirectoryProduct} describes. */
 public final class CampusDirectory implements AutoCloseable {
 
     public static final String BASE = "dc=example,dc=org";
@@ -75,7 +75,11 @@ public final class CampusDirectory implements AutoCloseable {
         return name.split(",", 2)[1];
     }
 
-    /** Adds somebody with the usual password. @param more lines of LDIF */
+    /**
+     * Adds a person with the default password.
+     *
+     * @param more additional LDIF lines
+     */
     public void add(String id, String name, String... more) throws LDAPException {
         List<String> lines = new ArrayList<>(List.of(
                 "dn: " + entry(id, name),
@@ -91,7 +95,11 @@ public final class CampusDirectory implements AutoCloseable {
         return product.entry(product == DirectoryProduct.ACTIVE_DIRECTORY ? name.replace(",", "\\,") : id);
     }
 
-    /** Adds a group and returns its DN. @param lines that name the members */
+    /**
+     * Adds a group, and returns its DN.
+     *
+     * @param lines LDIF lines that list the members
+     */
     String addGroup(String name, String... lines) throws LDAPException {
         String group = "cn=" + name + "," + BASE;
         List<String> all = new ArrayList<>(List.of("dn: " + group, "objectClass: group"));
@@ -108,12 +116,12 @@ public final class CampusDirectory implements AutoCloseable {
         }
     }
 
-    /** From now on the entry can't sign in. */
+    /** Makes later sign-ins of this entry fail with the given fault. */
     void close(String entry, AccountFault fault) {
         faults.put(entry, fault);
     }
 
-    /** From now on people may read nothing, not even their own entry. */
+    /** Denies all reads except to the search account. Users cannot even read their own entry. */
     void letOnlySearcherRead() {
         onlySearcherReads = true;
     }
@@ -122,12 +130,12 @@ public final class CampusDirectory implements AutoCloseable {
         return server;
     }
 
-    /** People sign in under the name that the product knows them by. */
+    /** Returns settings in which users bind directly, with the product's login name format. */
     public DirectorySettings settings() {
         return settings(new DirectorySettings.ByLogin(product.login), NO_DETAILS);
     }
 
-    /** An account that may search finds people's entries. */
+    /** Returns settings in which a search account looks up each user's entry. */
     DirectorySettings searching() {
         return settings(
                 new DirectorySettings.BySearch(Optional.of(SEARCHER), "(|(sAMAccountName={})(uid={}))"), NO_DETAILS);
@@ -151,7 +159,9 @@ public final class CampusDirectory implements AutoCloseable {
 
     private final class Behaviour extends InMemoryOperationInterceptor {
 
-        /** Each name form is tried in turn: the principal name, then the account name ([MS-ADTS] 5.1.1.1.1). */
+        /**
+         * Resolves a bind name like Active Directory: principal name first, then account name ([MS-ADTS] 5.1.1.1.1).
+         */
         @Override
         public void processSimpleBindRequest(InMemoryInterceptedSimpleBindRequest call) throws LDAPException {
             String name = call.getRequest().getBindDN();
@@ -215,7 +225,7 @@ public final class CampusDirectory implements AutoCloseable {
                     message, ResultCode.SUCCESS, null, null, null, null, new ASN1OctetString(identity), null);
         }
 
-        /** Directories hide what somebody may not read: they find nothing. */
+        /** Returns an empty result for forbidden reads, as real directories do, and resolves nested groups. */
         @Override
         public void processSearchRequest(InMemoryInterceptedSearchRequest call) throws LDAPException {
             SearchRequest request = call.getRequest().duplicate();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** An administrator reads which setting is wrong. */
+/** Checks that the directory check tells the administrator which setting is wrong. */
 class DirectoryCheckTest {
 
     private CampusDirectory campus;
@@ -39,7 +39,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void eachWrongSettingHasItsSentence() throws LDAPException {
+    void eachWrongSettingHasItsOwnErrorMessage() throws LDAPException {
         String staff = campus.addGroup("staff");
         var unknown = new DirectorySettings.SearchAccount("cn=nobody", "guessed");
         assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, staff))
@@ -61,7 +61,7 @@ class DirectoryCheckTest {
     }
 
     @Test
-    void aServerThatIsAwayIsNamed() {
+    void unreachableServerIsReported() {
         campus.close();
         assertThat(faults(CampusDirectory.BASE, CampusDirectory.SEARCHER, "cn=x"))
                 .singleElement()

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The directory's certificate is of the university's own authority. */
+/** Tests TLS to a directory whose certificate was issued by the university's own CA. */
 class DirectoryEncryptionTest {
 
     private static final InetAddress HERE = InetAddress.getLoopbackAddress();
@@ -78,7 +78,7 @@ class DirectoryEncryptionTest {
     }
 
     @Test
-    void aCertificateOfTheUniversityNeedsItsAuthority() throws Exception {
+    void certificateFromAPrivateCaIsTrustedOnlyIfTheCaIsConfigured() throws Exception {
         var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
         try (var campus = campus(secure)) {
             assertThat(ask(settings(campus, "ldaps", Optional.of(authority), false)))
@@ -95,7 +95,7 @@ class DirectoryEncryptionTest {
     @ParameterizedTest
     @EnumSource(names = {"ACTIVE_DIRECTORY", "FREEIPA", "DS_389"})
     @NeedsBrowser
-    void aBrowserSignsInOrReadsThatTheAccountIsLocked(DirectoryProduct product) throws Exception {
+    void browserSignInSucceedsOrShowsThatTheAccountIsLocked(DirectoryProduct product) throws Exception {
         var secure = InMemoryListenerConfig.createLDAPSConfig("s", HERE, 0, keys.createSSLServerSocketFactory(), null);
         try (var campus = new CampusDirectory(product, secure);
                 var node = library(settings(campus, "ldaps", Optional.of(authority), false));
@@ -123,7 +123,7 @@ class DirectoryEncryptionTest {
         browser.press("button.main");
     }
 
-    /** The library for LDAP doesn't compare numeric addresses of loopback, so this names the host. */
+    /** Uses a host name, because the LDAP library skips host verification for numeric loopback addresses. */
     @Test
     void aCertificateForAnotherHostIsRefused() throws Exception {
         for (String named : new String[] {"localhost", "ldap.example.org"}) {
@@ -144,7 +144,7 @@ class DirectoryEncryptionTest {
     }
 
     @Test
-    void startTlsIsUsedWhereItWorksAndCanBeDemanded() throws Exception {
+    void startTlsIsUsedIfAvailableAndCanBeRequired() throws Exception {
         var both = InMemoryListenerConfig.createLDAPConfig("b", HERE, 0, keys.createSSLSocketFactory());
         try (var campus = campus(both)) {
             var servers =
@@ -153,7 +153,7 @@ class DirectoryEncryptionTest {
                 assertThat(opened.plainWhy()).isEmpty();
                 assertThat(opened.connection().getSSLSession()).isNotNull();
             }
-            // Its certificate can't be checked.
+            // Without the CA, the certificate cannot be verified.
             assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
                     .isInstanceOf(DirectoryAnswer.Confirmed.class);
             assertSilent(settings(campus, "ldap", Optional.empty(), true));
@@ -161,7 +161,7 @@ class DirectoryEncryptionTest {
     }
 
     @Test
-    void aDirectoryWithoutStartTlsIsUsedUnlessItIsDemanded() throws Exception {
+    void directoryWithoutStartTlsIsRefusedOnlyIfTlsIsRequired() throws Exception {
         try (var campus = campus(InMemoryListenerConfig.createLDAPConfig("p", HERE, 0, null))) {
             assertThat(ask(settings(campus, "ldap", Optional.empty(), false)))
                     .isInstanceOf(DirectoryAnswer.Confirmed.class);

@@ -9,20 +9,23 @@ import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyErrorType;
 import com.unboundid.ldap.sdk.unboundidds.controls.PasswordPolicyResponseControl;
 import dlsms.integration.auth.AccountFault;
 
-/** Products that universities use as directories, and what differs between them. */
+/** The LDAP server products that universities use, and their differences. */
 public enum DirectoryProduct {
-    /** Signs people in by their principal name too, and answers "Who am I?" with {@code u:EXAMPLE\name}. */
+    /**
+     * Also accepts the principal name for sign-in, and answers "Who am I?" with {@code u:EXAMPLE
+     * ame}.
+     */
     ACTIVE_DIRECTORY("{}@example.org", "cn=%s,cn=Users," + BASE, "sAMAccountName"),
     OPENLDAP("uid={},ou=people," + BASE, "uid=%s,ou=people," + BASE, "uid"),
-    /** Doesn't know "Who am I?" unless its plug-in is on. */
+    /** Supports the "Who am I?" operation only if its plug-in is enabled. */
     FREEIPA("uid={},cn=users,cn=accounts," + BASE, "uid=%s,cn=users,cn=accounts," + BASE, "uid"),
-    /** Writes a blank between {@code dn:} and the name. */
+    /** Puts a space between {@code dn:} and the name in its "Who am I?" response. */
     DS_389("uid={},ou=People," + BASE, "uid=%s,ou=People," + BASE, "uid");
 
-    /** For {@code --ldap-login}. */
+    /** The value for {@code --ldap-login}. */
     public final String login;
 
-    /** The attribute with people's account names. */
+    /** The attribute that holds the account name. */
     final String id;
 
     private final String entry;
@@ -37,7 +40,7 @@ public enum DirectoryProduct {
         return String.format(entry, name);
     }
 
-    /** The answer to somebody whose account can't be used. */
+    /** Returns the product's bind result for an account with the given fault. */
     BindResult refusal(int message, AccountFault fault) {
         return switch (this) {
             case ACTIVE_DIRECTORY ->
@@ -50,7 +53,7 @@ public enum DirectoryProduct {
                                     case CLOSED -> "533";
                                     case PASSWORD_EXPIRED -> "773";
                                 }));
-            case OPENLDAP -> // which has one sign for locked and closed accounts
+            case OPENLDAP -> // OpenLDAP uses one error for both locked and closed accounts
                 refusal(
                         message,
                         ResultCode.INVALID_CREDENTIALS,

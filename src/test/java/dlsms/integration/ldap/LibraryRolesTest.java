@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Groups of the directory give roles, and silence takes none away. */
+/** Checks that directory groups grant roles, and that an unreadable group revokes none. */
 class LibraryRolesTest {
 
     private CampusDirectory campus;
@@ -39,7 +39,7 @@ class LibraryRolesTest {
     }
 
     @Test
-    void membersHaveTheRoleAndOthersAreStudents() throws LDAPException {
+    void groupMembersGetTheRoleAndOthersAreStudents() throws LDAPException {
         String ada = "member: " + campus.entry("s77", "Ada");
         String others = campus.addGroup("others", "member: cn=Bob," + CampusDirectory.BASE);
         assertThat(role(campus.addGroup("byEntry", ada), others, false)).contains(Role.STAFF);
@@ -49,7 +49,7 @@ class LibraryRolesTest {
     }
 
     @Test
-    void groupsInGroupsCountIfThatIsSet() throws LDAPException {
+    void nestedGroupsCountOnlyIfEnabled() throws LDAPException {
         String inner = campus.addGroup("inner", "member: " + campus.entry("s77", "Ada"));
         String outer = campus.addGroup("outer", "member: " + inner);
         String others = campus.addGroup("others", "member: cn=Bob," + CampusDirectory.BASE);
@@ -58,7 +58,7 @@ class LibraryRolesTest {
     }
 
     @Test
-    void aGroupThatSaysNothingChangesNoRole() throws LDAPException {
+    void missingOrUnreadableGroupChangesNoRole() throws LDAPException {
         String others = campus.addGroup("others", "member: cn=Bob," + CampusDirectory.BASE);
         assertThat(role("cn=missing," + CampusDirectory.BASE, others, false)).isEmpty();
         assertThat(role(others, campus.addGroup("hidden"), false)).isEmpty();

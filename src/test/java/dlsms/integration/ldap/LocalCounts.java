@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts wrong passwords of one node, and never forgets them by itself. */
+/** Counts wrong passwords in memory for one node. The counts never expire. */
 public final class LocalCounts implements WrongPasswords {
 
     final Map<String, Integer> counts = new ConcurrentHashMap<>();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** People sign in with a real directory over TLS. */
+/** Tests sign-in against a real OpenLDAP server over TLS. */
 @Tier.All
 class OpenLdapIT {
 
@@ -50,7 +50,7 @@ class OpenLdapIT {
     }
 
     @Test
-    void bothWaysFindTheSamePersonAndTheirRole() throws Exception {
+    void searchAndDirectBindIdentifyTheSameUser() throws Exception {
         String ada = slapd.addPerson("s77");
         String staff = "cn=staff," + CampusDirectory.BASE;
         slapd.add("dn: " + staff + "\nobjectClass: groupOfNames\nmember: " + ada);
@@ -63,7 +63,7 @@ class OpenLdapIT {
                             assertThat(person.role()).contains(Role.STAFF);
                             assertThat(person.identity()).isPresent();
                         }));
-        // People may not read the group, so their own sign-in says nothing about their role.
+        // Users may not read the group, so a direct bind cannot determine their role.
         assertThat(ask(slapd.settings(BY_LOGIN, Optional.of(staff)), "s77", CampusDirectory.PASSWORD))
                 .isInstanceOfSatisfying(
                         DirectoryAnswer.Confirmed.class,
@@ -76,7 +76,7 @@ class OpenLdapIT {
     }
 
     @Test
-    void tenWrongPasswordsHereDontLockTheAccount() throws Exception {
+    void tenWrongPasswordsDoNotLockTheDirectoryAccount() throws Exception {
         String ada = slapd.addPerson("s77");
         for (int i = 0; i < 10; i++) {
             ask(slapd.settings(BY_SEARCH, Optional.empty()), "s77", "guess " + i);
@@ -87,7 +87,7 @@ class OpenLdapIT {
     }
 
     @Test
-    void aLockedAccountAndAPasswordThatMustBeChangedAreSaid() throws Exception {
+    void lockedAccountsAndExpiredPasswordsAreReported() throws Exception {
         String locked = slapd.addPerson("locked");
         for (int i = 0; i < Slapd.LOCKS_AFTER; i++) {
             assertThatExceptionOfType(LDAPException.class)

@@ -30,15 +30,15 @@ import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
-/** OpenLDAP's server, with a password policy, on loopback. */
+/** A real OpenLDAP server on loopback, with a password policy. */
 public final class Slapd implements AutoCloseable {
 
     static final String ADMIN = "cn=admin," + CampusDirectory.BASE;
 
-    /** The wrong passwords after which it locks an account. */
+    /** The number of wrong passwords after which slapd locks an account. */
     static final int LOCKS_AFTER = 5;
 
-    /** Where bin/check unpacks it, because Debian's package would start a service. */
+    /** The folder into which bin/check unpacks slapd. Installing Debian's package would start a service. */
     private static final Path UNPACKED = Path.of("target/tools/slapd").toAbsolutePath();
 
     final int port = FreePorts.take(1).getFirst();
@@ -90,7 +90,7 @@ public final class Slapd implements AutoCloseable {
                         + "userPassword: " + CampusDirectory.SEARCHER.password());
     }
 
-    /** Debian's slapd reads only RSA keys, so it can't use those that {@code dlsms certs} makes. */
+    /** Creates an RSA certificate, because Debian's slapd cannot read the keys that {@code dlsms certs} creates. */
     private static void makeCertificate(Path folder) throws IOException, GeneralSecurityException {
         var generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(2_048);
@@ -143,12 +143,12 @@ public final class Slapd implements AutoCloseable {
                 .replace("PASSWORD", CampusDirectory.PASSWORD);
     }
 
-    /** Fails if the password is refused. */
+    /** Opens a connection that is bound to the given DN. Throws if the password is refused. */
     LDAPConnection signedIn(String name) throws LDAPException {
         return new LDAPConnection("127.0.0.1", port, name, CampusDirectory.PASSWORD);
     }
 
-    /** @param entries as LDIF */
+    /** @param entries the entries in LDIF */
     void add(String... entries) throws LDAPException, LDIFException {
         try (var connection = signedIn(ADMIN)) {
             for (String entry : entries) {
@@ -157,7 +157,7 @@ public final class Slapd implements AutoCloseable {
         }
     }
 
-    /** Adds somebody and returns their DN. */
+    /** Adds a person, and returns their DN. */
     public String addPerson(String id) throws LDAPException, LDIFException {
         String name = "uid=" + id + ",ou=people," + CampusDirectory.BASE;
         add("dn: " + name + "\nobjectClass: inetOrgPerson\ncn: Ada\nsn: Ada\nuserPassword: "

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Directories of four products say whose password it is. */
+/** Tests password checks and user identification against four simulated directory products. */
 class UniversityDirectoryTest {
 
     private static final String PERMANENT = "1b4e28ba-2fa1-11d2-883f-0016d3cca427";
@@ -35,7 +35,7 @@ class UniversityDirectoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void aPersonIsKnownByTheirAccountAndByWhatNeverChanges(DirectoryProduct product) throws LDAPException {
+    void userIsIdentifiedByAccountNameAndPermanentId(DirectoryProduct product) throws LDAPException {
         String[] permanent = switch (product) {
             case ACTIVE_DIRECTORY -> new String[] {"objectGUID:: uihOG6Ev0hGIPwAW08ykJw=="};
             case OPENLDAP -> new String[] {};
@@ -68,7 +68,7 @@ class UniversityDirectoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void aWrongPasswordAndAStrangerAreRefused(DirectoryProduct product) throws LDAPException {
+    void wrongPasswordsAndUnknownUsersAreRefused(DirectoryProduct product) throws LDAPException {
         try (var campus = new CampusDirectory(product)) {
             campus.add("s77", "Ada");
             for (DirectorySettings settings : new DirectorySettings[] {campus.settings(), campus.searching()}) {
@@ -83,7 +83,7 @@ class UniversityDirectoryTest {
 
     @ParameterizedTest
     @EnumSource
-    void anAccountThatCannotBeUsedIsToldFromAWrongPassword(DirectoryProduct product) throws LDAPException {
+    void unusableAccountIsDistinguishedFromAWrongPassword(DirectoryProduct product) throws LDAPException {
         try (var campus = new CampusDirectory(product)) {
             for (AccountFault fault : AccountFault.values()) {
                 String id = "s" + fault.ordinal();
@@ -99,9 +99,9 @@ class UniversityDirectoryTest {
         }
     }
 
-    /** The name that Eve signs in with is the account name of somebody else. */
+    /** Eve's sign-in name is another user's account name. */
     @Test
-    void aSignInNameOpensNobodyElsesAccount() throws LDAPException {
+    void signInNameNeverOpensAnotherUsersAccount() throws LDAPException {
         try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
             campus.add("ada", "Ada");
             campus.add("s66", "Eve", "userPrincipalName: ada@example.org");
@@ -110,7 +110,7 @@ class UniversityDirectoryTest {
     }
 
     @Test
-    void aNameThatTwoEntriesHaveOpensNoAccount() throws LDAPException {
+    void nameSharedByTwoEntriesIsRefused() throws LDAPException {
         try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
             campus.add("s77", "Ada", "userPrincipalName: ada@example.org");
             campus.add("s77", "Eve");
@@ -123,19 +123,19 @@ class UniversityDirectoryTest {
         }
     }
 
-    /** Below the base DN there is only a namesake from another domain. */
+    /** The only match below the base DN is a user with the same name from another domain. */
     @Test
-    void anAccountOfAnotherDomainIsNotOpened() throws LDAPException {
+    void userFromAnotherDomainIsRefused() throws LDAPException {
         try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
             campus.add("s77", "Eve", PersonEntries.PRINCIPAL + ": STAFF\\s77");
             assertThat(ask(campus.settings(), "s77")).isInstanceOf(DirectoryAnswer.Unclear.class);
         }
     }
 
-    /** The typed name is no substitute for an entry. */
+    /** The typed name alone must not identify a user whose entry cannot be read. */
     @ParameterizedTest
     @EnumSource
-    void whereOnlyASearchAccountMayReadPeopleNeedIt(DirectoryProduct product) throws LDAPException {
+    void searchAccountIsRequiredIfUsersCannotReadTheirEntry(DirectoryProduct product) throws LDAPException {
         try (var campus = new CampusDirectory(product)) {
             campus.add("s77", "Ada");
             campus.letOnlySearcherRead();
@@ -145,7 +145,7 @@ class UniversityDirectoryTest {
     }
 
     @Test
-    void theIdCanComeFromAnotherAttributeAndIsNeverGuessed() throws LDAPException {
+    void studentIdCanComeFromAnotherAttributeButMustBeUnambiguous() throws LDAPException {
         try (var campus = new CampusDirectory(DirectoryProduct.OPENLDAP)) {
             campus.add("ada", "Ada", "uid: countess", "employeeNumber: 77");
             campus.add("eve", "Eve", "employeeNumber: 66", "employeeNumber: 77");
@@ -162,9 +162,9 @@ class UniversityDirectoryTest {
         }
     }
 
-    /** The last try is kept for the owner, and the right password begins the count anew. */
+    /** The last attempt is reserved for the account's owner, and a correct password resets the count. */
     @Test
-    void theDirectorySeesOnlySoManyWrongPasswords() throws LDAPException {
+    void wrongPasswordsForwardedToTheDirectoryAreLimited() throws LDAPException {
         try (var campus = new CampusDirectory(DirectoryProduct.ACTIVE_DIRECTORY)) {
             campus.add("s77", "Ada");
             var directory = new UniversityDirectory(campus.searching(), wrong);
@@ -183,7 +183,7 @@ class UniversityDirectoryTest {
     }
 
     @Test
-    void aDirectoryThatIsAwayIsSaidToBe() throws LDAPException {
+    void unreachableDirectoryIsReported() throws LDAPException {
         var campus = new CampusDirectory(DirectoryProduct.OPENLDAP);
         DirectorySettings settings = campus.settings();
         campus.close();

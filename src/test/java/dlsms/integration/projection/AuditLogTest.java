@@ -16,7 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What was done can be found, and nobody changes it unnoticed. */
+/** Checks that the audit log in PostgreSQL is searchable and tamper-evident. */
 @Tier.All
 class AuditLogTest {
 
@@ -51,35 +51,35 @@ class AuditLogTest {
     }
 
     @Test
-    void aChangedRowIsNoticed() {
+    void modifiedAuditRowIsDetected() {
         sql("UPDATE projection.audit_log SET reason = 'nobody asked' WHERE event = 'Cancelled'");
         assertThat(differences()).singleElement().asString().contains("audit_log", "changed since it was written");
     }
 
     @Test
-    void aChangeWithinARecordIsNoticed() {
+    void modifiedJsonInAnAuditRowIsDetected() {
         sql("UPDATE projection.audit_log SET after = jsonb_set(after, '{seat_id}', '3') WHERE event = 'Cancelled'");
         assertThat(differences()).singleElement().asString().contains("changed since it was written");
     }
 
-    /** Beyond what the outbox still knows, too: here it is gone from both. */
+    /** The deletion must also be detected without the outbox, which no longer has these events. */
     @Test
-    void aDeletedRowIsNoticed() {
+    void deletedAuditRowIsDetected() {
         sql("DELETE FROM projection.audit_log WHERE event = 'Reserved'");
         assertThat(differences()).anyMatch(each -> each.contains("missing before it: 2"));
     }
 
     @Test
-    void anAddedRowIsNoticed() {
+    void insertedAuditRowIsDetected() {
         sql("INSERT INTO projection.audit_log SELECT cluster, log_index, ordinal + 7, term, at, actor_user_id,"
                 + " actor_staff, 'somebody else', event, before, after FROM projection.audit_log"
                 + " WHERE event = 'Cancelled'");
         assertThat(differences()).anyMatch(each -> each.contains("not written by the cluster"));
     }
 
-    /** What an erasure takes out is no change by others, and it makes none of theirs good. */
+    /** An erasure must neither look like tampering nor hide earlier tampering. */
     @Test
-    void anErasureKeepsTheSealsAsTheyAre() {
+    void erasureNeitherBreaksSealsNorHidesTampering() {
         site.library.apply(new SeatCommand.EraseUser(new UserId(1)));
         site.caughtUp();
         site.isRight();
@@ -98,7 +98,7 @@ class AuditLogTest {
     }
 
     @Test
-    void whatHappenedIsFoundByWordsAndPeople() {
+    void auditLogIsSearchableByTextAndUser() {
         assertThat(found(Optional.empty(), "cancelled", "ILL"))
                 .containsExactly("Cancelled: id 1, status: CONFIRMED → CANCELLED");
         assertThat(found(Optional.of(2)))
@@ -109,16 +109,16 @@ class AuditLogTest {
         assertThat(found(Optional.of(7), "UserRegistered")).hasSize(3);
     }
 
-    /** What means something to a database means itself here. */
+    /** Characters that are special in SQL must match literally. */
     @Test
-    void wordsStayText() {
+    void searchTermsAreMatchedLiterally() {
         assertThat(found(Optional.empty(), "100", "%", "e_l")).hasSize(1);
         assertThat(found(Optional.empty(), "i%l")).isEmpty();
         assertThat(found(Optional.empty(), "' OR 1 = 1 --", "\\", "{\"")).isEmpty();
     }
 
     @Test
-    void pagesFollowEachOther() {
+    void pagingReturnsEachAuditEntryInOrder() {
         var all = projection.audit(new AuditQuery(
                 Library.START, LATER, Optional.empty(), Optional.empty(), List.of(), Optional.empty(), 100));
         Optional<AuditQuery.LogPosition> at = Optional.empty();

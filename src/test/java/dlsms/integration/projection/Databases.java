@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Empty databases of one real PostgreSQL, which ends with the JVM. Any thread. */
+/** Creates empty databases in one real PostgreSQL server, which stops with the JVM. Thread-safe. */
 final class Databases {
 
     private static Optional<EmbeddedPostgres> server = Optional.empty();
@@ -34,7 +34,7 @@ final class Databases {
         return server.get();
     }
 
-    /** An empty one, of an owner who may do nothing else. */
+    /** Creates an empty database whose owner has no other privileges. */
     static synchronized Fresh fresh() {
         String name = "library" + ++made;
         var fresh = new Fresh(server().getPort(), name);
@@ -44,14 +44,14 @@ final class Databases {
         return fresh;
     }
 
-    /** @param name of the database and its owner */
+    /** @param name the name of both the database and its owner */
     record Fresh(int port, String name) {
 
         PostgresUrl url() {
             return url(port);
         }
 
-        /** By way of another port of this machine. */
+        /** Returns the URL for connecting through a relay on the given local port. */
         PostgresUrl url(int relay) {
             return PostgresUrl.parse("postgresql://" + name + "@localhost:" + relay + "/" + name);
         }
@@ -69,7 +69,7 @@ final class Databases {
             }
         }
 
-        /** The rows, each as its columns with a bar between. */
+        /** Runs a query, and returns each row as its columns joined by "|". */
         List<String> rows(String sql) {
             try (Connection session = connect()) {
                 return rows(session, sql);

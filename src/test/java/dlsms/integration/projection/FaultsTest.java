@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever goes wrong between the node and PostgreSQL: in the end the rows are right, and each event stands once. */
+/** Checks that after any fault between a node and PostgreSQL, the rows are correct and each event is stored once. */
 @Tier.All
 class FaultsTest {
 
@@ -45,8 +45,8 @@ class FaultsTest {
         site.close();
     }
 
-    /** Reservations of many short slots, some given back. */
-    private void someHours(int from, int to) {
+    /** Creates one reservation per hour, and cancels every third one. */
+    private void reserveHours(int from, int to) {
         for (int hour = from; hour < to; hour++) {
             site.library.reserve(1 + hour % 3, 1 + hour % 5, hour, hour + 1);
             if (hour % 3 == 0) {
@@ -57,12 +57,12 @@ class FaultsTest {
     }
 
     @Test
-    void twoThatLeadAtOnceDoubleNothing() {
+    void twoConcurrentLeadersWriteNoDuplicates() {
         site.library.furnished(3, 5);
         Projection one = site.start("n1");
         Projection two = site.start("n2");
         for (int hour = 0; hour < 300; hour += 10) {
-            someHours(hour, hour + 10);
+            reserveHours(hour, hour + 10);
         }
         site.caughtUp();
 
@@ -72,7 +72,7 @@ class FaultsTest {
     }
 
     @Test
-    void aConnectionThatBreaksAnywhereLosesAndDoublesNothing() {
+    void brokenConnectionsCauseNoLostOrDuplicateEvents() {
         site.library.furnished(3, 5);
         var random = new Random(42);
         try (var relay = TcpRelay.to(site.database.port())) {
@@ -80,10 +80,10 @@ class FaultsTest {
             int round = 0;
             long deadline = System.nanoTime() + Duration.ofSeconds(60).toNanos();
             while (projection.figures().failures() < 12 && System.nanoTime() - deadline < 0) {
-                // Half of them break the answers: what was asked for is done, and nobody hears of it.
+                // Half of the faults drop responses, so PostgreSQL does the work but the node never finds out.
                 var way = random.nextBoolean() ? TcpRelay.Way.TO_SERVER : TcpRelay.Way.TO_CLIENT;
                 relay.holdAfter(way, random.nextInt(8_000)).thenRun(relay::drop);
-                someHours(round * 5, round * 5 + 5);
+                reserveHours(round * 5, round * 5 + 5);
                 site.library.noop();
                 site.pause(Duration.ofMillis(random.nextInt(60)));
                 relay.release();
@@ -97,13 +97,13 @@ class FaultsTest {
     }
 
     @Test
-    void postgresMayBeAwayForAsLongAsTheOutboxHolds() {
+    void projectionCatchesUpFromTheOutboxAfterAnOutage() {
         site.library.furnished(3, 5);
         try (var relay = TcpRelay.to(site.database.port())) {
             Projection projection = site.start(site.database.url(relay.port()), site.library.source("n1"), Site.LIMITS);
             site.caughtUp();
             relay.cut();
-            someHours(0, 200);
+            reserveHours(0, 200);
             site.until(() -> projection.status(site.clock()).state() == ProjectionState.AWAY);
             assertThat(projection.status(site.clock()).lagEntries()).isPositive();
             relay.heal();
@@ -114,7 +114,7 @@ class FaultsTest {
     }
 
     @Test
-    void aLeaderThatHasNeverReachedPostgresSaysForHowLong() {
+    void lagIsReportedEvenIfPostgresWasNeverReached() {
         site.library.furnished(3, 5);
         try (var relay = TcpRelay.to(site.database.port())) {
             relay.cut();
@@ -130,7 +130,7 @@ class FaultsTest {
     }
 
     @Test
-    void anErrorIsShownAndDoesNotEndTheProjector() {
+    void errorIsReportedAndDoesNotStopTheProjector() {
         site.library.furnished(3, 5);
         Source source = site.library.source("n1");
         var broken = new AtomicBoolean(true);
@@ -157,14 +157,14 @@ class FaultsTest {
     }
 
     @Test
-    void aTransactionThatSomebodyElseHoldsUpIsGivenUpAndDoneAgain() throws SQLException {
+    void transactionBlockedByALockTimesOutAndIsRetried() throws SQLException {
         site.library.furnished(3, 5);
         Projection projection = site.start("n1");
         site.caughtUp();
         try (Connection hung = site.database.connect()) {
             hung.setAutoCommit(false);
             hung.createStatement().execute("UPDATE projection.position SET updated_at = now()");
-            someHours(0, 10);
+            reserveHours(0, 10);
             site.until(() -> projection.status(site.clock()).state() == ProjectionState.AWAY);
             assertThat(projection.status(site.clock()).problem()).contains("55P03");
             hung.rollback();
@@ -174,14 +174,14 @@ class FaultsTest {
     }
 
     @Test
-    void aCommitThatNobodyWasToldOfIsDoneOnceAfterARestartToo() {
+    void commitIsNotRepeatedAfterAFailedCallbackAndARestart() {
         site.library.furnished(3, 5);
-        someHours(0, 10);
+        reserveHours(0, 10);
         var deaf = new Projection(site.database.url(), site.library.source("n1"), Site.LIMITS, FaultsTest::dies);
         deaf.start();
         site.caughtUp();
         deaf.close();
-        someHours(10, 20);
+        reserveHours(10, 20);
         site.start("n2");
         site.caughtUp();
 
@@ -193,9 +193,9 @@ class FaultsTest {
     }
 
     @Test
-    void aNewLeaderThatIsBehindPostgresWaitsUntilItHasAppliedAsMuch(@TempDir Path other) {
+    void newLeaderBehindPostgresWaitsUntilItHasCaughtUp(@TempDir Path other) {
         site.library.furnished(3, 5);
-        someHours(0, 20);
+        reserveHours(0, 20);
         Projection old = site.start("n1");
         site.caughtUp();
         old.close();
@@ -203,7 +203,7 @@ class FaultsTest {
         try (var late = new Library(other).furnished(3, 5)) {
             Projection next = site.start(site.database.url(), late.source("n2"), Site.LIMITS);
             site.until(() -> next.status(site.clock()).state() == ProjectionState.WAITING);
-            // Longer than a session may be silent within a transaction.
+            // Wait longer than a session may be idle in a transaction.
             var verified = CompletableFuture.supplyAsync(() -> next.verify(Duration.ofSeconds(60)));
             site.pause(Duration.ofMillis(5_500));
             for (int hour = 0; hour < 20; hour++) {
@@ -221,13 +221,13 @@ class FaultsTest {
     }
 
     @Test
-    void aPositionThatWentBackIsGoneOnFrom() {
+    void projectionResumesFromARolledBackPosition() {
         site.library.furnished(3, 5);
         Projection projection = site.start("n1");
         site.caughtUp();
-        someHours(0, 10);
+        reserveHours(0, 10);
         site.caughtUp();
-        // What a standby that was promoted has never got.
+        // Simulate the promotion of a standby that never received the latest changes.
         site.database.run("""
                 BEGIN;
                 DELETE FROM projection.reservations WHERE id > 3;
@@ -236,7 +236,7 @@ class FaultsTest {
                 UPDATE projection.position SET applied_index = 9, audited_index = 9;
                 DELETE FROM projection.reservations;
                 COMMIT""");
-        someHours(10, 20);
+        reserveHours(10, 20);
         site.caughtUp();
 
         site.isRight();
@@ -244,9 +244,9 @@ class FaultsTest {
     }
 
     @Test
-    void anotherClustersDatabaseIsRefusedUntilToldOtherwise(@TempDir Path other) {
+    void databaseOfAnotherClusterIsRefusedUntilAdopted(@TempDir Path other) {
         site.library.furnished(3, 5);
-        someHours(0, 10);
+        reserveHours(0, 10);
         Projection old = site.start("n1");
         site.caughtUp();
         old.close();
@@ -275,7 +275,7 @@ class FaultsTest {
     }
 
     @Test
-    void theTripwireStopsTheProjectorAndNamesTheRows() {
+    void overlappingReservationsStopTheProjectorAndAreReported() {
         site.library.furnished(3, 5);
         Projection projection = site.start("n1");
         site.caughtUp();
@@ -288,7 +288,7 @@ class FaultsTest {
         assertThat(projection.status(site.clock()).problem()).contains("reservations 1 and 999 of seat 2");
         assertThat(projection.status(site.clock()).state().isAlarm()).isTrue();
 
-        someHours(20, 30);
+        reserveHours(20, 30);
         assertThat(projection.status(site.clock()).lagEntries()).isGreaterThan(10);
         assertThat(site.number("SELECT count(*) FROM reservations")).isEqualTo(1);
 
@@ -299,7 +299,7 @@ class FaultsTest {
     }
 
     @Test
-    void theTripwireStopsARebuildToo() {
+    void overlappingReservationsStopARebuild() {
         site.library.furnished(3, 5);
         site.library.reserve(1, 2, 3, 5);
         Projection projection = site.start("n1");
@@ -316,8 +316,8 @@ class FaultsTest {
         site.until(() -> projection.status(site.clock()).state() == ProjectionState.STOPPED);
         assertThat(projection.status(site.clock()).problem()).contains("reservations 1 and 999 of seat 2");
 
-        // It looks again and again, and leads again; nobody has asked for another rebuild.
-        someHours(20, 30);
+        // Neither polling nor a regained leadership may start another rebuild.
+        reserveHours(20, 30);
         site.library.leads = false;
         site.until(() -> projection.status(site.clock()).state() == ProjectionState.STANDBY);
         site.library.leads = true;
@@ -334,7 +334,7 @@ class FaultsTest {
     }
 
     @Test
-    void textsAndTimesThatPostgresRefusesDoNotStopIt() {
+    void textsAndTimesThatPostgresRejectsAreSanitized() {
         site.library.furnished(1, 1);
         site.library.apply(
                 new SeatCommand.Register("N\0U\0L", "half \uD800 a pair, \"quoted\" \\ and \t", "h", Role.STUDENT));
@@ -358,9 +358,9 @@ class FaultsTest {
     }
 
     @Test
-    void rowsThatAPersonChangedAreFoundAndStopNothing() {
+    void manuallyChangedRowsAreReportedAndDoNotStopTheProjector() {
         site.library.furnished(3, 5);
-        someHours(0, 10);
+        reserveHours(0, 10);
         Projection projection = site.start("n1");
         site.caughtUp();
         site.database.run("""
@@ -385,12 +385,12 @@ class FaultsTest {
 
         site.library.apply(new SeatCommand.Cancel(new ReservationId(2)));
         site.library.apply(new SeatCommand.Cancel(new ReservationId(3)));
-        someHours(10, 20);
+        reserveHours(10, 20);
         site.caughtUp();
         assertThat(projection.verify(Duration.ofSeconds(10)).differences()).hasSize(5);
 
         site.database.run("DROP SCHEMA projection CASCADE");
-        someHours(20, 30);
+        reserveHours(20, 30);
         site.caughtUp();
         site.isRight();
     }

@@ -28,7 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
-/** The state of one node as its committed entries make it: a real state machine over a real RocksDB, without Raft. */
+/** The state of one node: a real state machine on a real RocksDB, without Raft. */
 public final class Library implements AutoCloseable {
 
     static final Instant START = Instant.parse("2026-11-02T08:00:00Z");
@@ -49,7 +49,7 @@ public final class Library implements AutoCloseable {
         last = new LogPosition(1, machine.appliedIndex());
     }
 
-    /** With an identity, {@code users} users and {@code seats} seats of two branches in turn. */
+    /** Initializes the cluster, and adds the given numbers of users and seats. Seats alternate between two branches. */
     Library furnished(int users, int seats) {
         if (machine.cluster().isEmpty()) {
             found("cluster-1");
@@ -68,7 +68,7 @@ public final class Library implements AutoCloseable {
         return this;
     }
 
-    /** The next entries are stamped that much later. */
+    /** Advances the clock that stamps the following entries. */
     public synchronized Library later(Duration time) {
         clock = clock.plus(time);
         return this;
@@ -89,7 +89,7 @@ public final class Library implements AutoCloseable {
         return SeatAnswer.of(apply(LogEntry.Kind.COMMAND, bytes).answer()).outcome();
     }
 
-    /** An entry that does nothing. */
+    /** Applies a no-op entry. */
     synchronized void noop() {
         apply(LogEntry.Kind.NOOP, new byte[0]);
     }
@@ -101,7 +101,7 @@ public final class Library implements AutoCloseable {
                 .getFirst();
     }
 
-    /** Hours from the start of the test. */
+    /** Reserves a seat for a period given in hours after {@link #START}. */
     Outcome reserve(int user, int seat, int fromHour, int toHour) {
         return apply(new SeatCommand.Reserve(new UserId(user), new SeatId(seat), slot(fromHour, toHour)));
     }

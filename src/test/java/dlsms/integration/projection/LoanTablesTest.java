@@ -19,7 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** PostgreSQL follows a draw and its loans until their names and then the records are gone. */
+/** Checks the PostgreSQL rows of a draw and its loans, until retention removes first the names and then the records. */
 @Tier.All
 class LoanTablesTest {
 
@@ -27,12 +27,12 @@ class LoanTablesTest {
     private WebNode node;
 
     @Test
-    void rowsAgreeWithTheStateAndWithARebuild(@TempDir Path folder) throws Exception {
+    void loanRowsMatchTheStateBeforeAndAfterARebuild(@TempDir Path folder) throws Exception {
         try (WebNode started = WebNode.withPostgres(folder, database.url())) {
             node = started;
             var story = new LoanStory(node, () -> {});
             story.untilFrozen();
-            isRight();
+            assertVerified();
             assertThat(database.rows("SELECT count(*), count(ticket), count(wishes) FROM applications"))
                     .containsExactly("4|0|0");
             story.drawAndMoveUp();
@@ -48,11 +48,11 @@ class LoanTablesTest {
                             .toString())
                     .contains("PlaceOffered", "KeyGiven", "Flooded")
                     .doesNotContain("Not enrolled");
-            forgets(story.term);
+            checkRetention(story.term);
         }
     }
 
-    private void forgets(TermLibrary term) {
+    private void checkRetention(TermLibrary term) {
         propose(new NamesCommand.KeepNames(30));
         term.later(Duration.ofDays(200));
         Instant old = node.one.gateway.now().minus(Duration.ofDays(31));
@@ -80,11 +80,11 @@ class LoanTablesTest {
     }
 
     private void survivesARebuild() {
-        isRight();
+        assertVerified();
         int epoch = epoch();
         assertThat(projections().rebuild(false).join()).isInstanceOf(Result.Ok.class);
         await().atMost(Duration.ofMinutes(1)).until(() -> epoch() > epoch);
-        isRight();
+        assertVerified();
     }
 
     private int epoch() {
@@ -92,8 +92,8 @@ class LoanTablesTest {
                 database.rows("SELECT epoch FROM projection.position").getFirst());
     }
 
-    /** The verification is refused until PostgreSQL has its first rows. */
-    private void isRight() {
+    /** Verifies the projection, retrying because verification is refused until PostgreSQL has its first rows. */
+    private void assertVerified() {
         Result<VerificationReport> result = await().atMost(Duration.ofMinutes(1))
                 .until(() -> projections().verify(true).join(), Result.Ok.class::isInstance);
         assertThat(((Result.Ok<VerificationReport>) result).value().differences())

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Records are written exactly as release b6fc068 wrote them, whatever their classes and fields are called today. */
+/** Checks that records are encoded exactly as in release b6fc068, even if classes and fields are renamed. */
 class PinnedRecordsTest {
 
-    /** Nodes compare a hash of the encoded events, and a node with another one stops. */
+    /** Nodes compare a hash of the encoded events, and a node whose hash differs stops. */
     @Test
     void recordsHaveTheReleasedEncoding() throws IOException {
         assertPinned(
@@ -29,7 +29,7 @@ class PinnedRecordsTest {
                 record -> HexFormat.of().formatHex(RecordCodec.encodeAny(record).toByteArray()));
     }
 
-    /** A new column adds a key to these texts and so changes their seals. The existing keys and values must stay. */
+    /** A new column adds a key to these texts and so changes their seals. Existing keys and values must not change. */
     @Test
     void auditRowsHaveTheReleasedTextsAndSeals() throws IOException {
         var seal = new AuditSeal(new byte[] {1, 2, 3});

@@ -31,7 +31,7 @@ class PostgresUrlTest {
                 "postgresql://h/db?sslrootcert=/etc/my%20ca jdbc:postgresql://h/db?sslrootcert=%2Fetc%2Fmy+ca",
                 "jdbc:postgresql://h:1/db?user=u&password=p jdbc:postgresql://h:1/db?user=u&password=p"
             })
-    void bothFormsBecomeTheDrivers(String text, String jdbc) {
+    void libpqAndJdbcUrlsAreConvertedToJdbc(String text, String jdbc) {
         assertThat(PostgresUrl.parse(text).jdbc()).isEqualTo(jdbc);
     }
 
@@ -46,7 +46,7 @@ class PostgresUrlTest {
     }
 
     @Test
-    void whereSeveralHostsAreNamedTheDriverLooksForTheOneThatTakesWrites() {
+    void urlWithSeveralHostsIsRecognized() {
         assertThat(PostgresUrl.parse("postgresql://h1,h2/db").namesSeveralHosts())
                 .isTrue();
         assertThat(PostgresUrl.parse("jdbc:postgresql://h1:1,h2:2/db").namesSeveralHosts())
@@ -55,14 +55,14 @@ class PostgresUrlTest {
     }
 
     @Test
-    void itNeverShowsAPassword() {
+    void toStringOmitsThePassword() {
         assertThat(PostgresUrl.parse("postgresql://u:secret@h/db").toString()).isEqualTo("jdbc:postgresql://h/db");
         assertThat(PostgresUrl.parse("jdbc:postgresql://h/db?user=u&password=secret")
                         .toString())
                 .isEqualTo("jdbc:postgresql://h/db");
     }
 
-    /** The driver would drop it, and connect in another way than was asked for. */
+    /** The driver would ignore the parameter, and connect with other settings than requested. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -90,7 +90,7 @@ class PostgresUrlTest {
                 "jdbc:postgresql://h:x/db?password=secret",
                 "jdbc:mysql://h/db?password=secret"
             })
-    void whatCannotBeReadIsRefusedWithoutShowingIt(String text) {
+    void invalidUrlIsRefusedWithoutRevealingThePassword(String text) {
         assertThatThrownBy(() -> PostgresUrl.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageNotContainingAny("secret", "sec%ret", "cret@");

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What happens in the library comes to stand in a real PostgreSQL. */
+/** Checks that events are projected to rows in a real PostgreSQL. */
 @Tier.All
 class ProjectorTest {
 
@@ -53,9 +53,9 @@ class ProjectorTest {
         site.close();
     }
 
-    /** In one transaction: the seat was another one's for the added time, and the row with the lower number grows. */
+    /** Within one transaction, reservation 1 extends into time that reservation 2 held until it was cancelled. */
     @Test
-    void aReservationGrowsIntoTimeThatWasGivenBackInTheSameBatch() {
+    void reservationCanExtendIntoTimeReleasedInTheSameBatch() {
         site.library.furnished(2, 1);
         site.library.reserve(1, 1, 0, 2);
         site.library.reserve(2, 1, 2, 4);
@@ -80,7 +80,7 @@ class ProjectorTest {
     }
 
     @Test
-    void whoIsErasedIsGoneFromTheHistoryToo() {
+    void erasedUserIsRemovedFromTheAuditLog() {
         site.library.furnished(2, 1);
         site.library.reserve(1, 1, 0, 2);
         site.start("n1");
@@ -102,7 +102,7 @@ class ProjectorTest {
     }
 
     @Test
-    void anAccountThatEndsLeavesItsReservationsAndNoAddress() {
+    void endedAccountKeepsItsReservationsButNotItsEmailAddress() {
         site.library.furnished(2, 1);
         site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, Long.MAX_VALUE));
         site.library.reserve(1, 1, 0, 2);
@@ -127,7 +127,7 @@ class ProjectorTest {
     }
 
     @Test
-    void whatHappensBecomesRows() {
+    void usersSeatsReservationsAndWaitlistEntriesAreProjected() {
         site.library.furnished(2, 3);
         site.library.reserve(1, 2, 0, 2);
         site.library.reserve(2, 1, 1, 3);
@@ -152,7 +152,7 @@ class ProjectorTest {
     }
 
     @Test
-    void importedReservationsAreRowsLikeOthers() {
+    void importedReservationsAreProjected() {
         site.library.furnished(2, 2);
         site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
         site.start("n1");
@@ -172,7 +172,7 @@ class ProjectorTest {
     }
 
     @Test
-    void whatIsClosedOrWantedForATimeIsComparedRight() {
+    void closuresWaitlistPeriodsAndPlansAreProjectedAndVerified() {
         site.library.furnished(2, 2);
         site.library.apply(new SeatCommand.RaiseLevel(Level.TWO, 0));
         site.library.reserve(1, 1, 0, 2);
@@ -202,7 +202,7 @@ class ProjectorTest {
     }
 
     @Test
-    void eachEventStandsInTheAuditLogOnceWithWhatItChanged() {
+    void auditLogHasOneRowPerEventWithBeforeAndAfter() {
         site.library.furnished(1, 1);
         site.start("n1");
         site.library.reserve(1, 1, 0, 2);
@@ -223,7 +223,7 @@ class ProjectorTest {
     }
 
     @Test
-    void theAuditLogSaysHowLongHistoryWasKeptAndHowLongItIs() {
+    void auditLogRecordsTheOldAndNewRetention() {
         site.library.furnished(1, 1);
         site.start("n1");
         site.library.apply(new SeatCommand.SetRetention(7));
@@ -237,11 +237,11 @@ class ProjectorTest {
     }
 
     @Test
-    void whoIsToldOfCommitsHearsWhichBranchesTheyTouch() {
+    void commitListenerReceivesTheAffectedBranches() {
         site.library.furnished(1, 2);
         site.start("n1");
         site.caughtUp();
-        // They are told after the commit that ends the wait.
+        // Wait, because the listener is called only after the commit that ends {@code caughtUp}.
         await().untilAsserted(() ->
                 assertThat(site.told()).containsEntry("Science", 3L).containsEntry("Main", 4L));
 
@@ -252,7 +252,7 @@ class ProjectorTest {
     }
 
     @Test
-    void entriesThatDoNothingMoveThePositionToo() {
+    void noOpEntriesAdvanceThePosition() {
         site.library.furnished(1, 1);
         site.start("n1");
         site.caughtUp();
@@ -264,7 +264,7 @@ class ProjectorTest {
     }
 
     @Test
-    void nothingHasWaitedWhereOnlyEntriesWithoutEventsWait() {
+    void entriesWithoutEventsCauseNoTimeLag() {
         site.library.furnished(1, 1);
         var seldom = new ProjectionLimits(
                 2_000, 4 << 20, 5_000, Duration.ofMillis(1), Duration.ofMinutes(1), Duration.ofSeconds(1));
@@ -278,7 +278,7 @@ class ProjectorTest {
     }
 
     @Test
-    void aMinuteOfElevenThousandReservationsASecondFitsIntoTheOutbox() {
+    void outboxHoldsOneMinuteAtElevenThousandReservationsPerSecond() {
         site.library.furnished(1, 1);
         var outbox = new Outbox(site.library.database);
         long before = outbox.size().bytes();
@@ -290,7 +290,7 @@ class ProjectorTest {
     }
 
     @Test
-    void aNodeThatDoesNotLeadWritesNothing() {
+    void followerWritesNothingToPostgres() {
         site.library.furnished(1, 1);
         site.library.leads = false;
         Projection standby = site.start("n1");

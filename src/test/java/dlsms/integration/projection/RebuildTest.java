@@ -20,11 +20,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** All rows anew: from the state, while events go on, whoever does it and however often it breaks off. */
+/** Tests rebuilding all rows from the state, with concurrent events, leader changes and interruptions. */
 @Tier.All
 class RebuildTest {
 
-    /** Few rows a transaction, so that there are many. */
+    /** Limits with few rows per transaction, so that a rebuild takes many transactions. */
     private static final ProjectionLimits SMALL =
             new ProjectionLimits(20, 4 << 20, 7, Duration.ofMillis(1), Duration.ofMillis(50), Duration.ofMillis(200));
 
@@ -44,8 +44,8 @@ class RebuildTest {
         site.close();
     }
 
-    /** Whatever changes rows or takes them away, a few times over. */
-    private void happenings(int rounds) {
+    /** Applies several rounds of commands that insert, update and delete rows. */
+    private void applyChanges(int rounds) {
         for (int i = 0; i < rounds; i++) {
             hour += 1;
             site.library.reserve(1 + hour % 4, 1 + hour % 6, hour, hour + 2);
@@ -61,14 +61,14 @@ class RebuildTest {
     }
 
     @Test
-    void whoHasMissedMoreThanTheOutboxHoldsIsRebuiltAndTheAuditLogSaysSo() {
+    void outboxOverflowTriggersARebuildAndRecordsAnAuditGap() {
         open(50);
         Projection before = site.start("n1", SMALL);
-        happenings(3);
+        applyChanges(3);
         site.caughtUp();
         before.close();
         long last = site.number("SELECT applied_index FROM projection");
-        happenings(40);
+        applyChanges(40);
         Projection after = site.start("n2", SMALL);
         site.caughtUp();
 
@@ -86,9 +86,9 @@ class RebuildTest {
     }
 
     @Test
-    void aNewDatabaseGetsAllThatTheStateHolds() {
+    void newDatabaseIsFilledFromTheState() {
         open(20);
-        happenings(40);
+        applyChanges(40);
         var fewBytes = new ProjectionLimits(100, 300, 7, SMALL.pace(), SMALL.poll(), SMALL.backoffMax());
         Projection projection = site.start("n1", fewBytes);
         site.caughtUp();
@@ -102,13 +102,13 @@ class RebuildTest {
     }
 
     @Test
-    void whatHappensMeanwhileIsInItAndOneRebuildIsEnoughWhereTheOutboxHoldsLessThanItTakes() throws Exception {
+    void oneRebuildSufficesEvenIfConcurrentEventsExceedTheOutbox() throws Exception {
         open(80);
-        happenings(100);
+        applyChanges(100);
         var on = new AtomicBoolean(true);
         Thread load = Thread.ofPlatform().start(() -> {
             while (on.get()) {
-                happenings(1);
+                applyChanges(1);
                 site.pause(Duration.ofMillis(50));
             }
         });
@@ -131,16 +131,16 @@ class RebuildTest {
     }
 
     @Test
-    void toAdoptTheSameClusterMakesNoGap() {
+    void adoptingTheSameClusterCreatesNoAuditGap() {
         open(50);
         Projection projection = site.start("n1", SMALL);
         for (int i = 0; i < 20; i++) {
-            happenings(1);
+            applyChanges(1);
             site.caughtUp();
         }
         projection.rebuild(true);
         site.caughtUp();
-        // A position that can't be.
+        // Set an impossible position.
         site.database.run("UPDATE projection.position SET applied_index = 1000000, audited_index = 1000000");
         site.until(() -> projection.status(site.clock()).state() == ProjectionState.WAITING);
         projection.rebuild(true);
@@ -153,13 +153,13 @@ class RebuildTest {
     }
 
     @Test
-    void aLateLeaderOrdersNoRebuild() {
+    void leaderWithAStalePositionCannotRequestARebuild() {
         open(100_000);
         site.start("n1", SMALL);
         site.caughtUp();
         try (var database = new Database(site.database.url(), "late")) {
             Position seen = database.inTransaction(Positions::read).orElseThrow();
-            happenings(3);
+            applyChanges(3);
             site.caughtUp();
             assertThat((boolean) database.inTransaction(handle -> Positions.wantRebuild(handle, seen)))
                     .isFalse();
@@ -173,12 +173,12 @@ class RebuildTest {
     }
 
     @Test
-    void readersSeeTheOldRowsWholeThenTheNewOnesWhole() {
+    void rebuildSwitchesToTheNewRowsAtomically() {
         open(100_000);
-        happenings(60);
+        applyChanges(60);
         Projection projection = site.start("n1", SMALL);
         site.caughtUp();
-        // What a person's hand has left is the old picture: each reader sees that or the right one, and no other.
+        // Delete rows so that the old data differs. Each read must see either that or the fully rebuilt data.
         site.database.run("DELETE FROM projection.reservations WHERE id % 2 = 0");
         String look = "SELECT count(*), sum(id) FROM reservations";
         List<String> seen = new ArrayList<>(site.rows(look));
@@ -194,18 +194,18 @@ class RebuildTest {
     }
 
     @Test
-    void aRebuildThatBreaksOffAnywhereIsBegunAnewByWhoeverLeads() {
+    void interruptedRebuildIsRestartedByTheNextLeader() {
         open(100_000);
-        happenings(60);
+        applyChanges(60);
         var random = new Random(7);
         try (var relay = TcpRelay.to(site.database.port())) {
             for (int i = 0; i < 12; i++) {
                 Projection one = site.start(site.database.url(relay.port()), site.library.source("n" + i), SMALL);
                 site.until(() -> one.status(site.clock()).index().isPresent());
                 one.rebuild(false);
-                happenings(2);
+                applyChanges(2);
                 site.pause(Duration.ofMillis(random.nextInt(80)));
-                // Without a word, as a kill would do it.
+                // Drop the connection without warning, as killing the process would.
                 var way = random.nextBoolean() ? TcpRelay.Way.TO_SERVER : TcpRelay.Way.TO_CLIENT;
                 relay.hold(way);
                 relay.drop();
@@ -220,15 +220,15 @@ class RebuildTest {
     }
 
     @Test
-    void ofTwoThatRebuildAtOnceOneGetsThrough() {
+    void concurrentRebuildsEndWithCorrectRows() {
         open(100_000);
-        happenings(60);
+        applyChanges(60);
         Projection one = site.start("n1", SMALL);
         Projection two = site.start("n2", SMALL);
         site.caughtUp();
         for (int i = 0; i < 5; i++) {
             one.rebuild(false);
-            happenings(5);
+            applyChanges(5);
             two.rebuild(false);
         }
         site.caughtUp();
@@ -236,7 +236,7 @@ class RebuildTest {
     }
 
     @Test
-    void whatTheStateForgetsStaysAndWhatIsDroppedGoes() {
+    void pastReservationsStayInPostgresUntilRetentionDeletesThem() {
         open(100_000);
         site.library.reserve(1, 1, 0, 1);
         site.library.apply(new SeatCommand.CheckIn(new ReservationId(1)));

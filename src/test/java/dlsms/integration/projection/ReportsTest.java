@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What librarians ask: of four reservations, one was kept, one missed, one given back, one is to come. */
+/** Tests the SQL report views with four reservations: one used, one no-show, one cancelled and one upcoming. */
 @Tier.All
 class ReportsTest {
 
@@ -29,7 +29,7 @@ class ReportsTest {
 
     private Site site;
 
-    /** Seats 1 and 3 are in Science, 2 and 4 in Main; it begins at 08:00. */
+    /** Seats 1 and 3 are in the branch Science, and 2 and 4 in Main. The scenario starts at 08:00. */
     @BeforeEach
     void open() {
         site = new Site(folder);
@@ -72,13 +72,13 @@ class ReportsTest {
     }
 
     @Test
-    void theBusiestSeatComesFirst() {
+    void busiestSeatIsListedFirst() {
         assertThat(site.rows("SELECT * FROM report_busiest_seats"))
                 .containsExactly("1|Science|Zone|1|2.00", "3|Science|Zone|2|0.75", "2|Main|Zone|1|0.00");
     }
 
     @Test
-    void aUsersHistoryNamesTheSeats() {
+    void userHistoryListsEachReservationWithItsSeat() {
         assertThat(site.rows("SELECT student_id, reservation_id, branch, seat_id, status FROM report_user_history"
                         + " ORDER BY reservation_id"))
                 .containsExactly(
@@ -89,7 +89,7 @@ class ReportsTest {
     }
 
     @Test
-    void theQueriesOfTheGuideWork() throws IOException {
+    void documentedSqlQueriesRun() throws IOException {
         List<String> queries = Pattern.compile("(?s)```sql\n(.*?)```")
                 .matcher(Files.readString(Path.of("docs/running/postgresql.md")))
                 .results()

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Names each place that lacks a new field of a reservation. */
+/** Reports each place that lacks a newly added reservation field. */
 class ReservationFieldsTest {
 
     private static final Instant NOW = Instant.parse("2026-03-02T08:00:00Z");
@@ -33,7 +33,7 @@ class ReservationFieldsTest {
             Optional.empty(),
             ReservationDetails.USUAL);
 
-    /** Each example sets one field. Its key is the field's name in the API and in PostgreSQL. */
+    /** One example for each field, keyed by the field's name in the API and in PostgreSQL. */
     private static final Map<String, ReservationDetails> EXAMPLES = Map.of(
             "first_id",
             ReservationDetails.movedFrom(USUAL),
@@ -52,16 +52,16 @@ class ReservationFieldsTest {
                     Optional.of(NOW.plusSeconds(60)),
                     false)));
 
-    /** The API says only whether a report is open. */
+    /** Fields with a different name in the API. It exposes only whether an empty-seat report is open. */
     private static final Map<String, String> OTHER_NAMES_IN_API = Map.of("reported_at", "reported_empty");
 
     @Test
-    void eachFieldHasAnExample() {
+    void everyReservationFieldHasAnExample() {
         assertThat(EXAMPLES).hasSize(ReservationDetails.class.getRecordComponents().length);
     }
 
     @Test
-    void diskPostgresAndTheApiHaveEachField() {
+    void everyReservationFieldExistsOnDiskInPostgresAndInTheApi() {
         EXAMPLES.forEach((field, details) -> {
             Reservation example = USUAL.with(details);
             assertThat(ReservationCodec.decode(ReservationCodec.encode(example)))

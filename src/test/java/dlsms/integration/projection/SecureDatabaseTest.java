@@ -13,12 +13,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The URL says how PostgreSQL is called with TLS, as docs/running/install.md shows it. */
+/** Tests TLS connections to PostgreSQL, configured in the URL as docs/running/install.md describes. */
 @Tier.All
 class SecureDatabaseTest {
 
     @Test
-    void theServerShowsWhoItIs(@TempDir Path folder) throws IOException {
+    void tlsConnectionRequiresATrustedServerCertificate(@TempDir Path folder) throws IOException {
         var now = Instant.now();
         Path keys = Authority.in(folder.resolve("ca"), now).issue("db", List.of("127.0.0.1"), now);
         Path strangers = Authority.in(folder.resolve("other"), now).issue("db", List.of("127.0.0.1"), now);

@@ -17,17 +17,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.awaitility.Awaitility;
 
-/** A library, an empty database, and projections from the one to the other. */
+/** A fixture with a node's state, an empty database, and projections from the state to the database. */
 final class Site implements AutoCloseable {
 
-    /** As nodes run, but quick to look and to come again. */
+    /** The default limits, but with short polling and retry intervals. */
     static final ProjectionLimits LIMITS = new ProjectionLimits(
             2_000, 4 << 20, 5_000, Duration.ofMillis(1), Duration.ofMillis(100), Duration.ofMillis(500));
 
     final Library library;
     final Databases.Fresh database = Databases.fresh();
 
-    /** For {@link #rows}, which tests call many times a second. Opening a session takes longer than the answer. */
+    /** A shared connection for {@link #rows}, because tests poll often and connecting takes longer than a query. */
     private final Connection session;
 
     private final Deque<Projection> running = new ArrayDeque<>();
@@ -70,7 +70,7 @@ final class Site implements AutoCloseable {
         return new TreeMap<>(told);
     }
 
-    /** PostgreSQL holds all that the library has applied. */
+    /** Waits until PostgreSQL has all entries that the state has applied. */
     void caughtUp() {
         until(() -> rows("SELECT 1 FROM pg_class WHERE relname = 'position' AND relnamespace ="
                         + " to_regnamespace('projection')")
@@ -79,7 +79,7 @@ final class Site implements AutoCloseable {
                 .equals(List.of(library.applied() + "|f")));
     }
 
-    /** Row by row as the state, once PostgreSQL is as far. */
+    /** Checks that the rows match the state, and that no audit event is duplicated. */
     void isRight() {
         VerificationReport report = running.peek().verify(Duration.ofSeconds(30), true);
         assertThat(report.differences()).isEmpty();
@@ -88,7 +88,7 @@ final class Site implements AutoCloseable {
                 .isEmpty();
     }
 
-    /** What it says when it refuses. */
+    /** Runs the action, and returns its exception's message, or "" if it succeeds. */
     String failure(Runnable refused) {
         try {
             refused.run();

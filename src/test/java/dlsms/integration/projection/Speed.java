@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * How fast events come into PostgreSQL: figures, no verdict. The server is a real one with its usual settings: what is
- * committed is on the disk. {@code Speed [EVENTS]}.
+ * Measures how fast events are projected to a real PostgreSQL with its default, durable settings. It only prints
+ * figures. Usage: {@code Speed [EVENTS]}.
  */
 final class Speed {
 
@@ -31,7 +31,7 @@ final class Speed {
             var url = PostgresUrl.parse(postgres.uri());
             try (var projection = new Projection(url, source, ProjectionLimits.DEFAULT, branches -> {})) {
                 projection.start();
-                await(projection, library, 1_000); // tables and connections are made
+                await(projection, library, 1_000); // warm-up: creates tables and connections
                 long from = projection.status(Speed::now).index().orElse(0L);
                 say("projected", library.applied() - from, await(projection, library, library.applied()));
                 long begin = System.nanoTime();
@@ -52,7 +52,7 @@ final class Speed {
         return Instant.now();
     }
 
-    /** Two of three are reservations, the third gives one back. */
+    /** Creates events: two reservations for each cancellation. */
     private static void fill(Library library, int events) {
         int hour = 0;
         for (int i = 0; i < events; i += 3) {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A migration may take as long as it needs. */
+/** Checks that long migrations are not ended by the usual timeouts. */
 @Tier.All
 class TablesTest {
 
@@ -27,9 +27,9 @@ class TablesTest {
 
     private final Databases.Fresh fresh = Databases.fresh();
 
-    /** PostgreSQL ends a session that stands idle in a transaction, and with it the lock that it held for this one. */
+    /** PostgreSQL ends a session that is idle in a transaction, which would release the migration lock. */
     @Test
-    void nothingStandsIdleInATransactionWhileItRuns() throws IOException {
+    void migrationRunsWithALongTimeoutAndNoIdleTransaction() throws IOException {
         Files.writeString(folder.resolve("V9000__look.sql"), LOOK);
         var migrations = Stream.concat(Tables.MIGRATIONS.stream(), Stream.of("filesystem:" + folder))
                 .toList();

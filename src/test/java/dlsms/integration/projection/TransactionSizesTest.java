@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How much comes into one transaction, as triggers in PostgreSQL see it. */
+/** Checks the size of the projector's transactions, as observed by triggers in PostgreSQL. */
 @Tier.All
 class TransactionSizesTest {
 
@@ -48,7 +48,7 @@ class TransactionSizesTest {
         site.close();
     }
 
-    /** Each is one event. */
+    /** Creates reservations, each of which is one event. */
     private void reserve(int times) {
         for (int i = 0; i < times; i++) {
             site.library.reserve(1 + i % 4, 1 + i % 6, hour, hour + 1);
@@ -65,7 +65,7 @@ class TransactionSizesTest {
         }
     }
 
-    /** @return from here on */
+    /** Starts recording each update of the position, and returns the current position. */
     private long watchPosition() {
         site.database.run("CREATE TABLE steps (audited bigint)");
         site.database.run("CREATE FUNCTION step() RETURNS trigger LANGUAGE plpgsql AS"
@@ -83,7 +83,7 @@ class TransactionSizesTest {
     }
 
     @Test
-    void aTransactionOfTheProjectorIsCutByBytes() {
+    void projectorTransactionsAreLimitedInBytes() {
         projectAndClose();
         long from = watchPosition();
         long bytes = bytesOf(100);
@@ -93,7 +93,7 @@ class TransactionSizesTest {
     }
 
     @Test
-    void aTransactionOfARebuildIsCutByBytes() {
+    void rebuildTransactionsAreLimitedInBytes() {
         projectAndClose();
         long from = watchPosition();
         long bytes = bytesOf(100);
@@ -125,7 +125,7 @@ class TransactionSizesTest {
     void oldEpochsAreDeletedAFewRowsAtATime() {
         Projection projection = site.start("n1", FEW_ENTRIES);
         site.caughtUp();
-        // What a rebuild has left that broke off: the next one begins with that.
+        // Simulate rows left by an interrupted rebuild, which the next rebuild deletes first.
         long left = site.number("SELECT nextval('projection.epochs')");
         site.database.run("INSERT INTO projection.branches SELECT " + left + ", n FROM generate_series(1, 20) n");
         long old = TABLES.stream()
@@ -142,7 +142,7 @@ class TransactionSizesTest {
     }
 
     @Test
-    void oldEpochsGoAlsoWhereEntriesWaitAllTheTime() {
+    void oldEpochsAreDeletedEvenWithABacklogOfEntries() {
         projectAndClose();
         watchDeletes();
         site.database.run("INSERT INTO projection.branches VALUES (1, 'old')");

@@ -51,7 +51,7 @@ class DateCellsTest {
                 "２０２６／１２／２４",
                 "46380"
             })
-    void aDateIsReadHoweverItIsWritten(String cell) {
+    void dateIsParsedInManyFormats(String cell) {
         assertThat(DateCells.date(cell)).contains(CHRISTMAS_EVE);
         assertThat(DateCells.isAmbiguous(cell)).isFalse();
     }
@@ -70,12 +70,12 @@ class DateCellsTest {
                 "26-12-24",
                 "Dezember 2026"
             })
-    void whatIsNotUnderstoodIsNoDate(String cell) {
+    void invalidDatesAreRejected(String cell) {
         assertThat(DateCells.date(cell)).isEmpty();
     }
 
     @Test
-    void whatCanBeTwoDatesIsNone() {
+    void ambiguousDateIsRejected() {
         assertThat(DateCells.date("3/4/2027")).isEmpty();
         assertThat(DateCells.isAmbiguous("3/4/2027")).isTrue();
         assertThat(DateCells.date("4/4/2027")).contains(LocalDate.of(2027, 4, 4));
@@ -84,7 +84,7 @@ class DateCellsTest {
     }
 
     @Test
-    void oneDateOfAColumnSaysHowToReadTheOthers() {
+    void unambiguousDateDeterminesTheColumnsDayMonthOrder() {
         Order british = DateCells.order(List.of("3/4/2027", "Mo", "1/12/2027 - 24/12/2027", "4/4/2027"));
         assertThat(DateCells.date("3/4/2027", british)).contains(LocalDate.of(2027, 4, 3));
         Order american = DateCells.order(List.of("3/4/2027", "12/24/2027"));
@@ -123,7 +123,7 @@ class DateCellsTest {
                 "2026.12.24-1.1",
                 "46380 - 2027-01-01"
             })
-    void aPeriodIsReadHoweverItIsWritten(String cell) {
+    void periodIsParsedInManyFormats(String cell) {
         assertThat(DateCells.period(cell, Order.UNKNOWN)).contains(period("2026-12-24", "2027-01-01"));
     }
 
@@ -142,7 +142,7 @@ class DateCellsTest {
                 "12/24 - 12/26/2026",
                 "24-26.12.2026"
             })
-    void aShortPeriodLeavesOutWhatIsTheSame(String cell) {
+    void periodMayOmitTheRepeatedMonthAndYear(String cell) {
         assertThat(DateCells.period(cell, Order.UNKNOWN)).contains(period("2026-12-24", "2026-12-26"));
     }
 
@@ -157,12 +157,12 @@ class DateCellsTest {
                 "Fr, 24.12.2026 – Fr, 1.1.2027",
                 "24.12.2026 und 31.12.2026"
             })
-    void whatIsNoPeriodIsNone(String cell) {
+    void invalidPeriodsAreRejected(String cell) {
         assertThat(DateCells.period(cell, Order.UNKNOWN)).isEmpty();
     }
 
     @Test
-    void oneDayIsAPeriod() {
+    void singleDateIsParsedAsAOneDayPeriod() {
         assertThat(DateCells.period("24.12.2026", Order.UNKNOWN)).contains(period("2026-12-24", "2026-12-24"));
     }
 }

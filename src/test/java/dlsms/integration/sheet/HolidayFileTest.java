@@ -43,7 +43,7 @@ class HolidayFileTest {
         return found(file.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Dates on which a calendar of these events closes the library. */
+    /** Returns the dates on which a calendar with these events closes the library. */
     private static List<String> closed(String... events) {
         return found(calendar(events)).days().stream()
                 .filter(day -> day.guess().closes())
@@ -52,7 +52,7 @@ class HolidayFileTest {
     }
 
     @Test
-    void wholeDaysAreHolidaysAndTheEndIsNotIncluded() {
+    void allDayEventsAreHolidaysExcludingTheirEndDate() {
         HolidayFile.Found found = found(calendar(
                 event("DTSTART;VALUE=DATE:20261224", "DTEND;VALUE=DATE:20261227", "SUMMARY:Weihnachten\\, frei"),
                 event("DTSTART;VALUE=DATE:20250101", "SUMMARY:Long ago"),
@@ -87,12 +87,12 @@ class HolidayFileTest {
                 "DTSTART;VALUE=DATE:20261223|RRULE:FREQ=DAILY;COUNT=4|EXDATE:20261222T230000Z",
                 "DTSTART;VALUE=DATE:20261223|RRULE:FREQ=DAILY;COUNT=4|EXDATE;TZID=Europe/Berlin:20261223T000000"
             })
-    void threeDaysHoweverCalendarsWriteThem(String lines) {
+    void threeDayEventIsParsedInManyNotations(String lines) {
         assertThat(closed(event(lines.split("\\|")))).containsExactly("2026-12-24", "2026-12-25", "2026-12-26");
     }
 
     @Test
-    void whatComesBackEachYearIsThereEachYear() {
+    void yearlyEventIsExpandedForEachYear() {
         assertThat(closed(event("DTSTART;VALUE=DATE:20200501", "RRULE:FREQ=YEARLY", "SUMMARY:May Day")))
                 .containsExactly("2027-05-01", "2028-05-01");
         assertThat(closed(event(
@@ -105,7 +105,7 @@ class HolidayFileTest {
     }
 
     @Test
-    void whatWasCalledOffClosesNothing() {
+    void cancelledEventClosesNoDay() {
         String strike = "DTSTART;VALUE=DATE:20270105";
         assertThat(closed(event("UID:1", strike, "STATUS:CANCELLED"))).isEmpty();
         assertThat(closed(event("UID:1", strike), event("UID:1", strike, "STATUS:CANCELLED")))
@@ -118,7 +118,7 @@ class HolidayFileTest {
     }
 
     @Test
-    void whatWasMovedClosesItsNewDay() {
+    void rescheduledEventClosesItsNewDay() {
         String yearly = event("UID:1", "DTSTART;VALUE=DATE:20250501", "RRULE:FREQ=YEARLY");
         String moved = event("UID:1", "RECURRENCE-ID;VALUE=DATE:20270501", "DTSTART;VALUE=DATE:20270503");
         assertThat(closed(yearly, moved)).containsExactly("2027-05-03", "2028-05-01");
@@ -157,7 +157,7 @@ class HolidayFileTest {
                 "HOLIDAY | No classes: library closed | TRANSP:TRANSPARENT",
                 "LONG | Sommerferien | DURATION:P44D"
             })
-    void eachDayHasAGuess(HolidayGuess guess, String title, String line) {
+    void holidayKindIsGuessedFromTheEvent(HolidayGuess guess, String title, String line) {
         assertThat(found(calendar(event("DTSTART;VALUE=DATE:20270110", "SUMMARY:" + title, line)))
                         .days())
                 .extracting(HolidayFile.Day::guess)
@@ -165,7 +165,7 @@ class HolidayFileTest {
     }
 
     @Test
-    void aCalendarThatMarksHolidaysHasNoOthers() {
+    void unmarkedEventsAreNotHolidaysIfTheCalendarMarksHolidays() {
         assertThat(closed(
                         event("DTSTART;VALUE=DATE:20270217", "SUMMARY:春节（休）", "X-APPLE-SPECIAL-DAY:WORK-HOLIDAY"),
                         event("DTSTART;VALUE=DATE:20270220", "SUMMARY:春节（班）", "X-APPLE-SPECIAL-DAY:ALTERNATE-WORKDAY"),
@@ -174,7 +174,7 @@ class HolidayFileTest {
     }
 
     @Test
-    void filesAreReadAsProgramsSaveThem() {
+    void calendarIsParsedWithVariousEncodingsAndLineEndings() {
         String file = calendar(event("DTSTART;VALUE=DATE:20270106", "SUMMARY:Heilige Drei K", " önige"));
         for (String text : new String[] {
             "\ufeff" + file, file + "\r\nthe end\r\n", "\r\n\r\n" + file, file.replace("\r\n", "\n"), file + file
@@ -187,7 +187,7 @@ class HolidayFileTest {
     }
 
     @Test
-    void anotherFileSaysWhatItIs() {
+    void invalidCalendarFileIsRejectedWithAnExplanation() {
         assertThat(HolidayFile.read("id,name".getBytes(StandardCharsets.UTF_8), WINDOW)
                         .toString())
                 .contains("no calendar file");

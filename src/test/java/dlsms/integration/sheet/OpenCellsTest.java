@@ -41,19 +41,19 @@ class OpenCellsTest {
                 "24 hours | '' | 00:00-24:00",
                 "24小时 | '' | 00:00-24:00"
             })
-    void timesOfOpeningAreReadInOneCellOrTwo(String opens, String closes, String open) {
+    void openingTimesAreParsedFromOneCellOrTwo(String opens, String closes, String open) {
         assertThat(read(opens, closes)).isEqualTo("[" + open + "]");
     }
 
     @ParameterizedTest
     @CsvSource({"closed,", "geschlossen,", "闭馆,", "-,-", "Closed.,", "ｃｌｏｓｅｄ,", "closed, closed", "Ruhetag,"})
-    void aDayIsClosedWhereAWordSaysSo(String opens, String closes) {
+    void wordsForClosedAreRecognizedInSeveralLanguages(String opens, String closes) {
         assertThat(read(opens, closes == null ? "" : closes)).isEqualTo("[]");
         assertThat(read("", "")).isEqualTo("empty");
     }
 
     @Test
-    void whatCanBeTwoTimesIsAsked() {
+    void ambiguousOrIncompleteTimesAreReported() {
         for (String[] cells : new String[][] {
             {"9:00", "5:00"}, {"9-5", ""}, {"8:00", "10:00 PM"}, {"9 am", "5"}, {"8-12, 1-5", ""}, {"1:00", "5:00"}
         }) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A table is read as it is meant, however people have saved it. */
+/** Checks that tables are read correctly in all the encodings and formats in which people save them. */
 class SheetReaderTest {
 
     private static final Column ID = Column.of("id", "Matrikel-Nr.", "学号");
@@ -47,22 +47,22 @@ class SheetReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "windows-1252"})
-    void anyEncoding(String charset) {
+    void commonEncodingsAreDetected(String charset) {
         assertThat(cells(PLAIN.getBytes(Charset.forName(charset)))).isEqualTo(PEOPLE);
         assertThat(cells(("\ufeff" + PLAIN).getBytes(StandardCharsets.UTF_8))).isEqualTo(PEOPLE);
     }
 
     @Test
-    void chineseAsExcelSavesItThere() {
+    void simplifiedChineseInGb18030IsDetected() {
         byte[] file = "学号,姓名\n2026001,王小明\n2026002,李娜\n".getBytes(Charset.forName("GB18030"));
         assertThat(cells(file))
                 .containsExactly(Map.of("id", "2026001", "name", "王小明"), Map.of("id", "2026002", "name", "李娜"));
     }
 
-    /** Excel's "CSV (Macintosh)" and "CSV (MS-DOS)". */
+    /** Covers Excel's "CSV (Macintosh)" and "CSV (MS-DOS)" formats. */
     @ParameterizedTest
     @CsvSource({"x-MacRoman, '\r'", "x-MacRoman, '\n'", "IBM850, '\r\n'", "windows-1252, '\r\n'"})
-    void oldEncodingsOfExcel(String charset, String end) {
+    void legacyExcelEncodingsAreDetected(String charset, String end) {
         String text = (PLAIN + "009,Änne Größ,\n010,André Groß,\n").replace("\n", end);
         assertThat(cells(text.getBytes(Charset.forName(charset))))
                 .extracting(each -> each.get("name"))
@@ -70,20 +70,20 @@ class SheetReaderTest {
     }
 
     @Test
-    void lettersOfOtherLanguagesStayInWindowsEncoding() {
+    void rareWindows1252LettersDoNotConfuseEncodingDetection() {
         assertThat(cells("id,name\r\n1,Aleš Žák\r\n2,Œuvre – 5 €\r\n".getBytes(Charset.forName("windows-1252"))))
                 .extracting(each -> each.get("name"))
                 .containsExactly("Aleš Žák", "Œuvre – 5 €");
     }
 
     @Test
-    void traditionalChineseAsExcelSavesItThere() {
+    void traditionalChineseInBig5IsDetected() {
         byte[] file = "id,name\r\n1,陳大文\r\n2,黃美玲\r\n3,李國強\r\n".getBytes(Charset.forName("Big5"));
         assertThat(cells(file)).extracting(each -> each.get("name")).containsExactly("陳大文", "黃美玲", "李國強");
     }
 
     @Test
-    void ofSeveralSheetsNobodyKnowsWhichIsMeant() throws IOException {
+    void workbookWithSeveralMatchingSheetsIsRefused() throws IOException {
         var file = new ByteArrayOutputStream();
         try (var workbook = new Workbook(file, "test", "1.0")) {
             for (String year : List.of("2025", "2026", "Notes")) {
@@ -99,14 +99,14 @@ class SheetReaderTest {
 
     @ParameterizedTest
     @ValueSource(strings = {";", "\t", "|"})
-    void anySeparator(String separator) {
+    void commonSeparatorsAreDetected(String separator) {
         String text = PLAIN.replace("\"a, b\"", "a").replace(",", separator);
         assertThat(cells(bytes(text))).isEqualTo(PEOPLE);
         assertThat(cells(bytes("sep=" + separator + "\r\n" + text))).isEqualTo(PEOPLE);
     }
 
     @Test
-    void titlesAboveTheHeaderAndRowsAreCountedAsInASpreadsheet() {
+    void linesAboveTheHeaderAreSkippedAndRowNumbersMatchTheSpreadsheet() {
         var table = table(bytes("List of people, winter\n\nname,Room,MATRIKEL-NR\n\nAnn,5,1\n,,\nBen,6,2\n"));
         assertThat(table.ignored()).containsExactly("Room");
         assertThat(table.lines()).extracting(SheetFile.Line::row).containsExactly(5, 7);
@@ -114,27 +114,27 @@ class SheetReaderTest {
     }
 
     @Test
-    void textsThatWereKeptFromBeingNumbersOrFormulas() {
+    void spreadsheetTextEscapesAreRemoved() {
         assertThat(cells(bytes("id,name\n=\"0012\",'=1+1\n 13\u00a0,'t Hooft\n")))
                 .containsExactly(Map.of("id", "0012", "name", "=1+1"), Map.of("id", "13", "name", "'t Hooft"));
     }
 
     @Test
-    void aLetterThatWasBrokenOnTheWayIsSeen() {
+    void corruptByteBecomesAReplacementCharacter() {
         byte[] file = bytes("id,name\n1,Jörg Müller\n2,Zoë?\n");
         file[file.length - 2] = (byte) 0xFC;
         assertThat(table(file).lines().getLast().cell(NAME)).isEqualTo("Zoë\ufffd");
     }
 
     @Test
-    void theEncodingCanBeSaid() {
+    void encodingCanBeSpecified() {
         byte[] file = "id,name\n1,Łukasz\n".getBytes(Charset.forName("windows-1250"));
         var table = (SheetFile.Table) READER.read(file, Optional.of(Charset.forName("windows-1250")));
         assertThat(table.lines().getFirst().cell(NAME)).isEqualTo("Łukasz");
     }
 
     @Test
-    void whatIsWrittenIsReadAgainAndIsNoFormula() {
+    void writtenCellsSurviveARoundTripAndFormulasAreEscaped() {
         var rows = List.of(
                 List.of("id", "name"), List.of("0012", "=HYPERLINK(\"x\")"), List.of("-1", "\"Ann\", the\n2nd"));
         var expected = List.of(
@@ -144,9 +144,9 @@ class SheetReaderTest {
         assertThat(new String(SheetWriter.csv(rows), StandardCharsets.UTF_8)).contains("'=HYPERLINK", "'-1");
     }
 
-    /** In a German Excel semicolons separate cells, whatever the file says. */
+    /** German Excel splits cells at semicolons, whichever separator the file uses. */
     @Test
-    void noPartOfATextIsAFormulaEither() {
+    void formulaAfterASemicolonIsEscaped() {
         var rows = List.of(List.of("id", "name"), List.of("1", "Ann;=1+1"), List.of("2", "Ben; -x"));
         String text = new String(SheetWriter.csv(rows), StandardCharsets.UTF_8);
         assertThat(text.lines().flatMap(line -> Stream.of(line.split(";"))))
@@ -157,7 +157,7 @@ class SheetReaderTest {
     }
 
     @Test
-    void whatIsNoTableSaysWhatItIs() {
+    void unreadableFileIsRejectedWithAnExplanation() {
         assertThat(why(bytes("a,b\n1,2\n"))).contains("title of a column 'id'", "id, name");
         assertThat(why(new byte[0])).contains("title of a column 'id'");
         assertThat(why(new byte[] {(byte) 0xD0, (byte) 0xCF, 0x11})).contains("old Excel");

@@ -25,18 +25,18 @@ class TimeCellsTest {
         "0.34375, 08:15",
         "1, 24:00"
     })
-    void aTimeOfDayIsReadHoweverItIsWritten(String cell, String time) {
+    void timeOfDayIsParsedInManyFormats(String cell, String time) {
         assertThat(TimeCells.minutes(cell)).hasValue(ClockTime.minutes(time).orElseThrow());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"25:00", "8:75", "noon", "13 pm", ""})
-    void whatIsNoTimeOfDayIsNone(String cell) {
+    void invalidTimesOfDayAreRejected(String cell) {
         assertThat(TimeCells.minutes(cell)).isEmpty();
     }
 
     @Test
-    void weekdaysAreReadAloneAndInARow() {
+    void weekdaysAreParsedSinglyAndAsListsOrRanges() {
         assertThat(TimeCells.weekdays("Monday")).containsExactly(DayOfWeek.MONDAY);
         assertThat(TimeCells.weekdays("Mo.")).containsExactly(DayOfWeek.MONDAY);
         assertThat(TimeCells.weekdays("星期一")).containsExactly(DayOfWeek.MONDAY);
@@ -63,12 +63,12 @@ class TimeCellsTest {
                 "12/24/2026 8:30 am",
                 "46380.354166667"
             })
-    void aTimeOnADateIsRead(String cell) {
+    void dateWithATimeIsParsed(String cell) {
         assertThat(TimeCells.dateTime(cell, false)).contains(LocalDateTime.of(2026, 12, 24, 8, 30));
     }
 
     @Test
-    void aDateAloneIsTheWholeDay() {
+    void dateWithoutATimeCoversTheWholeDay() {
         assertThat(TimeCells.dateTime("24.12.2026", false)).contains(LocalDateTime.of(2026, 12, 24, 0, 0));
         assertThat(TimeCells.dateTime("24.12.2026", true)).contains(LocalDateTime.of(2026, 12, 25, 0, 0));
         assertThat(TimeCells.dateTime("tomorrow 8:30", false)).isEmpty();

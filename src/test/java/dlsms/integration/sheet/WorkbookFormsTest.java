@@ -13,7 +13,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** Workbooks as Excel, its options and other programs write them. */
+/** Tests the workbook variants that Excel and other programs write. */
 class WorkbookFormsTest {
 
     private static final Column ID = Column.of("id");
@@ -24,7 +24,7 @@ class WorkbookFormsTest {
     private static final String RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships";
     private static final String TYPES = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
 
-    /** Cells of the second style are dates, of the third are shown with eight digits, of the fourth are times. */
+    /** The cell styles by index: 1 and 4 are dates, 2 pads numbers to eight digits, and 3 is a time. */
     private static final String STYLES = "<styleSheet xmlns='" + MAIN + "'><numFmts count='2'>"
             + "<numFmt numFmtId='164' formatCode='yyyy&quot;年&quot;m&quot;月&quot;d&quot;日&quot;;@'/>"
             + "<numFmt numFmtId='165' formatCode='00000000'/></numFmts><cellXfs count='5'><xf numFmtId='0'/>"
@@ -51,7 +51,12 @@ class WorkbookFormsTest {
         return "<c t='inlineStr'><is><t>" + text + "</t></is></c>";
     }
 
-    /** @param id of the only row @param day the same */
+    /**
+     * Builds and reads a workbook with one data row.
+     *
+     * @param id the XML of the row's id cell
+     * @param day the XML of the row's day cell
+     */
     private SheetFile.Line read(String id, String day) throws IOException {
         parts.put(
                 "xl/worksheets/sheet1.xml",
@@ -79,7 +84,7 @@ class WorkbookFormsTest {
     }
 
     @Test
-    void datesAndTimesAreWhatIsSeen() throws IOException {
+    void datesAndTimesAreReadAsDisplayed() throws IOException {
         assertThat(day("<c s='1'><v>46380</v></c>")).isEqualTo("2026-12-24");
         assertThat(day("<c s='4'><v>46380</v></c>")).isEqualTo("2026-12-24");
         assertThat(day("<c s='1'><v>46380.333333333336</v></c>")).isEqualTo("2026-12-24 08:00");
@@ -88,16 +93,16 @@ class WorkbookFormsTest {
         assertThat(day("<c s='1'><f>TODAY()</f><v>46380</v></c>")).isEqualTo("2026-12-24");
     }
 
-    /** Excel for Mac counted days so for long, and workbooks keep it. */
+    /** Excel for Mac long used the 1904 date system, and workbooks keep that setting. */
     @Test
-    void daysMayBeCountedFrom1904() throws IOException {
+    void dateSystemOf1904IsSupported() throws IOException {
         parts.computeIfPresent(
                 "xl/workbook.xml", (name, text) -> text.replace("<workbookPr/>", "<workbookPr date1904='1'/>"));
         assertThat(day("<c s='1'><v>44918</v></c>")).isEqualTo("2026-12-24");
     }
 
     @Test
-    void strictWorkbooksAndDatesAsText() throws IOException {
+    void strictWorkbooksAndIsoDateCellsAreRead() throws IOException {
         parts.replaceAll(
                 (name, text) -> text.replace(RELATIONS, "http://purl.oclc.org/ooxml/officeDocument/relationships")
                         .replace(MAIN, "http://purl.oclc.org/ooxml/spreadsheetml/main"));
@@ -107,7 +112,7 @@ class WorkbookFormsTest {
     }
 
     @Test
-    void workbooksWithoutStyles() throws IOException {
+    void workbooksWithoutStylesAreRead() throws IOException {
         parts.remove("xl/styles.xml");
         assertThat(id("<c><v>1234567</v></c>")).isEqualTo("1234567");
         parts.computeIfPresent(
@@ -116,7 +121,7 @@ class WorkbookFormsTest {
     }
 
     @Test
-    void numbersHaveAllTheirDigitsOrShowThatTheyLostSome() throws IOException {
+    void numbersKeepAllDigitsUnlessExcelRoundedThem() throws IOException {
         assertThat(id("<c s='2'><v>12345</v></c>")).isEqualTo("00012345");
         assertThat(id("<c><v>1.23456789012345E+14</v></c>")).isEqualTo("123456789012345");
         assertThat(id("<c><f>A1+1</f><v>21</v></c>")).isEqualTo("21");

@@ -23,11 +23,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever comes in: it is refused in a way that helps, and after it the node serves and holds what it held. */
+/**
+ * Checks that invalid gRPC input is refused with a helpful error, and leaves the node working and its state unchanged.
+ */
 class BadInputTest {
 
     private static final int SEAT = 3;
-    private static final int[] NOBODYS = {0, -1, 999_999, Integer.MAX_VALUE, Integer.MIN_VALUE};
+    private static final int[] UNKNOWN_IDS = {0, -1, 999_999, Integer.MAX_VALUE, Integer.MIN_VALUE};
 
     private static Loopback loopback;
     private static Moments moments;
@@ -51,12 +53,12 @@ class BadInputTest {
     }
 
     @BeforeEach
-    void look() {
+    void recordStatus() {
         before = status();
     }
 
     @AfterEach
-    void serveAndHoldWhatWasHeld() {
+    void assertWorkingAndUnchanged() {
         GetStatusResponse after = status();
 
         assertThat(after.getStateHash()).isEqualTo(before.getStateHash());
@@ -68,7 +70,7 @@ class BadInputTest {
     }
 
     @Test
-    void namesThatAreTooLong() {
+    void overlongNamesAreRefused() {
         RefusedCall name = refused(register("S4000001", "correct horse", "n".repeat(1 << 20)));
         assertThat(name.code()).isEqualTo(Code.INVALID_ARGUMENT);
         assertThat(name.text()).contains("name").contains("200");
@@ -80,7 +82,7 @@ class BadInputTest {
     }
 
     @Test
-    void anOperationOfFiveMegabytes() {
+    void fiveMegabyteOperationIsRefused() {
         RefusedCall refusal = RefusedCall.of(() -> staff.operations()
                 .submitOperation(OperationRequest.newBuilder()
                         .setOperation("x".repeat(5 << 20))
@@ -91,7 +93,7 @@ class BadInputTest {
     }
 
     @Test
-    void aRequestThatIsLargerThanAnyMayBe() {
+    void requestAboveTheSizeLimitIsRefused() {
         assertThat(RefusedCall.codeOf(() -> staff.operations()
                         .submitOperation(OperationRequest.newBuilder()
                                 .setOperation("x".repeat(9 << 20))
@@ -100,7 +102,7 @@ class BadInputTest {
     }
 
     @Test
-    void controlCharacters() {
+    void controlCharactersAreRefused() {
         for (String name : List.of("Eve\0", "Eve\n", "\u001b[31mEve", "Eve\u0085", "Eve\u2028")) {
             RefusedCall refusal = refused(register("S4000002", "correct horse", name));
             assertThat(refusal.code()).isEqualTo(Code.INVALID_ARGUMENT);
@@ -125,7 +127,7 @@ class BadInputTest {
     }
 
     @Test
-    void timesThatAreNone() {
+    void invalidTimesAreRefused() {
         for (String time : List.of(
                 "",
                 "now",
@@ -147,7 +149,7 @@ class BadInputTest {
     }
 
     @Test
-    void slotsThatMakeNoSense() {
+    void impossibleTimeSlotsAreRefused() {
         assertThat(reserve("9999-12-31 23:00:00", "9999-12-31 23:59:59"))
                 .extracting(RefusedCall::code, RefusedCall::reason)
                 .containsExactly(Code.FAILED_PRECONDITION, "TOO_FAR_AHEAD");
@@ -162,8 +164,8 @@ class BadInputTest {
     }
 
     @Test
-    void numbersThatNobodyHas() {
-        for (int id : NOBODYS) {
+    void unknownIdsReturnNotFound() {
+        for (int id : UNKNOWN_IDS) {
             assertThat(codeOf(() -> alice.reservations()
                             .getReservation(GetReservationRequest.newBuilder()
                                     .setReservationId(id)
@@ -193,8 +195,8 @@ class BadInputTest {
     }
 
     @Test
-    void usersAndSeatsThatNobodyKnows() {
-        for (int id : NOBODYS) {
+    void unknownUsersAndSeatsAreRefused() {
+        for (int id : UNKNOWN_IDS) {
             var reserve = request(moments.inHours(3), moments.inHours(4)).toBuilder();
             assertThat(codeOf(() -> alice.reservations()
                             .createReservation(reserve.clone().setSeatId(id).build())))
@@ -212,7 +214,7 @@ class BadInputTest {
     }
 
     @Test
-    void emptyRequests() {
+    void emptyRequestsAreRefused() {
         assertThat(codeOf(() -> alice.reservations()
                         .createReservation(CreateReservationRequest.newBuilder()
                                 .setUserId(Loopback.ALICE)
@@ -227,7 +229,7 @@ class BadInputTest {
     }
 
     @Test
-    void aRequestIdThatIsNoneOrWasUsedForSomethingElse() {
+    void invalidOrReusedRequestIdIsRefused() {
         var cancel = CancelReservationRequest.newBuilder().setReservationId(999_999);
         for (String requestId : List.of("r".repeat(65), "line\nbreak")) {
             assertThat(RefusedCall.of(() -> alice.reservations()

@@ -29,12 +29,12 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What is the same for all calls: metadata, trailers, deadlines, health, reflection. */
+/** Tests what all gRPC calls share: metadata, trailers, deadlines, health checks and reflection. */
 class CallTest {
 
     private static final GetBranchesRequest BRANCHES = GetBranchesRequest.getDefaultInstance();
 
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     private static Loopback loopback;
     private static Moments moments;
@@ -51,7 +51,7 @@ class CallTest {
     }
 
     @Test
-    void everyAnswerSaysWhichStateItSpeaksOf() {
+    void everyResponseHasALogIndexTrailer() {
         Caller alice = loopback.student(Loopback.ALICE);
         reserve(alice, 31, "");
         long written = alice.index();
@@ -76,19 +76,19 @@ class CallTest {
     }
 
     @Test
-    void theRequestIdMayStandInTheMetadata() {
+    void requestIdCanBeSentAsMetadata() {
         Caller alice = loopback.student(Loopback.ALICE).with("x-request-id", "from-metadata");
 
         CreateReservationResponse first = reserve(alice, 32, "");
         assertThat(reserve(alice, 32, "")).isEqualTo(first);
         assertThat(RefusedCall.of(() -> reserve(alice, 33, "")).reason()).isEqualTo("REQUEST_ID_REUSED");
-        // The request's own counts first.
+        // An id in the request message takes precedence over the metadata.
         assertThat(reserve(alice, 33, "from-request").getReservation().getSeatId())
                 .isEqualTo(33);
     }
 
     @Test
-    void readsAreAsFreshAsTheCallerAsks() {
+    void readsHonourTheRequestedConsistency() {
         Caller alice = loopback.student(Loopback.ALICE);
         reserve(alice, 34, "");
         Caller stale = alice.with("x-dlsms-consistency", "stale");
@@ -103,7 +103,7 @@ class CallTest {
     }
 
     @Test
-    void metadataThatMakesNoSenseIsRefused() {
+    void invalidMetadataIsRefused() {
         Caller alice = loopback.student(Loopback.ALICE);
         for (Caller odd : List.of(
                 alice.with("x-dlsms-consistency", "quick"),
@@ -121,14 +121,14 @@ class CallTest {
     }
 
     @Test
-    void withoutALeaderTheAnswerComesBeforeTheCallersDeadline(@TempDir Path folder) {
+    void callFailsBeforeItsDeadlineIfThereIsNoLeader(@TempDir Path folder) {
         try (var alone = Loopback.withoutQuorum(folder)) {
             Caller caller = alone.nobody();
             var write =
-                    CompletableFuture.runAsync(() -> awaitUnavailable("NO_LEADER", () -> reserve(caller, 1, PATIENCE)));
+                    CompletableFuture.runAsync(() -> awaitUnavailable("NO_LEADER", () -> reserve(caller, 1, TIMEOUT)));
             awaitUnavailable(
                     "NOT_CONFIRMED",
-                    () -> caller.seats().withDeadlineAfter(PATIENCE).getBranches(BRANCHES));
+                    () -> caller.seats().withDeadlineAfter(TIMEOUT).getBranches(BRANCHES));
             write.join();
 
             assertThat(health(alone, "")).isEqualTo(ServingStatus.NOT_SERVING);
@@ -138,14 +138,16 @@ class CallTest {
         }
     }
 
-    /** Repeats the call, because a node answers just before the deadline, and a busy machine may delay that. */
+    /**
+     * Expects UNAVAILABLE. Retries, because the node responds just before the deadline and a busy machine may be late.
+     */
     private static void awaitUnavailable(String reason, Runnable call) {
         var answer = await().until(() -> RefusedCall.of(call), refused -> refused.code() != Code.DEADLINE_EXCEEDED);
         assertThat(answer).extracting(RefusedCall::code, RefusedCall::reason).containsExactly(Code.UNAVAILABLE, reason);
     }
 
     @Test
-    void healthIsOpenAndServesWhileThereIsALeader() {
+    void healthCheckNeedsNoTokenAndReportsServingWithALeader() {
         await().until(() -> health(loopback, "") == ServingStatus.SERVING);
         assertThat(health(loopback, "library.SeatService")).isEqualTo(ServingStatus.SERVING);
         assertThat(RefusedCall.codeOf(() -> health(loopback, "no.such.Service")))
@@ -153,7 +155,7 @@ class CallTest {
     }
 
     @Test
-    void reflectionIsOpenAndNamesTheServices() throws Exception {
+    void reflectionNeedsNoTokenAndListsTheServices() throws Exception {
         var answer = new CompletableFuture<ServerReflectionResponse>();
         StreamObserver<ServerReflectionRequest> requests =
                 ServerReflectionGrpc.newStub(loopback.nobody().channel()).serverReflectionInfo(new First<>(answer));
@@ -174,7 +176,7 @@ class CallTest {
     }
 
     @Test
-    void aCallThatIsGivenUpIsNotMissed() {
+    void cancelledCallsDoNotAffectLaterCalls() {
         Caller alice = loopback.student(Loopback.ALICE);
         for (int call = 0; call < 50; call++) {
             var future = SeatServiceGrpc.newFutureStub(alice.channel()).getBranches(BRANCHES);

@@ -12,7 +12,7 @@ import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** One who calls, with metadata of their own; sees the trailers of the last answer. */
+/** A gRPC client with its own metadata, which records the headers and trailers of the last response. */
 public final class Caller {
 
     private final Channel channel;
@@ -49,13 +49,13 @@ public final class Caller {
         return new Caller(other, shown);
     }
 
-    /** In the last answer's trailer; -1 where it has none. */
+    /** Returns the log index from the last response's trailer, or -1 if it has none. */
     public long index() {
         String text = trailers.get().get(Metadata.Key.of("x-dlsms-index", Metadata.ASCII_STRING_MARSHALLER));
         return text == null ? -1 : Long.parseLong(text);
     }
 
-    /** How the last answer was compressed. */
+    /** Returns the compression of the last response. */
     public String encoding() {
         return headers.get().get(Metadata.Key.of("grpc-encoding", Metadata.ASCII_STRING_MARSHALLER));
     }

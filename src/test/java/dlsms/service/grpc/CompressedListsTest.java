@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CompressedListsTest {
 
     @Test
-    void longListsAreCompressedForWhoCanReadThat(@TempDir Path folder) {
+    void longListsAreCompressedIfTheClientSupportsIt(@TempDir Path folder) {
         try (Loopback loopback = Loopback.withSampleData(folder)) {
             Caller staff = loopback.staff();
             assertThat(seats(staff).getCount()).isLessThan(200);

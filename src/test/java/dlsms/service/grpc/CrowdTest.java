@@ -29,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Many callers, and callers that don't do their part: the others don't notice. */
+/** Checks that many connections and misbehaving clients don't affect other clients. */
 class CrowdTest {
 
     private static final int CONNECTIONS = 1_000;
@@ -37,7 +37,7 @@ class CrowdTest {
     @TempDir
     private Path folder;
 
-    // Netty says of each answer that it could not be written, with a stack trace; here that is a thousand times.
+    // Silenced, because Netty logs a stack trace for each of the thousand responses that it cannot write.
     private final Logger netty = Logger.getLogger("io.grpc.netty.NettyServerHandler");
 
     private Loopback loopback;
@@ -54,7 +54,7 @@ class CrowdTest {
     }
 
     @Test
-    void aThousandConnections() throws Exception {
+    void thousandConnectionsAreAllServed() throws Exception {
         List<ManagedChannel> channels = new ArrayList<>();
         try {
             for (int number = 0; number < CONNECTIONS; number++) {
@@ -70,7 +70,7 @@ class CrowdTest {
             for (Future<GetBranchesResponse> answer : answers) {
                 assertThat(answer.get(30, TimeUnit.SECONDS).getBranchesCount()).isEqualTo(3);
             }
-            othersAreServed();
+            assertOthersAreServed();
         } finally {
             channels.forEach(ManagedChannel::shutdownNow);
         }
@@ -78,8 +78,8 @@ class CrowdTest {
     }
 
     @Test
-    void aCallerThatSendsAndNeverReads() {
-        // So small a window that no answer fits: each call hangs with its answer half sent.
+    void clientThatNeverReadsDoesNotBlockOthers() {
+        // No response fits into this flow control window, so each call hangs with its response partly sent.
         ManagedChannel deaf = loopback.connect().initialFlowControlWindow(1).build();
         List<ClientCall<?, ?>> calls = new ArrayList<>();
         try {
@@ -90,24 +90,24 @@ class CrowdTest {
             }
             await().until(() -> loopback.api.openStreams() >= GrpcLimits.CALLS_PER_CONNECTION_MAX / 2);
             assertThat(loopback.api.openStreams()).isLessThanOrEqualTo(GrpcLimits.CALLS_PER_CONNECTION_MAX);
-            othersAreServed();
-            // Nobody reads, but the node does not wait for ever.
+            assertOthersAreServed();
+            // The client never reads, so the node must end the calls at their timeout.
             await().atMost(Duration.ofSeconds(20)).until(() -> loopback.api.openStreams() == 0);
             assertThat(loopback.api.bytesHeld()).isZero();
-            othersAreServed();
+            assertOthersAreServed();
         } finally {
-            // Else gRPC keeps what has come of each answer for the one who might still read it.
+            // Otherwise gRPC keeps each partial response in memory for a later read.
             calls.forEach(call -> call.cancel("the test is over", null));
             deaf.shutdownNow();
         }
     }
 
     @Test
-    void aCallerThatBeginsAndNeverSends() {
+    void clientThatOpensCallsButSendsNothingDoesNotBlockOthers() {
         ManagedChannel mute = loopback.connect().build();
         try {
             Caller staff = loopback.staff().with("grpc-timeout", "4S").on(mute);
-            // As a stream, so that the client says at once that it calls, and not only when it has something to send.
+            // Use a stream, so that the client opens the call immediately instead of with its first message.
             var method = OperationServiceGrpc.getSubmitOperationMethod().toBuilder()
                     .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
                     .build();
@@ -118,14 +118,14 @@ class CrowdTest {
                 call.request(1);
             }
             await().until(() -> loopback.api.openStreams() == 100);
-            othersAreServed();
+            assertOthersAreServed();
             await().atMost(Duration.ofSeconds(13)).until(() -> loopback.api.openStreams() == 0);
         } finally {
             mute.shutdownNow();
         }
     }
 
-    private void othersAreServed() {
+    private void assertOthersAreServed() {
         assertThat(loopback.staff()
                         .operations()
                         .withDeadlineAfter(5, TimeUnit.SECONDS)

@@ -23,14 +23,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every failure is told as docs/api/api.md says, and nothing else stands there. */
+/** Checks that the error table in docs/api/api.md lists exactly the errors that the API returns. */
 class ErrorsTest {
 
     private static final Metadata.Key<String> PUSHBACK =
             Metadata.Key.of("grpc-retry-pushback-ms", Metadata.ASCII_STRING_MARSHALLER);
 
     @Test
-    void theDocumentSaysWhatIsSaid() throws IOException {
+    void documentedErrorsMatchTheActualErrors() throws IOException {
         SortedMap<String, List<String>> rows = rows();
         SortedMap<String, String> said = new TreeMap<>();
         for (RefusedCall refusal : refusals()) {
@@ -49,7 +49,7 @@ class ErrorsTest {
     }
 
     @Test
-    void whoIsRefusedForNowIsToldWhenToComeAgainInBothForms() throws Exception {
+    void busyErrorHasARetryDelayInBothTrailerAndDetails() throws Exception {
         var trailers = Errors.of(new Failure.Busy("proposalsMax", 1_350)).getTrailers();
         assertThat(trailers.get(PUSHBACK)).isEqualTo("1350");
         var details = StatusProto.fromStatusAndTrailers(Status.RESOURCE_EXHAUSTED, trailers);
@@ -64,9 +64,9 @@ class ErrorsTest {
                 .hasSize(1);
     }
 
-    /** So that a kind is all that an edge has to know: it gives HTTP's code as it gives gRPC's. */
+    /** An API layer can then derive the HTTP status from the kind alone, as it does the gRPC code. */
     @Test
-    void reasonsOfOneKindHaveOneCodeInHttp() throws IOException {
+    void reasonsOfTheSameKindHaveTheSameHttpStatus() throws IOException {
         SortedMap<String, List<String>> rows = rows();
         SortedMap<Problem.Kind, String> codes = new TreeMap<>();
         for (Problem problem : problems()) {
@@ -118,7 +118,7 @@ class ErrorsTest {
         return Stream.concat(failures.stream().map(Problem::of), others).toList();
     }
 
-    /** By reason, the cells of the table of errors. */
+    /** Returns the cells of each row of the error table, keyed by reason. */
     private static SortedMap<String, List<String>> rows() throws IOException {
         SortedMap<String, List<String>> rows = new TreeMap<>();
         for (String line : Files.readAllLines(Path.of("docs/api/api.md"))) {

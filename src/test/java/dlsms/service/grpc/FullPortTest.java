@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One address never has all of the port; where many have, the node says so. */
+/** Checks that one address cannot exhaust the public port, and that the node reports when several addresses do. */
 class FullPortTest {
 
     @TempDir
@@ -59,7 +59,7 @@ class FullPortTest {
         return channel;
     }
 
-    /** Calls that begin and never end by themselves. */
+    /** Opens calls from the given address that never complete. */
     private void hold(String address, int calls) {
         for (int done = 0; done < calls; done += GrpcLimits.CALLS_PER_CONNECTION_MAX) {
             Caller caller = loopback.staff().with("grpc-timeout", "60S").on(connectFrom(address));
@@ -69,7 +69,7 @@ class FullPortTest {
         }
     }
 
-    // As a stream, so that the client may send a request and leave it open.
+    // Starts a unary call as a stream, so that the client can send the request and leave the call open.
     private <Q, A> void begin(Caller caller, MethodDescriptor<Q, A> unary, Q request) {
         var method = unary.toBuilder()
                 .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
@@ -95,7 +95,7 @@ class FullPortTest {
     }
 
     @Test
-    void whereNobodyIsServedHealthSaysSo() {
+    void healthReportsNotServingWhileThePortIsFull() {
         var told = new ConcurrentLinkedQueue<ServingStatus>();
         HealthGrpc.newStub(loopback.nobody().channel())
                 .watch(HealthCheckRequest.getDefaultInstance(), new Statuses(told));
@@ -122,7 +122,7 @@ class FullPortTest {
     }
 
     @Test
-    void requestsThatAreNeverFinishedAreBrokenOffBeforeTheyFillTheMemory() {
+    void unfinishedRequestsAreAbortedBeforeTheyExhaustMemory() {
         var stranger = loopback.nobody().on(connectFrom("127.0.0.2"));
         var large = LoginRequest.newBuilder().setStudentId("x".repeat(7 << 20)).build();
         for (int i = 0; i < 12; i++) {

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** One node that answers on a port of this machine, as the product does, and a channel to it. */
+/** A single node with a real gRPC port on loopback, and a channel to it. */
 public final class Loopback implements AutoCloseable {
 
     public static final int ALICE = 1;
@@ -43,10 +43,10 @@ public final class Loopback implements AutoCloseable {
 
     public final Backups backups;
 
-    /** Of the next backup, each of {@link Pieces#BYTES}. */
+    /** The number of pieces in the next backup, each of {@link Pieces#BYTES} bytes. */
     public final AtomicInteger pieces = new AtomicInteger(3);
 
-    /** What happens while the next backup's state is being opened. */
+    /** A hook that runs while the next backup is being opened. */
     public final AtomicReference<Runnable> whileOpening = new AtomicReference<>(() -> {});
 
     private final SeatFeed feed;
@@ -83,7 +83,7 @@ public final class Loopback implements AutoCloseable {
         }
     }
 
-    /** A state of so many pieces. */
+    /** A fake backup with a given number of pieces. */
     public static final class Pieces implements Backups.Source {
 
         public static final int BYTES = 100_000;
@@ -115,7 +115,7 @@ public final class Loopback implements AutoCloseable {
         return new Loopback(OneNode.withSampleData(folder), false);
     }
 
-    /** Opens a port for a node that somebody else closes. */
+    /** Opens a gRPC port for an existing node, which the caller remains responsible for closing. */
     public static Loopback beside(OneNode one) {
         var beside = new Loopback(one, false);
         beside.ownsNode = false;
@@ -138,12 +138,12 @@ public final class Loopback implements AutoCloseable {
         return server.getPort();
     }
 
-    /** Another connection. */
+    /** Returns a builder for an additional connection. */
     public NettyChannelBuilder connect() {
         return NettyChannelBuilder.forAddress(address(server.getPort())).usePlaintext();
     }
 
-    /** A connection from another address of this machine: to the node that is another caller. */
+    /** Returns a builder for a connection from another local address, which the node treats as a different client. */
     public NettyChannelBuilder connectFrom(String address) {
         return connect().localSocketPicker(new NettyChannelBuilder.LocalSocketPicker() {
             @Override
@@ -153,7 +153,7 @@ public final class Loopback implements AutoCloseable {
         });
     }
 
-    /** Who shows no token. */
+    /** Returns a caller without a token. */
     public Caller nobody() {
         return new Caller(channel);
     }

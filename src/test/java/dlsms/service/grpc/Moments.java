@@ -6,10 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** Times relative to a node's clock, as clients write them. */
+/** Formats times relative to a node's clock, as clients send them. */
 public record Moments(Instant base) {
 
-    /** From the full minute before the node's now on. */
+    /** Uses the node's current time, rounded down to the minute, as the base. */
     public static Moments now(MovableClock clock) {
         return new Moments(clock.now().truncatedTo(ChronoUnit.MINUTES));
     }

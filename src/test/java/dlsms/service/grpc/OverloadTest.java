@@ -31,14 +31,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node whose disk takes 2 ms for each entry, so 500 writes a second at most, is asked for twice as many and more. */
+/** Sends more than twice the writes that a node can handle. Its disk takes 2 ms per entry, or at most 500 a second. */
 class OverloadTest {
 
     private static final Duration EACH_ENTRY = Duration.ofMillis(2);
     private static final int PER_SECOND = 1_250;
     private static final int CALLS = 5 * PER_SECOND;
-    /** Longer than a busy machine needs until it has answered each caller, so that no call ends by itself. */
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    /** A timeout long enough for a busy machine to answer every call, so that no call times out. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final Metadata.Key<String> PUSHBACK =
             Metadata.Key.of("grpc-retry-pushback-ms", Metadata.ASCII_STRING_MARSHALLER);
@@ -47,13 +47,18 @@ class OverloadTest {
     private Path folder;
 
     private final SlowLog.Pace pace = new SlowLog.Pace();
-    private final ConcurrentLinkedQueue<Told> told = new ConcurrentLinkedQueue<>();
+    private final ConcurrentLinkedQueue<CallResult> results = new ConcurrentLinkedQueue<>();
     private Loopback loopback;
     private Caller staff;
     private volatile int mostWaiting;
 
-    /** @param number of the call @param pushback empty: none, or the call was done */
-    private record Told(int number, Code code, Optional<String> pushback) {}
+    /**
+     * The result of a call.
+     *
+     * @param number the call's sequence number
+     * @param pushback the retry delay in milliseconds, or empty if there is none or the call succeeded
+     */
+    private record CallResult(int number, Code code, Optional<String> pushback) {}
 
     @BeforeEach
     void start() {
@@ -69,12 +74,12 @@ class OverloadTest {
     }
 
     @Test
-    void whatCannotBeServedIsRefusedAndAllTheRestIsDone() {
+    void excessCallsAreRefusedAndAllOthersSucceed() {
         offer(CALLS);
-        await().atMost(PATIENCE).until(() -> told.size() == CALLS);
+        await().atMost(TIMEOUT).until(() -> results.size() == CALLS);
 
-        List<Told> done = told.stream().filter(each -> each.code() == Code.OK).toList();
-        List<Told> refused = told.stream()
+        List<CallResult> done = results.stream().filter(each -> each.code() == Code.OK).toList();
+        List<CallResult> refused = results.stream()
                 .filter(each -> each.code() == Code.RESOURCE_EXHAUSTED)
                 .toList();
         assertThat(done.size() + refused.size())
@@ -85,14 +90,13 @@ class OverloadTest {
                 .allSatisfy(each -> assertThat(each.pushback())
                         .hasValueSatisfying(
                                 millis -> assertThat(Long.parseLong(millis)).isBetween(100L, 2_000L)));
-        // How many are served, and how soon, is the machine's business: AdmissionTest has the rule, by a clock of its
-        // own.
+        // The number served depends on the machine. AdmissionTest checks the exact rule with a simulated clock.
         assertThat(done).isNotEmpty();
         assertThat(mostWaiting).as("a queue that stands is cut").isLessThan(CALLS / 2);
     }
 
     @Test
-    void thoseWhoComeAgainWhenTheyWereToldToAreAllServed() throws InterruptedException {
+    void clientsThatRetryAfterTheSuggestedDelayAllSucceed() throws InterruptedException {
         var stopping = new AtomicBoolean();
         var others = Thread.ofPlatform().start(() -> {
             while (!stopping.get()) {
@@ -103,7 +107,7 @@ class OverloadTest {
             await().until(this::refuses);
             var settings = ClientSettings.of(List.of(new NodeAddress("127.0.0.1", loopback.port())))
                     .withToken(() -> loopback.tokens.issue(Loopback.STAFF, ""))
-                    .withTimeout(PATIENCE);
+                    .withTimeout(TIMEOUT);
             try (var client = new LibraryClient(settings)) {
                 var calls = new ArrayList<CompletableFuture<Boolean>>();
                 for (int i = 0; i < 4; i++) {
@@ -114,7 +118,7 @@ class OverloadTest {
                 assertThat(calls).allSatisfy(call -> assertThat(call.get()).isTrue());
             }
             assertThat(staff.operator()
-                            .withDeadlineAfter(PATIENCE)
+                            .withDeadlineAfter(TIMEOUT)
                             .getStatus(GetStatusRequest.getDefaultInstance())
                             .getNodeId())
                     .as("an operator is answered")
@@ -130,17 +134,17 @@ class OverloadTest {
         offer(PER_SECOND);
         assertThat(staff.with("x-dlsms-consistency", "stale")
                         .seats()
-                        .withDeadlineAfter(PATIENCE)
+                        .withDeadlineAfter(TIMEOUT)
                         .getBranches(GetBranchesRequest.getDefaultInstance())
                         .getBranchesCount())
                 .isEqualTo(3);
     }
 
     private boolean refuses() {
-        return told.stream().anyMatch(each -> each.code() == Code.RESOURCE_EXHAUSTED);
+        return results.stream().anyMatch(each -> each.code() == Code.RESOURCE_EXHAUSTED);
     }
 
-    /** So many calls at {@link #PER_SECOND}, whatever becomes of them. */
+    /** Sends the given number of calls at a rate of {@link #PER_SECOND}, without waiting for responses. */
     private void offer(int calls) {
         var stub = OperationServiceGrpc.newStub(staff.channel());
         long start = System.nanoTime();
@@ -150,7 +154,7 @@ class OverloadTest {
                 LockSupport.parkNanos(early);
             }
             mostWaiting = Math.max(mostWaiting, loopback.one.node().counters().proposalsWaiting());
-            stub.withDeadlineAfter(PATIENCE)
+            stub.withDeadlineAfter(TIMEOUT)
                     .submitOperation(OperationRequest.getDefaultInstance(), new Listener(number));
         }
     }
@@ -180,7 +184,7 @@ class OverloadTest {
         public void onCompleted() {}
 
         private void tell(Code code, Optional<String> pushback) {
-            told.add(new Told(number, code, pushback));
+            results.add(new CallResult(number, code, pushback));
         }
     }
 }

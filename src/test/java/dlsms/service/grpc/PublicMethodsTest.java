@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each method of the public port is described, and who calls it is held to that before the method begins. */
+/** Checks that every public method has an access rule, which is enforced before the method runs. */
 class PublicMethodsTest {
 
     private static Loopback loopback;
@@ -43,7 +43,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void eachHasARule() {
+    void everyMethodHasAnAccessRule() {
         assertThat(methods())
                 .hasSizeGreaterThan(30)
                 .allSatisfy(method -> assertThat(GrpcApi.METHODS.has(method.getFullMethodName()))
@@ -52,7 +52,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void whoShowsNoTokenCallsOnlyWhatIsOpen() {
+    void protectedMethodsRequireAToken() {
         assertThat(methods())
                 .filteredOn(method -> callers(method) != Callers.ANYBODY)
                 .hasSizeGreaterThan(20)
@@ -61,7 +61,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void whatIsOpenToEverybodyStandsInTheManual() throws IOException {
+    void unauthenticatedMethodsAreListedInTheManual() throws IOException {
         String manual = Files.readString(Path.of("docs/api/api.md")) + Files.readString(Path.of("docs/api/original.md"));
         assertThat(methods())
                 .filteredOn(method -> callers(method) == Callers.ANYBODY)
@@ -70,7 +70,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void aStudentCallsNothingThatIsForStaff() {
+    void studentsCannotCallStaffMethods() {
         Caller alice = loopback.student(Loopback.ALICE);
         assertThat(methods())
                 .filteredOn(method -> callers(method) == Callers.STAFF)
@@ -80,7 +80,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void theKeyOfAGateIsNoToken() {
+    void gateKeyIsNotAcceptedAsAToken() {
         Caller gate = loopback.nobody().withToken(gateKey());
         assertThat(methods())
                 .filteredOn(method -> callers(method) != Callers.ANYBODY)
@@ -89,7 +89,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void theKeyOfAGateCountsInNoOtherOpenMethod() {
+    void gateKeyIsAcceptedOnlyForReportingPassages() {
         String key = gateKey();
         String nonsense = "x".repeat(key.length());
         var accepted = new ArrayList<String>();
@@ -118,7 +118,9 @@ class PublicMethodsTest {
                 .getKey();
     }
 
-    /** The code of the answer to a request that has this text in a field. A passage is otherwise complete. */
+    /**
+     * Sends a request with the text in one field, and returns the status code. A passage request is otherwise valid.
+     */
     private static Code answer(MethodDescriptor<?, ?> method, Descriptors.FieldDescriptor field, String text) {
         Message.Builder request = field.getContainingType() == ReportPassageRequest.getDescriptor()
                 ? ReportPassageRequest.newBuilder()
@@ -139,7 +141,7 @@ class PublicMethodsTest {
     }
 
     @Test
-    void whatNobodyOffersIsOpenToNobody() {
+    void unknownMethodDefaultsToStaffOnly() {
         assertThat(GrpcApi.METHODS.of("library.SeatService/Burn").callers()).isEqualTo(Callers.STAFF);
     }
 
@@ -158,7 +160,7 @@ class PublicMethodsTest {
         call(caller, method, new byte[0]);
     }
 
-    /** The port's definitions take and give streams of bytes. */
+    /** The cast is safe, because the port's method definitions take and return byte streams. */
     @SuppressWarnings("unchecked")
     private static void call(Caller caller, MethodDescriptor<?, ?> method, byte[] request) {
         var bytes = (MethodDescriptor<ByteArrayInputStream, Object>) method;

@@ -8,7 +8,7 @@ import io.grpc.protobuf.StatusProto;
 import java.util.Map;
 import org.assertj.core.api.Assertions;
 
-/** What a refused call says. */
+/** The status and error details of a refused gRPC call. */
 public record RefusedCall(Status.Code code, String text, String reason, Map<String, String> details) {
 
     public static RefusedCall of(Runnable call) {
@@ -23,7 +23,7 @@ public record RefusedCall(Status.Code code, String text, String reason, Map<Stri
                 info.getMetadataMap());
     }
 
-    /** Without details: for where it is not the product that refuses. */
+    /** Returns only the status code, for errors that come from gRPC itself and have no details. */
     public static Status.Code codeOf(Runnable call) {
         StatusRuntimeException error = Assertions.catchThrowableOfType(StatusRuntimeException.class, call::run);
         Assertions.assertThat(error).as("the call is refused").isNotNull();

@@ -22,25 +22,25 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** On which thread a list becomes a message. */
+/** Tests on which thread a list is converted to a response message. */
 class RepliesTest {
 
-    /** The answer is there before anybody waits for it, as the cache's are, or comes later, as the loop's do. */
+    /** The result is either ready immediately, as from the cache, or arrives later, as from the main loop. */
     @ParameterizedTest
     @CsvSource({"200, true", "200, false", "201, true", "201, false"})
-    void aLongListIsMadeIntoAMessageAside(int length, boolean atOnce) throws Exception {
+    void onlyLongListsAreConvertedOnAVirtualThread(int length, boolean atOnce) throws Exception {
         var result = Result.ok(Collections.nCopies(length, "seat"));
         var answer = new CompletableFuture<Result<List<String>>>();
-        var heard = new Heard();
+        var observer = new CapturingObserver();
         if (atOnce) {
             answer.complete(result);
         }
         Context.current()
                 .withValue(CallContext.KEY, incoming())
-                .run(() -> Replies.sendList(heard, incoming -> answer, list -> Thread.currentThread()));
+                .run(() -> Replies.sendList(observer, incoming -> answer, list -> Thread.currentThread()));
         answer.complete(result);
 
-        Thread madeBy = heard.message.get(20, TimeUnit.SECONDS);
+        Thread madeBy = observer.message.get(20, TimeUnit.SECONDS);
         assertThat(madeBy.isVirtual()).isEqualTo(length > 200);
         assertThat(madeBy.equals(Thread.currentThread())).isEqualTo(length <= 200);
     }
@@ -55,8 +55,8 @@ class RepliesTest {
                 Context.current());
     }
 
-    /** A caller who waits for one message. */
-    private static final class Heard extends ServerCallStreamObserver<Thread> {
+    /** A response observer that captures one message. */
+    private static final class CapturingObserver extends ServerCallStreamObserver<Thread> {
 
         final CompletableFuture<Thread> message = new CompletableFuture<>();
 

@@ -25,11 +25,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Behind nginx all calls come from one address, and the node still tells callers apart. */
+/** Checks that the node distinguishes clients behind nginx, although all calls come from nginx's address. */
 @Tier.All
 class StrangersBehindNginxIT {
 
-    /** As many as nginx.conf names; here one node has all the addresses. */
+    /** The number of upstream nodes in nginx.conf. In this test, they all point to one node. */
     private static final int NODES = 5;
 
     @TempDir
@@ -72,7 +72,7 @@ class StrangersBehindNginxIT {
     }
 
     @Test
-    void brokenTimeoutsAreAnsweredAndNoNodeIsTakenForAway() {
+    void invalidTimeoutsAreRefusedWithoutNginxMarkingTheNodeDown() {
         Caller broken = loopback.staff().with("grpc-timeout", "5x").on(strangers);
         for (int i = 0; i < 100; i++) {
             assertThat(RefusedCall.of(() -> broken.seats().getBranches(GetBranchesRequest.getDefaultInstance()))
@@ -99,7 +99,7 @@ class StrangersBehindNginxIT {
     }
 
     @Test
-    void watchesOfOneCallerAreFewAlsoWhereEachHasItsConnection() {
+    void watchLimitPerAddressAppliesBehindNginx() {
         var ends = new ConcurrentLinkedQueue<Status>();
         int more = 10;
         for (int i = 0; i < Limit.WATCHES_PER_ADDRESS.max() + more; i++) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What anybody can send without a token: it is told what is wrong, and costs nobody else anything. */
+/** Checks that bad requests from unauthenticated clients get a clear error and don't affect other clients. */
 class StrangersTest {
 
     private static final GetBranchesRequest BRANCHES = GetBranchesRequest.getDefaultInstance();
@@ -58,7 +58,7 @@ class StrangersTest {
     }
 
     @Test
-    void aTimeoutThatIsNoneIsToldAndHoldsNoPlace() {
+    void invalidTimeoutIsRefusedAndLeavesNoOpenStream() {
         for (String timeout : List.of("abc", "5x", "S", "-5S", "+5S", "123456789n", "5 S")) {
             RefusedCall refusal = RefusedCall.of(
                     () -> stranger.with("grpc-timeout", timeout).seats().getBranches(BRANCHES));
@@ -74,10 +74,10 @@ class StrangersTest {
     }
 
     @Test
-    void bytesThatAreNoMessageAreTold() {
+    void unparsableMessageIsRefused() {
         for (byte[] bytes : List.of(
                 new byte[] {(byte) 0xff, (byte) 0xff, 1},
-                // student_id, one byte that is no UTF-8
+                // a student_id with one byte that is not valid UTF-8
                 new byte[] {10, 1, (byte) 0xfe},
                 "{\"student_id\": 1}".getBytes(StandardCharsets.UTF_8))) {
             RefusedCall refusal = RefusedCall.of(() -> ClientCalls.blockingUnaryCall(
@@ -92,7 +92,7 @@ class StrangersTest {
     }
 
     @Test
-    void watchesAreFewAndTakeNoPlaceOfACall() {
+    void watchesAreLimitedSeparatelyFromCalls() {
         var ends = new ConcurrentLinkedQueue<Status>();
         int more = 5;
         for (int number = 0; number < Limit.WATCHES_PER_CONNECTION.max() + more; number++) {
@@ -113,7 +113,7 @@ class StrangersTest {
     }
 
     @Test
-    void whoTriesPasswordsHasToWaitAndTheRightPersonDoesNot() {
+    void passwordGuessingIsThrottledWithoutBlockingTheRealUser() {
         var wrong = LoginRequest.newBuilder().setStudentId("S2021001").setPassword("password124");
         for (int i = 0; i < AttemptLimiter.Limit.LOGIN_FAILURES.atOnce(); i++) {
             assertThat(RefusedCall.of(() -> stranger.auth().login(wrong.build()))
@@ -128,7 +128,7 @@ class StrangersTest {
         assertThat(loopback.nobody().auth().login(right).getUserId()).isEqualTo(Loopback.ALICE);
     }
 
-    /** A stream that lasts until somebody ends it. */
+    /** Opens a health watch, which stays open until it is cancelled, and adds its final status to {@code ends}. */
     static void watch(ManagedChannel on, Queue<Status> ends) {
         ClientCall<HealthCheckRequest, ?> call = on.newCall(HealthGrpc.getWatchMethod(), CallOptions.DEFAULT);
         call.start(new Ended<>(ends), new Metadata());
@@ -151,7 +151,7 @@ class StrangersTest {
         }
     }
 
-    /** The same method for somebody who sends any bytes. */
+    /** Returns a variant of the method that sends arbitrary bytes as its request. */
     private static <Q, R> MethodDescriptor<byte[], R> raw(MethodDescriptor<Q, R> method) {
         return method.toBuilder(new Bytes(), method.getResponseMarshaller()).build();
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A watch ends with its age, in a way that makes its caller begin another one. */
+/** Checks that a watch ends at its maximum age, with a status that makes the client reconnect. */
 class StreamAgeLimiterTest {
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -47,7 +47,7 @@ class StreamAgeLimiterTest {
     }
 
     @Test
-    void itEndsWithItsReasonAndTheServiceForgetsIt() {
+    void oldWatchEndsWithUnavailableAndIsUnregistered() {
         var channel = NettyChannelBuilder.forAddress("127.0.0.1", server.getPort())
                 .usePlaintext()
                 .build();
@@ -57,7 +57,7 @@ class StreamAgeLimiterTest {
             await().until(() -> ends.size() == 1);
             assertThat(ends.peek().getCode()).isEqualTo(Status.Code.UNAVAILABLE);
             assertThat(ends.peek().getDescription()).contains("begin another");
-            // It is told to nobody, and nothing breaks.
+            // A status change must not fail because of the ended watch.
             health.setStatus("", ServingStatus.NOT_SERVING);
             var answer = HealthGrpc.newBlockingStub(channel).check(HealthCheckRequest.getDefaultInstance());
             assertThat(answer.getStatus()).isEqualTo(ServingStatus.NOT_SERVING);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which streams the watch ends by itself, and when. */
+/** Tests which streams {@code StreamWatch} gives a deadline, and how long it is. */
 class StreamWatchTest {
 
     private static final String RESERVE = "library.ReservationService/CreateReservation";
@@ -30,7 +30,7 @@ class StreamWatchTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1n", "500000u", "2000m", "99999999n", "0S", "60S", "1M", "0H", "60000000u"})
-    void aCallersOwnTimeoutIsForGrpcToKeepWhereItIsShortEnough(String timeout) {
+    void shortClientTimeoutIsLeftToGrpc(String timeout) {
         assertThat(deadline(RESERVE, timeout)).isNull();
     }
 
@@ -51,24 +51,24 @@ class StreamWatchTest {
                 "+5S",
                 "123456789n"
             })
-    void oneThatIsTooLongOrCantBeReadIsCutToTheLongest(String timeout) {
+    void overlongOrInvalidTimeoutIsCappedAtTheMaximum(String timeout) {
         assertThat(secondsLeft(deadline(RESERVE, timeout))).isBetween(50L, CallTimes.MAX.toSeconds());
     }
 
     @Test
-    void withoutOneTheUsualCounts() {
+    void callWithoutATimeoutGetsTheDefault() {
         assertThat(secondsLeft(deadline(RESERVE))).isBetween(0L, CallTimes.USUAL.toSeconds());
     }
 
     @Test
-    void aBackupMayTakeAnHourAndAHealthWatchForEver() {
+    void backupGetsAnHourAndHealthWatchHasNoDeadline() {
         assertThat(secondsLeft(deadline("library.OperatorService/Backup", "60S")))
                 .isGreaterThan(3_000);
         assertThat(deadline("grpc.health.v1.Health/Watch")).isNull();
     }
 
     @Test
-    void countsStreamsAndWhatTheyHold() {
+    void openStreamsAndTheirBytesAreCounted() {
         var first = watch.newServerStreamTracer(RESERVE, new Metadata());
         var second = watch.newServerStreamTracer(RESERVE, new Metadata());
         first.inboundWireSize(100);

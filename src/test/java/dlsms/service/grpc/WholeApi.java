@@ -10,7 +10,7 @@ import dlsms.server.ServerConfig;
 import dlsms.service.OneNode;
 import java.util.Map;
 
-/** All services of the product over one node, put together as {@code Server} does it. */
+/** Wires all gRPC services to one node, as {@code Server} does. */
 public final class WholeApi {
 
     private WholeApi() {}
