@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The opening hours and local days of a place. Immutable. */
+/** The opening hours and the time zone of a place: the library, a branch or an area. Immutable. */
 public final class Calendar {
 
     /** The calendar of a place without opening hours, which is always open. */
@@ -22,48 +22,47 @@ public final class Calendar {
 
     private static final long DAY_SECONDS = 86_400;
 
-    /** A calendar keeps at most 64 computed days, because people seldom reserve further ahead. */
-    private static final int DAYS_KEPT = 64;
+    /** The size of the cache of computed days. Users seldom reserve further ahead. */
+    private static final int CACHED_DAYS = 64;
 
     private final ZoneOffsets zone;
     private final List<Hours> nearestFirst;
 
-    // Threads need no lock for these, because a day is immutable and all threads compute the same one.
-    private final Day[] kept = new Day[DAYS_KEPT];
+    // The cache of computed days. It needs no lock, because a day is immutable and all threads compute the same one.
+    private final Day[] cachedDays = new Day[CACHED_DAYS];
 
     private record Span(Instant from, Instant until) {}
 
     /** A local day, numbered from 1970 on, with the opening times that begin on it, in order. */
     private record Day(long number, LocalDate date, Instant begin, Span[] spans) {}
 
-    /** @param nearestFirst opening hours of the place itself, followed by those of the places around it */
+    /** @param nearestFirst the place's own opening hours, followed by those of the enclosing places */
     public Calendar(ZoneOffsets zone, List<Hours> nearestFirst) {
         this.zone = zone;
         this.nearestFirst =
                 nearestFirst.stream().filter(hours -> !hours.isEmpty()).toList();
     }
 
-    /** The time zone of the place. */
     public ZoneOffsets zone() {
         return zone;
     }
 
-    /** Whether no opening hours are set. */
+    /** Returns whether no opening hours are set. */
     public boolean isAlwaysOpen() {
         return nearestFirst.isEmpty();
     }
 
-    /** The local day of a moment. */
+    /** Returns the local day of a moment. */
     public LocalDate day(Instant moment) {
         return dayOf(moment).date();
     }
 
-    /** The moment when a local day begins and the previous one ends. */
+    /** Returns the moment at which a local day begins. */
     public Instant begin(LocalDate day) {
         return numbered(day.toEpochDay()).begin();
     }
 
-    /** The day to which visitors assign a moment: a night belongs to the day on which the place opened. */
+    /** Returns the opening day of a moment. Hours after midnight belong to the day on which the place opened. */
     public LocalDate openingDay(Instant moment) {
         Day day = dayOf(moment);
         Day before = numbered(day.number() - 1);
@@ -82,7 +81,7 @@ public final class Calendar {
     public Instant nextStep(Instant moment, int minutes) {
         long step = Duration.ofMinutes(minutes).toMillis();
         Instant next = moment;
-        while (millisOfDay(next) % step != 0) { // clocks may be changed at any minute
+        while (millisOfDay(next) % step != 0) { // the offset may change at any minute
             next = next.plusMillis(MINUTE_MILLIS - millisOfDay(next) % MINUTE_MILLIS)
                     .truncatedTo(ChronoUnit.MILLIS);
         }
@@ -93,12 +92,12 @@ public final class Calendar {
         return Math.floorMod(zone.localSecond(moment), DAY_SECONDS) * 1_000 + moment.getNano() / 1_000_000;
     }
 
-    /** The duration as local clocks show it. A day always has 24 hours, even if the clocks are changed. */
+    /** Returns the wall-clock duration, in which a day has 24 hours even if daylight saving time begins or ends. */
     public Duration onTheWall(Instant from, Instant until) {
         return Duration.between(zone.local(from), zone.local(until));
     }
 
-    /** The special day, if the day is one. */
+    /** Returns the day's special opening hours, if it has any. */
     public Optional<SpecialDay> special(LocalDate day) {
         return nearestFirst.stream()
                 .flatMap(hours -> hours.special(day).stream())
@@ -106,8 +105,8 @@ public final class Calendar {
     }
 
     /**
-     * The opening times that begin on a day, in order. Special days have precedence over weekly hours, then the nearest
-     * place counts.
+     * Returns the opening times that begin on a day, in order. Special days override weekly hours, and within each kind
+     * the narrowest place wins.
      */
     public List<OpenSpan> open(LocalDate day) {
         return OpenSpan.inOrder(special(day)
@@ -119,9 +118,9 @@ public final class Calendar {
     }
 
     /**
-     * Returns until when the place stays open without a break; {@code moment} itself if it is closed then.
+     * Returns until when the place stays open without interruption, or {@code moment} itself if it is closed then.
      *
-     * @param enough the search ends here
+     * @param enough the time at which the search stops
      */
     public Instant openUntil(Instant moment, Instant enough) {
         if (isAlwaysOpen()) {
@@ -139,7 +138,7 @@ public final class Calendar {
         return enough;
     }
 
-    /** The latest end of the day's opening times that have begun at the moment, but at least {@code known}. */
+    /** Returns the latest end of the day's opening times that have begun by the moment, but at least {@code known}. */
     private static Instant latestEnd(Day day, Instant moment, Instant known) {
         Instant end = known;
         for (Span span : day.spans()) {
@@ -182,12 +181,12 @@ public final class Calendar {
     }
 
     private Day numbered(long number) {
-        int place = Math.floorMod(number, DAYS_KEPT);
-        Day day = kept[place];
+        int place = Math.floorMod(number, CACHED_DAYS);
+        Day day = cachedDays[place];
         if (day == null || day.number() != number) {
             LocalDate date = LocalDate.ofEpochDay(number);
             day = new Day(number, date, zone.instant(date, 0), spansOf(date).toArray(Span[]::new));
-            kept[place] = day;
+            cachedDays[place] = day;
         }
         return day;
     }
@@ -199,12 +198,12 @@ public final class Calendar {
                 .sorted((one, other) -> one.from().compareTo(other.from()));
     }
 
-    /** Whether the place is open for the whole period. */
+    /** Returns whether the place is open for the whole period. */
     public boolean isOpen(Instant from, Instant until) {
         return !openUntil(from, until).isBefore(until);
     }
 
-    /** The local time of a moment, for display. */
+    /** Converts a moment to local time, for display. */
     public LocalDateTime local(Instant moment) {
         return zone.local(moment);
     }

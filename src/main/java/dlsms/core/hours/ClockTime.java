@@ -4,7 +4,7 @@ import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Times of day as text: 8:00, 08:30, 24:00. */
+/** Parses and formats times of day such as 8:00, 08:30 and 24:00. */
 public final class ClockTime {
 
     static final int HOUR = 60;

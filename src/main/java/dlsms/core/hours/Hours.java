@@ -9,11 +9,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The opening hours that are set for a place.
+ * The opening hours that are set for the library, a branch or an area.
  *
- * @param week opening times by weekday. If it is empty, the hours of the surrounding place apply; otherwise missing
- *     days are closed
- * @param special days with other opening times
+ * @param week the opening times by weekday. If empty, the hours of the enclosing scope apply; otherwise missing days
+ *     are closed
+ * @param special the days with different opening times
  */
 public record Hours(SortedMap<DayOfWeek, List<OpenSpan>> week, SortedMap<LocalDate, SpecialDay> special) {
 
@@ -24,17 +24,16 @@ public record Hours(SortedMap<DayOfWeek, List<OpenSpan>> week, SortedMap<LocalDa
         special = Collections.unmodifiableSortedMap(new TreeMap<>(special));
     }
 
-    /** Whether nothing is set. */
     public boolean isEmpty() {
         return week.isEmpty() && special.isEmpty();
     }
 
-    /** The weekly hours for a day. Empty if the surrounding place decides. */
+    /** Returns the regular opening times of a day, or empty if they are inherited from the enclosing scope. */
     Optional<List<OpenSpan>> usually(LocalDate day) {
         return week.isEmpty() ? Optional.empty() : Optional.of(week.getOrDefault(day.getDayOfWeek(), List.of()));
     }
 
-    /** Empty if the day is not special. */
+    /** Returns the day's special opening hours, if it has any. */
     Optional<SpecialDay> special(LocalDate day) {
         return Optional.ofNullable(special.get(day));
     }

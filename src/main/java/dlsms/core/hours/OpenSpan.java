@@ -16,7 +16,7 @@ public record OpenSpan(int from, int until) {
 
     static final OpenSpan WHOLE_DAY = new OpenSpan(0, ClockTime.DAY);
 
-    /** @throws IllegalArgumentException if it is empty, begins on another day or lasts longer than a day */
+    /** @throws IllegalArgumentException if the span is empty, begins on another day or lasts longer than a day */
     public OpenSpan {
         if (from < 0 || from >= ClockTime.DAY || until <= from || until > from + ClockTime.DAY) {
             throw new IllegalArgumentException("no time of opening: minutes " + from + " to " + until);
@@ -38,22 +38,22 @@ public record OpenSpan(int from, int until) {
                         .toList();
     }
 
-    /** Combines two lists in order. */
+    /** Merges two lists of opening times into one sorted list without duplicates. */
     public static List<OpenSpan> both(List<OpenSpan> some, List<OpenSpan> more) {
         return inOrder(Stream.concat(some.stream(), more.stream()).toList());
     }
 
-    /** The moment when it begins on that day. */
+    /** Returns the opening moment on the given day. */
     public Instant begin(LocalDate day, ZoneOffsets zone) {
         return zone.instant(day.atStartOfDay().plusMinutes(from));
     }
 
-    /** The moment when it ends. */
+    /** Returns the closing moment of the span that opens on the given day. */
     public Instant end(LocalDate day, ZoneOffsets zone) {
         return zone.instant(day.atStartOfDay().plusMinutes(until));
     }
 
-    /** For example 08:00-22:00. */
+    /** Returns a text such as 08:00-22:00. */
     @Override
     public String toString() {
         return ClockTime.text(from) + "-" + ClockTime.text(until);

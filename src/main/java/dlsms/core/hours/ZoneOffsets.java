@@ -21,7 +21,7 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
     public static final ZoneOffsets UTC =
             new ZoneOffsets("UTC", "", List.of(new Change(Instant.EPOCH, 0)), Instant.MAX);
 
-    /** @throws IllegalArgumentException if there is no change; UTC itself has one with the offset 0 */
+    /** @throws IllegalArgumentException if {@code changes} is empty; even UTC has one entry, with the offset 0 */
     public ZoneOffsets {
         changes = List.copyOf(changes);
         if (changes.isEmpty()) {
@@ -32,7 +32,7 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
     /** From {@code at} on, local time is {@code seconds} ahead of UTC. */
     public record Change(Instant at, int seconds) {}
 
-    /** How many seconds local time is ahead of UTC at a second since 1970. Clocks are changed at whole seconds. */
+    /** Returns the UTC offset in seconds at an epoch second. Offsets change only at whole seconds. */
     private int offset(long second) {
         int low = 0;
         int high = changes.size() - 1;
@@ -47,7 +47,7 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
         return changes.get(low).seconds();
     }
 
-    /** The seconds since 1970 as local clocks count them. */
+    /** Returns the moment's epoch second plus the local offset. */
     long localSecond(Instant moment) {
         return moment.getEpochSecond() + offset(moment.getEpochSecond());
     }
@@ -58,14 +58,14 @@ public record ZoneOffsets(String zone, String data, List<Change> changes, Instan
     }
 
     /**
-     * Converts a local time to a moment. If clocks show it twice, the first moment counts. If they skip it, the result
-     * is later by the skipped time.
+     * Converts a local time to an instant. An ambiguous time resolves to the earlier instant. A skipped time is moved
+     * forward by the length of the gap.
      */
     public Instant instant(LocalDateTime local) {
         return instant(local.toEpochSecond(ZoneOffset.UTC)).plusNanos(local.getNano());
     }
 
-    /** The same for the local time that is so many minutes after the midnight with which a day begins. */
+    /** Converts a local time, given as a day and the minutes after its midnight, to an instant. */
     public Instant instant(LocalDate day, int minutes) {
         return instant(day.toEpochSecond(LocalTime.MIDNIGHT, ZoneOffset.UTC) + 60L * minutes);
     }

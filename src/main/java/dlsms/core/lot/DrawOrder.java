@@ -12,9 +12,9 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Orders tickets by a public number, after the model of RFC 3797. A ticket of weight w has w hashes and the smallest
- * one counts, so it comes first with the probability w divided by the sum of all weights. docs/using/allocations.md
- * publishes this method, so it must never change. The work can be done in parts. One thread.
+ * Orders tickets by a public number, modelled on RFC 3797. A ticket of weight w has w hashes and the smallest one
+ * counts, so it comes first with probability w divided by the sum of all weights. docs/using/allocations.md publishes
+ * this method, so it must never change. The order can be computed incrementally. Not thread-safe.
  */
 public final class DrawOrder<T> {
 
@@ -23,7 +23,10 @@ public final class DrawOrder<T> {
     private final Deque<T> unhashed;
     private final SortedMap<byte[], T> byHash = new TreeMap<>(Arrays::compareUnsigned);
 
-    /** @param number is in the form of {@link PublicNumber#canonical} @param owners have different codes */
+    /**
+     * @param number the public number, in the form that {@link PublicNumber#canonical} returns
+     * @param owners the items to order, whose tickets must have distinct codes
+     */
     public DrawOrder(String number, Collection<T> owners, Function<T, Ticket> ticket) {
         this.number = number;
         this.ticket = ticket;
@@ -38,7 +41,7 @@ public final class DrawOrder<T> {
         return number;
     }
 
-    /** Computes about this many more hashes. Returns whether the order is complete. */
+    /** Computes about {@code hashesMax} more hashes. Returns whether the order is complete. */
     public boolean advance(int hashesMax) {
         var sha = new Sha256();
         for (int hashes = 0; hashes < hashesMax && !unhashed.isEmpty(); ) {
@@ -56,7 +59,7 @@ public final class DrawOrder<T> {
                 .orElseThrow();
     }
 
-    /** Does the rest of the work, and returns the owners in order. */
+    /** Completes the order, and returns the tickets' owners in that order. */
     public Collection<T> all() {
         advance(Integer.MAX_VALUE);
         return Collections.unmodifiableCollection(byHash.values());

@@ -5,26 +5,30 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Gives free places to tickets. The first ticket in the order that can get a better place takes the best one that is
- * free, and its old place becomes free. That repeats until no ticket can, so nobody ever gets a worse wish.
- * docs/using/allocations.md publishes this method, so it must never change.
+ * Assigns free places to tickets. The first ticket in the draw order that can improve takes its most preferred free
+ * place, and its old place becomes free. This repeats until no ticket can improve, so nobody is ever moved to a less
+ * preferred place. docs/using/allocations.md publishes this method, so it must never change.
  */
 public final class Placement {
 
-    /** A ticket without a place has this number. */
+    /** The place number of a ticket that has no place. */
     public static final int NONE = 0;
 
     private Placement() {}
 
-    /** A ticket that may move, and the place that it has so far. */
+    /** A ticket that may move, and its current place. */
     public record Claim(Ticket ticket, int place) {}
 
-    /** Returns the place of each claim. @param claims are in the order of the draw */
+    /**
+     * Returns the place assigned to each claim.
+     *
+     * @param claims the claims, in draw order
+     */
     public static int[] fill(List<Claim> claims, Collection<Integer> freePlaces) {
         int[] places = claims.stream().mapToInt(Claim::place).toArray();
         var free = new BitSet();
         freePlaces.forEach(free::set);
-        var missed = new BitSet(); // earlier tickets would rather have these
+        var missed = new BitSet(); // places that earlier tickets prefer but didn't get
         int at = 0;
         while (at < places.length && !free.isEmpty()) {
             int old = places[at];
@@ -44,7 +48,7 @@ public final class Placement {
         return places;
     }
 
-    /** Returns the best place for the ticket, and adds the wishes before that one to {@code missed}. */
+    /** Returns the best available place for the ticket, and adds the places that it ranks higher to {@code missed}. */
     private static int best(Ticket ticket, int own, BitSet free, BitSet missed) {
         for (int wish : ticket.wishes()) {
             if (wish == own || free.get(wish)) {

@@ -10,12 +10,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Names a number that nobody knows before its time and everybody can look up afterwards.
+ * The source of a draw's randomness: a number that nobody knows in advance and everybody can look up afterwards.
  *
- * @param name says which one it is, such as a lottery and the day of its draw
- * @param url is the address of a page that publishes it
- * @param time is when it comes to exist
- * @param count says of how many whole numbers it consists; 0 means 64 hexadecimal digits, as drand has them
+ * @param name identifies the number, such as a lottery and the day of its draw
+ * @param url the page that publishes the number
+ * @param time when the number is published
+ * @param count how many integers it consists of; 0 means 64 hexadecimal digits, as drand publishes them
  */
 public record PublicNumber(String name, String url, Instant time, int count) {
 
@@ -30,8 +30,8 @@ public record PublicNumber(String name, String url, Instant time, int count) {
     private static final Pattern WHOLE = Pattern.compile("[0-9]{1,18}");
 
     /**
-     * Returns the one spelling of what somebody has pasted, or nothing if it is no such number. With a choice of
-     * spellings, staff could choose between several draws.
+     * Returns the canonical form of a pasted number, or empty if it has the wrong format. If several spellings were
+     * accepted, staff could choose between several draws.
      */
     public Optional<String> canonical(String pasted) {
         String text = Normalizer.normalize(pasted, Normalizer.Form.NFKC)

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Computes SHA-256 of texts in UTF-8. One thread. */
+/** Computes SHA-256 of texts in UTF-8. Not thread-safe. */
 public final class Sha256 {
 
     private final MessageDigest digest;

@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The yes-or-no fields of an account. A new constant needs fields of its name in {@code command.proto} and
- * {@code accounts.proto} and a column in PostgreSQL; tests name what is missing.
+ * The boolean fields of an account. A new constant needs a field of the same name in {@code command.proto} and {@code
+ * accounts.proto}, and a column in PostgreSQL; tests report any that are missing.
  */
 public enum AccountFlag implements VersionedField {
-    /** Staff have said that the user may not reserve. */
+    /** Staff have blocked the user from reserving. */
     BLOCKED(Level.ONE);
 
-    /** The flags that came after level 1. Older releases don't hash them, and exports put their columns last. */
+    /** The flags added after level 1. Older releases don't hash them, and exports put their columns last. */
     public static final List<AccountFlag> ADDED = VersionedField.added(values());
 
     private final Level since;

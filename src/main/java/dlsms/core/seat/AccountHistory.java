@@ -12,12 +12,12 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The facts from a user's past that the rules need, besides no-shows.
+ * The facts from a user's past that the rules need, other than no-shows.
  *
- * @param uses in the newest periods in which they were counted, ordered by the kind of period and then by time
- * @param pauses those of the last year; they are remembered only where pauses grow
- * @param pausedFor the no-shows that caused the latest pause, so that a late proof of presence can take it back
- * @param passage the newest one through a gate that was of use
+ * @param uses the usage counted in the most recent periods, ordered by kind of period and then by time
+ * @param pauses the suspensions of the last year; recorded only if repeated suspensions get longer
+ * @param pausedFor the no-shows that caused the latest suspension, so that a late proof of presence can lift it
+ * @param passage the most recent relevant passage through a gate
  */
 public record AccountHistory(
         List<PeriodUse> uses, List<Slot> pauses, List<Instant> pausedFor, Optional<Passage> passage, AccountLife life) {
@@ -25,7 +25,10 @@ public record AccountHistory(
     public static final AccountHistory NONE =
             new AccountHistory(List.of(), List.of(), List.of(), Optional.empty(), AccountLife.UNKNOWN);
 
-    /** Places may have terms that begin on different days, so several terms can be under way. */
+    /**
+     * The maximum number of terms tracked. Terms can overlap, because branches and areas may start them on different
+     * days.
+     */
     private static final int TERMS_MAX = 4;
 
     public AccountHistory {
@@ -34,7 +37,7 @@ public record AccountHistory(
         pausedFor = List.copyOf(pausedFor);
     }
 
-    /** The use in the period that begins on that day. */
+    /** Returns the usage in the period that begins on the day {@code first}. */
     public Optional<PeriodUse> use(LimitPeriod period, LocalDate first) {
         for (PeriodUse each : uses) {
             if (each.period() == period && each.first().equals(first)) {
@@ -48,7 +51,7 @@ public record AccountHistory(
         return uses.stream().filter(each -> each.period() == period);
     }
 
-    /** Adds the use to its period. The counts of earlier periods are dropped. */
+    /** Returns a copy with the usage added to its period. The counts of earlier periods are dropped. */
     public AccountHistory with(PeriodUse added) {
         var byFirst = new TreeMap<LocalDate, PeriodUse>();
         Stream.concat(uses(added.period()), Stream.of(added))
@@ -74,7 +77,7 @@ public record AccountHistory(
         return new AccountHistory(uses, pauses, pausedFor, passage, next);
     }
 
-    /** Older releases know only the week, and must come to the same hash. */
+    /** Adds the history to the hash. Older releases count only weeks, and must compute the same hash. */
     public void hashInto(StableHash hash) {
         for (PeriodUse use : uses) {
             if (use.period() != LimitPeriod.WEEK) {

@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * When an account was used, and when it ends.
+ * When an account was last used, and when it ends.
  *
- * @param used the latest use that was noted. Uses are noted only where accounts can end, and about once a month
- * @param ends absent if no end is announced
- * @param endedByStaff whether staff have announced the end. If not, the account ends because it isn't used
+ * @param used the last recorded use. Use is recorded about once a month, and only if unused accounts expire
+ * @param ends the announced end of the account, if any
+ * @param endedByStaff true if staff announced the end, false if the account ends because it is unused
  */
 public record AccountLife(Optional<Instant> used, Optional<Instant> ends, boolean endedByStaff) {
 
@@ -28,7 +28,7 @@ public record AccountLife(Optional<Instant> used, Optional<Instant> ends, boolea
         return new AccountLife(used, Optional.empty(), false);
     }
 
-    /** Older releases have none of this, and must come to the same hash. */
+    /** Hashes only the fields that are set, because older releases lack them and must compute the same hash. */
     void hashInto(StableHash hash) {
         used.ifPresent(moment -> hash.add("used").add(Micros.of(moment)));
         ends.ifPresent(moment -> hash.add("ends").add(Micros.of(moment)).add(endedByStaff));

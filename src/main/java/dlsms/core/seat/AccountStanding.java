@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a user stands with the library.
+ * The changeable details of an account: profile, restrictions, rights and sign-in data.
  *
- * @param flags those that are set, in the order of their constants
- * @param noShows when reservations began for which nobody came, those that still count
- * @param pausedUntil that happened too often: until then the user may not reserve
- * @param code with which the user can set a password
- * @param signedOut tokens that were made before are no longer good
- * @param branches where the user has the rights of staff, by name
- * @param identities who the user is at the university's sign-in services: one for each service
- * @param subscriptions the browsers that show notifications, oldest first
+ * @param flags the flags that are set, in declaration order
+ * @param noShows the start times of the no-shows that still count
+ * @param pausedUntil the end of a suspension for too many no-shows
+ * @param code a one-time code with which the user can set a password
+ * @param signedOut tokens issued before this time are invalid
+ * @param branches the names of the branches in which the user has staff rights
+ * @param identities the user's identity at each of the university's sign-in services
+ * @param subscriptions the browsers that receive push notifications, oldest first
  */
 public record AccountStanding(
         Profile profile,
@@ -31,10 +31,12 @@ public record AccountStanding(
         List<ExternalIdentity> identities,
         List<PushSubscription> subscriptions) {
 
-    /** A university that has changed its service more often hardly asks the first one any more. */
+    /**
+     * The maximum number of identities per account. Older ones belong to sign-in services that are hardly still in use.
+     */
     private static final int IDENTITIES_MAX = 4;
 
-    /** The most browsers that get a user's notifications. */
+    /** The maximum number of browsers that receive a user's push notifications. */
     public static final int SUBSCRIPTIONS_MAX = 10;
 
     public static final AccountStanding NEW = new AccountStanding(
@@ -57,12 +59,12 @@ public record AccountStanding(
         subscriptions = List.copyOf(subscriptions);
     }
 
-    /** The group whose booking rules count for the user; empty: only the rules for everybody. */
+    /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */
     public String group() {
         return profile.get(ProfileField.GROUP);
     }
 
-    /** The number of the library card; empty: unknown. */
+    /** Returns the library card number, or an empty string if it is unknown. */
     public String card() {
         return profile.get(ProfileField.CARD);
     }
@@ -75,7 +77,12 @@ public record AccountStanding(
         return has(AccountFlag.BLOCKED);
     }
 
-    /** Adds a no-show. @param start of the reservation @param forgotten no-shows up to then are dropped */
+    /**
+     * Returns a copy with one more no-show.
+     *
+     * @param start the start of the missed reservation
+     * @param forgotten no-shows up to this time are dropped
+     */
     public AccountStanding missed(Instant start, Instant forgotten) {
         return with(
                 Stream.concat(noShows.stream().filter(each -> each.isAfter(forgotten)), Stream.of(start))
@@ -83,7 +90,7 @@ public record AccountStanding(
                 pausedUntil);
     }
 
-    /** Replaces the no-shows that count and the pause. */
+    /** Returns a copy with the given no-shows and end of suspension. */
     public AccountStanding with(List<Instant> counted, Optional<Instant> paused) {
         return new AccountStanding(
                 profile, flags, counted, paused, code, signedOut, branches, history, identities, subscriptions);
@@ -94,7 +101,9 @@ public record AccountStanding(
                 profile, flags, noShows, pausedUntil, next, signedOut, branches, history, identities, subscriptions);
     }
 
-    /** No browser shows notifications for the user any more: somebody else may have it now. */
+    /**
+     * Signs the user out everywhere. Also removes all push subscriptions, as someone else may now use those browsers.
+     */
     public AccountStanding signedOutAt(Instant moment) {
         return new AccountStanding(
                 profile,
@@ -127,7 +136,7 @@ public record AccountStanding(
                 profile, flags, noShows, pausedUntil, code, signedOut, branches, history, next, subscriptions);
     }
 
-    /** Adds a browser, or gives it other keys. Beyond {@link #SUBSCRIPTIONS_MAX} the oldest one is dropped. */
+    /** Adds a push subscription or replaces its keys. Beyond {@link #SUBSCRIPTIONS_MAX} the oldest one is dropped. */
     public AccountStanding with(PushSubscription subscription) {
         List<PushSubscription> others = subscriptions.stream()
                 .filter(each -> !each.endpoint().equals(subscription.endpoint()))
@@ -143,7 +152,11 @@ public record AccountStanding(
                 profile, flags, noShows, pausedUntil, code, signedOut, branches, history, identities, next);
     }
 
-    /** Marks the mail address as one that doesn't exist. @param moment absent: the mark is removed */
+    /**
+     * Marks the email address as undeliverable.
+     *
+     * @param moment the time of the bounce, or empty to clear the mark
+     */
     public AccountStanding withBounce(Optional<Instant> moment) {
         return new AccountStanding(
                 profile.withBounce(moment),

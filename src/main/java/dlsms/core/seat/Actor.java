@@ -4,47 +4,45 @@ import dlsms.core.seat.value.Role;
 import dlsms.core.seat.value.UserId;
 
 /**
- * The person or program that gives a command. Staff act for anyone, others only for themselves.
+ * The person or program that issues a command. Staff may act for anyone, other actors only for themselves.
  *
- * @param user number 0 where it is no user: the system, an operator
- * @param reason why, for those whom it concerns; empty: nobody said
+ * @param user the actor's account, or number 0 for the system or an operator without an account
+ * @param reason the explanation shown to the affected users; empty if none was given
  */
 public record Actor(UserId user, Role role, String name, String reason) {
 
-    /** The cluster itself: founding, ticks. */
+    /** The cluster itself, as the actor of initialization and ticks. */
     public static final Actor SYSTEM = new Actor(new UserId(0), Role.STAFF, "system");
 
-    /** An actor who gives no reason. */
+    /** Creates an actor without a reason. */
     public Actor(UserId user, Role role, String name) {
         this(user, role, name, "");
     }
 
-    /** Somebody with an account. */
     public static Actor of(User user) {
         return new Actor(user.id(), user.role(), user.name());
     }
 
-    /** The same, for another reason. */
+    /** Returns a copy with a different reason. */
     public Actor because(String other) {
         return new Actor(user, role, name, other);
     }
 
-    /** Whether the actor is one of the staff. */
     public boolean staff() {
         return role == Role.STAFF;
     }
 
-    /** Whether the actor runs the cluster. */
+    /** Returns whether the actor may operate the cluster. */
     public boolean operates() {
         return staff() || role == Role.OPERATOR;
     }
 
-    /** Whether the actor may see what is the other's, and ask for something on their behalf. */
+    /** Returns whether the actor may read another user's data and send requests on that user's behalf. */
     public boolean mayAskFor(UserId other) {
         return role.worksInLibrary() || user.equals(other);
     }
 
-    /** Whether the actor may do for {@code other} what users do for themselves. */
+    /** Returns whether the actor may perform self-service actions for the user {@code other}. */
     public boolean mayActFor(UserId other) {
         return staff() || user.equals(other);
     }

@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Places are given by lot for one period.
+ * An allocation of lockers, carrels or seats by lottery, for one loan period.
  *
- * @param period has the days of the loans as moments
- * @param changes lists what staff have done to its places, oldest first
- * @param archived is true once its tickets are being deleted
+ * @param period the days of the loans, as instants
+ * @param changes the changes that staff have made to the set of places, oldest first
+ * @param archived true once the deletion of the tickets has begun
  */
 public record Allocation(
         int number,
@@ -31,10 +31,14 @@ public record Allocation(
         changes = List.copyOf(changes);
     }
 
-    /** Staff have taken a place out or put it back. @param afterRound is the number of rounds before that */
+    /**
+     * Records that staff removed a place from the allocation or put it back.
+     *
+     * @param afterRound the number of rounds computed before the change
+     */
     public record PlaceChange(Kind kind, int place, int afterRound, Instant time, String reason) {
 
-        /** The names stand on disk and in the API. */
+        /** The constant names are stored on disk and appear in the API. */
         public enum Kind {
             OUT_OF_ORDER,
             TAKEN_OUT,
@@ -42,7 +46,7 @@ public record Allocation(
         }
     }
 
-    /** Staff have stopped the allocation. Loans that it has given go on. */
+    /** Records that staff cancelled the allocation. Loans that it has already granted continue. */
     public record Cancellation(Instant time, String reason) {}
 
     public boolean isDrawn() {
@@ -53,24 +57,30 @@ public record Allocation(
         return cancelled.isEmpty() && draw.freeze().isEmpty() && now.isBefore(terms.applyUntil());
     }
 
-    /** Whether it is neither cancelled nor over. */
+    /** Returns whether the allocation is neither cancelled nor over. */
     public boolean isRunning(Instant now) {
         return cancelled.isEmpty() && !archived && now.isBefore(period.end());
     }
 
-    /** Whether somebody who got an offer now could answer before the period ends. */
+    /** Returns whether an offer made now could be answered before the loan period ends. */
     public boolean makesOffers(Instant now) {
         return isRunning(now.plus(terms.answerTime()));
     }
 
-    /** Whether the list was frozen when the number existed already, as after a long outage. It proves nothing then. */
+    /**
+     * Returns whether the ticket list was frozen after the public number was published, as can happen after a long
+     * outage. A draw with that number would not be provably fair.
+     */
     public boolean isFrozenAfter(PublicNumber source) {
         return draw.freeze()
                 .filter(freeze -> !freeze.time().isBefore(source.time()))
                 .isPresent();
     }
 
-    /** Whether the substitute counts at this moment. Staff never have a choice between the two numbers. */
+    /**
+     * Returns whether the substitute number decides the draw at this time. Staff can never choose between the two
+     * numbers.
+     */
     public boolean isSubstituted(Instant moment) {
         return terms.isSubstituted(moment) || isFrozenAfter(terms.number());
     }
@@ -79,19 +89,19 @@ public record Allocation(
         return isSubstituted(moment) ? terms.substitute() : terms.number();
     }
 
-    /** Returns the entries of the number that counts at this moment. */
+    /** Returns what staff have entered for the public number that currently decides the draw. */
     public List<DrawProgress.Entry> entriesAt(Instant now) {
         return draw.entries().stream()
                 .filter(entry -> terms.isSubstituted(entry.time()) == terms.isSubstituted(now))
                 .toList();
     }
 
-    /** Returns when nothing depends on the allocation any more. */
+    /** Returns the time after which nothing depends on the allocation. */
     public Instant end() {
         return cancelled.filter(any -> !isDrawn()).map(Cancellation::time).orElse(period.end());
     }
 
-    /** Returns why one of its places is out of it, if it is. */
+    /** Returns why the place was removed from the allocation, or empty if it was not removed. */
     public Optional<PlaceChange.Kind> whyOut(int place) {
         return changes.reversed().stream()
                 .filter(change -> change.place() == place)
@@ -100,7 +110,7 @@ public record Allocation(
                 .filter(kind -> kind != PlaceChange.Kind.PUT_BACK);
     }
 
-    /** Returns the places that are out of the allocation. */
+    /** Returns the places that have been removed from the allocation. */
     public SortedSet<Integer> placesOut() {
         var out = new TreeSet<Integer>();
         for (PlaceChange change : changes) {
@@ -113,7 +123,7 @@ public record Allocation(
         return out;
     }
 
-    /** Whether the place is set aside for this allocation. */
+    /** Returns whether the place is set aside for this allocation. */
     public boolean holds(int place, Instant now) {
         return isRunning(now) && terms.has(place) && whyOut(place).isEmpty();
     }

@@ -13,12 +13,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The announcement of an allocation. Nobody can change it.
+ * The announced terms of an allocation. They cannot be changed after the announcement.
  *
- * @param places are the numbers of places of the branch, in ascending order
- * @param substitute decides if staff have not entered {@code number} by the substitute's time
- * @param answerHours is how long people have to accept an offer
- * @param extensionDays is the most that the one extension of a loan may add
+ * @param places the numbers of the places on offer, in ascending order; all belong to the branch
+ * @param substitute the public number that decides if staff have not entered {@code number} by the time it is published
+ * @param answerHours how long applicants have to accept an offer
+ * @param extensionDays the maximum length of a loan's single extension
  */
 public record AllocationTerms(
         String title,
@@ -38,11 +38,11 @@ public record AllocationTerms(
     }
 
     /**
-     * Says who may apply, and with which weight.
+     * Specifies who may apply, and the weight of their tickets.
      *
-     * @param groups is empty if everybody may apply
-     * @param unconfirmed is true if accounts that the university has not confirmed may apply too
-     * @param weights are by group; all other groups have the weight 1
+     * @param groups the groups that may apply; empty if everybody may
+     * @param unconfirmed true if accounts that the university has not confirmed may apply too
+     * @param weights the weight for each group; groups that are not listed have weight 1
      */
     public record Applicants(List<String> groups, boolean unconfirmed, SortedMap<String, Integer> weights) {
 
@@ -51,7 +51,7 @@ public record AllocationTerms(
             weights = Collections.unmodifiableSortedMap(new TreeMap<>(weights));
         }
 
-        /** Returns why the user may not apply. */
+        /** Returns the refusal if the user may not apply. */
         public Optional<Outcome.Rejected> refuses(User user) {
             if (user.isErased() || OwnIds.isProgram(user.studentId()) || OwnIds.isScreen(user.studentId())) {
                 return Optional.of(Refusal.NOT_ALLOWED.rejected());
@@ -80,7 +80,7 @@ public record AllocationTerms(
         }
     }
 
-    /** Returns the same terms with the branch in its own spelling. */
+    /** Returns a copy that uses the given spelling of the branch name. */
     public AllocationTerms in(String spelled) {
         return new AllocationTerms(
                 title,
@@ -104,7 +104,7 @@ public record AllocationTerms(
         return Duration.ofHours(answerHours);
     }
 
-    /** Whether the time to enter the first number is over at this moment. */
+    /** Returns whether the deadline for entering the first public number has passed. */
     public boolean isSubstituted(Instant moment) {
         return !moment.isBefore(substitute.time());
     }

@@ -9,24 +9,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The people whom one action of staff has affected, and those of them who have been told. An action may be many log
- * entries, because the pages close seats one by one.
+ * Tracks which users a staff action affected, and which of them have been notified. One action can span many log
+ * entries, because the staff pages close seats one by one.
  *
- * @param number counts the announcements
- * @param firstIndex of the action's first log entry
- * @param time of its last entry
- * @param told those for whom a mail server or a push service has accepted a message
+ * @param number the sequence number of the announcement
+ * @param firstIndex the index of the action's first log entry
+ * @param time the time of the action's last log entry
+ * @param told the users for whom a mail server or a push service has accepted a message
  */
 public record Announcement(
         int number, long firstIndex, long lastIndex, Instant time, String reason, UserSet people, UserSet told) {
 
-    /** The state keeps this many. A further one replaces the oldest. */
+    /** The number of announcements kept in the state. A new one replaces the oldest. */
     public static final int ANNOUNCEMENTS_MAX = 20;
 
-    /** Entries with the same reason belong to one step if they follow each other within this time. */
+    /** Log entries with the same reason belong to one staff action if they are at most this far apart. */
     private static final Duration GAP_MAX = Duration.ofSeconds(10);
 
-    /** Some of the people whom one log entry has affected. */
+    /** A batch of the users affected by one log entry. */
     public record Part(long index, Instant time, String reason, List<UserId> people) {}
 
     public static Announcement of(int number, Part part) {
@@ -40,7 +40,7 @@ public record Announcement(
                 UserSet.EMPTY);
     }
 
-    /** The announcement replaces the one with the same key, in memory and on disk. */
+    /** Returns the storage key. An announcement replaces the one with the same key, in memory and on disk. */
     public int key() {
         return number % ANNOUNCEMENTS_MAX;
     }
@@ -55,7 +55,7 @@ public record Announcement(
                 number, firstIndex, part.index(), part.time(), reason, people.with(part.people()), told);
     }
 
-    /** Returns a copy that says neither whom the action has affected nor why. */
+    /** Returns a copy without the affected users and without the reason. */
     public Announcement withoutPeople() {
         return new Announcement(number, firstIndex, lastIndex, time, "", UserSet.EMPTY, UserSet.EMPTY);
     }
@@ -64,7 +64,7 @@ public record Announcement(
         return people.size() > 1;
     }
 
-    /** Returns the people who haven't been told yet, and whom one of these messages would tell. */
+    /** Returns the affected users who have not been notified yet and would be notified by these messages. */
     public List<UserId> reachedBy(List<QueuedMessage> messages) {
         return messages.stream()
                 .filter(message -> message.channel() != MessageChannel.WEBHOOK)
@@ -78,7 +78,7 @@ public record Announcement(
                 .toList();
     }
 
-    /** Returns the announcement after these messages were sent. Empty if it stays the same. */
+    /** Returns the announcement as it is after these messages were sent, or empty if it is unchanged. */
     public Optional<Announcement> after(List<QueuedMessage> sent) {
         return Optional.of(reachedBy(sent))
                 .filter(users -> !users.isEmpty())

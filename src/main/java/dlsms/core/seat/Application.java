@@ -9,10 +9,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Somebody's ticket in an allocation. Its rank is not stored, because it follows from the list and the number.
+ * A user's application in an allocation. The rank is not stored, because it follows from the ticket list and the public
+ * number.
  *
- * @param user is {@link LoanRecord#NOBODY} once the name is too old
- * @param keptAfter has, for each time that the user settled on a place, the number of rounds before that
+ * @param user the applicant, or {@link LoanRecord#NOBODY} once the retention period for names has passed
+ * @param keptAfter for each time that the user chose to keep a place, the number of rounds computed before
  */
 public record Application(
         int number,
@@ -30,8 +31,8 @@ public record Application(
     }
 
     /**
-     * Says what the user was told last. Thousands are told in several log entries, so the status may be seconds behind
-     * the allocation. The names stand on disk and in the API.
+     * The status of which the applicant was last notified. Notifying thousands of applicants takes several log entries,
+     * so the status may lag the allocation by seconds. The constant names are stored on disk and appear in the API.
      */
     public enum Status {
         APPLIED,
@@ -43,21 +44,25 @@ public record Application(
     }
 
     /**
-     * The place that a ticket has.
+     * The place awarded to a ticket.
      *
-     * @param answerBy is present while the offer is open
-     * @param loan is 0 until the user accepts
-     * @param kept is true if the user no longer moves to a better wish
+     * @param answerBy the deadline of the offer, while it is open
+     * @param loan the number of the loan, or 0 until the user accepts
+     * @param kept true if the user keeps this place even if a preferred one becomes free
      */
     public record Award(int place, Optional<Instant> answerBy, int loan, boolean kept) {
 
         public static final Award NONE = new Award(Placement.NONE, Optional.empty(), 0, false);
     }
 
-    /** The ticket takes no further part. @param reason is public; only staff give one */
+    /**
+     * Records why and when a ticket left the allocation.
+     *
+     * @param reason a public explanation, given only by staff
+     */
     public record Leaving(Why why, int afterRound, Instant time, String reason) {}
 
-    /** The names stand on disk and in the API. */
+    /** The constant names are stored on disk and appear in the API. */
     public enum Why {
         DECLINED,
         LAPSED,
@@ -93,7 +98,7 @@ public record Application(
         return new Application(number, allocation, user, ticket, Status.LEFT, Award.NONE, keptAfter, Optional.of(next));
     }
 
-    /** Returns the application after the user has settled on its place. */
+    /** Returns a copy in which the user keeps the awarded place and no longer moves to a preferred one. */
     public Application kept(int afterRound) {
         var settled = new Award(award.place(), award.answerBy(), award.loan(), true);
         List<Integer> rounds =

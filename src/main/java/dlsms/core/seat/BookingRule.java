@@ -5,111 +5,114 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** What staff can set for all seats, those of a branch or of an area. The names stand on disk and in the API. */
+/**
+ * A booking rule that staff can set for the library, a branch or an area. The constant names are stored on disk and
+ * appear in the API.
+ */
 public enum BookingRule {
-    /** Shortest reservation; 0: any. */
+    /** The minimum length of a reservation; 0 means no minimum. */
     MINUTES_MIN(0, 1_440),
-    /** Longest reservation. */
+    /** The maximum length of a reservation. */
     MINUTES_MAX(1, 1_440),
-    /** Reservations start at multiples of so many minutes, or at once. */
+    /** Reservations must start at a multiple of this many minutes, or immediately. */
     START_STEP_MINUTES(1, 1_440),
-    /** From now to the latest start. */
+    /** How many hours in advance a seat can be reserved. */
     AHEAD_HOURS_MAX(1, 8_784),
-    /** Reservations of one person that are not over. */
+    /** The maximum number of current and future reservations per user. */
     OPEN_RESERVATIONS_MAX(1, 1_000),
-    /** Seats that one person has for the same time. */
+    /** The maximum number of seats that a user may hold at the same time. */
     SEATS_AT_A_TIME_MAX(1, 1_000),
-    /** How long before the start one can check in. */
+    /** How long before the start a user can check in. */
     CHECK_IN_EARLY_MINUTES(0, 120),
     /**
-     * How long after the start an unused seat is released. If it was reserved later than that, the time counts from the
-     * reservation. 0: the usual time after the start, whenever it was reserved.
+     * How long after the start a seat is released if nobody checks in. For a seat reserved after the start, the time
+     * counts from the moment of reserving. 0 means the default grace period, always counted from the start.
      */
     CHECK_IN_LATE_MINUTES(0, 1_440),
-    /** How long somebody who has checked in may leave and keep the seat. */
+    /** The maximum length of a break, during which a checked-in user keeps the seat. */
     AWAY_MINUTES(1, 240),
-    /** How long after a waiter was told the next one is told, if the seat is still free. */
+    /** How long after an offer the next user on the waitlist is notified, if the seat is still free. */
     OFFER_MINUTES(1, 1_440),
-    /** From the local day on which one may reserve to that of the latest start; 0: for the same day only. */
+    /** How many local days in advance a seat can be reserved; 0 means only on the same day. */
     AHEAD_DAYS_MAX(0, 366),
-    /** At what time of the day these days open. */
+    /** The time of day at which a new day opens for reservations under {@link #AHEAD_DAYS_MAX}. */
     AHEAD_FROM(Kind.TIME_OF_DAY),
-    /** What one person may have on one local day. */
+    /** The maximum reserved time per user and local day. */
     DAY_MINUTES_MAX(1, 1_500),
-    /** Reservations that one person may have on one local day. */
+    /** The maximum number of reservations per user and local day. */
     DAY_RESERVATIONS_MAX(1, 1_000),
-    /** What one person may have in one week, from Monday on. */
+    /** The maximum reserved time per user and week. Weeks begin on Monday. */
     WEEK_MINUTES_MAX(1, 10_080),
-    /** Reservations that one person may have in one week. */
+    /** The maximum number of reservations per user and week. */
     WEEK_RESERVATIONS_MAX(1, 1_000),
-    /** How long one may be away if one leaves at the time of a meal. */
+    /** The maximum length of a break that begins during a mealtime. */
     MEAL_AWAY_MINUTES(1, 240),
-    /** When the meal begins. */
+    /** The start of the mealtime. */
     MEAL_FROM(Kind.TIME_OF_DAY),
-    /** When the meal is over. */
+    /** The end of the mealtime. */
     MEAL_UNTIL(Kind.TIME_OF_DAY),
-    /** Reservations that nobody came for, after which the user may not reserve for a while. */
+    /** The number of no-shows that leads to a suspension. */
     NO_SHOWS_MAX(1, 100),
-    /** In so many days. */
+    /** The number of days over which no-shows are counted. */
     NO_SHOW_DAYS(1, 366),
-    /** For so many days. */
+    /** The length of a suspension. */
     PAUSE_DAYS(1, 366),
-    /** How long a free seat is held for the waiter who was told of it. 0: it isn't held. */
+    /** How long a free seat is held for the user to whom it was offered; 0 means it is not held. */
     HOLD_MINUTES(0, 240),
 
     // The following rules exist from level 2 on.
 
     /** The only periods of a day that can be reserved. */
     SLOTS(RuleText.TIMES),
-    /** Reservations last a multiple of so many minutes. */
+    /** The length of a reservation must be a multiple of this many minutes. */
     LENGTH_STEP_MINUTES(1, 1_440),
     /** How long before the start a seat must be reserved. */
     RESERVE_BEFORE_MINUTES(0, 10_080),
     /** How long before the start a reservation must be cancelled. */
     CANCEL_BEFORE_MINUTES(0, 10_080),
-    /** Nobody reserves for a later start. */
+    /** Seats can be reserved only for immediate use, not in advance. */
     ONLY_FOR_NOW(Kind.FLAG),
-    /** Nobody sits down without a reservation. */
+    /** Users cannot take a seat without reserving it first. */
     RESERVATION_NEEDED(Kind.FLAG),
-    /** How long before its end a reservation can be extended; 0: at any time. */
+    /** How long before its end a reservation can be extended; 0 means at any time. */
     EXTEND_WITHIN_MINUTES(0, 1_440),
-    /** How much longer than {@link #MINUTES_MAX} somebody may stay while nobody waits. */
+    /** How much longer than {@link #MINUTES_MAX} a user may stay if nobody is waiting for the seat. */
     EXTRA_MINUTES(0, 1_440),
-    /** What one person may have in one calendar month. */
+    /** The maximum reserved time per user and calendar month. */
     MONTH_MINUTES_MAX(1, 44_640),
-    /** Reservations that one person may have in one calendar month. */
+    /** The maximum number of reservations per user and calendar month. */
     MONTH_RESERVATIONS_MAX(1, 1_000),
-    /** What one person may have in one term. */
+    /** The maximum reserved time per user and term. */
     TERM_MINUTES_MAX(1, 527_040),
-    /** Reservations that one person may have in one term. */
+    /** The maximum number of reservations per user and term. */
     TERM_RESERVATIONS_MAX(1, 10_000),
     /** The days of the year on which terms begin. */
     TERM_STARTS(RuleText.DAYS_OF_YEAR),
-    /** The limits for a day, a week, a month and a term leave out people who sit down without a reservation. */
+    /** Taking a seat without a reservation does not count towards the daily, weekly, monthly and term limits. */
     SITTING_DOWN_IS_FREE(Kind.FLAG),
-    /** The times of meals, in place of {@link #MEAL_FROM} and {@link #MEAL_UNTIL}. */
+    /** A list of mealtimes, used instead of {@link #MEAL_FROM} and {@link #MEAL_UNTIL}. */
     MEALTIMES(RuleText.TIMES),
     /** Not coming back from a break in time counts as a no-show. */
     LATE_RETURN_COUNTS(Kind.FLAG),
-    /** The lengths of the second and further pauses within a year. */
+    /** The lengths of a user's second and later suspensions within a year. */
     FURTHER_PAUSE_DAYS(RuleText.NUMBERS_OF_DAYS),
     /** The only groups of users who may reserve. */
     GROUPS_ONLY(RuleText.GROUPS),
     /** Groups of users who may not reserve. */
     GROUPS_EXCLUDED(RuleText.GROUPS),
-    /** The least number of people for a reservation. */
+    /** The minimum number of people for a reservation. */
     PEOPLE_MIN(1, 1_000),
     /** The number of guests who must confirm. */
     CONFIRMATIONS_MIN(0, PartyWish.GUESTS_MAX),
     /** How long guests have to confirm. */
     CONFIRM_MINUTES(1, 10_080),
-    /** How long staff have to approve a reservation; 0: it needs no approval. */
+    /** How long staff have to approve a reservation; 0 means no approval is needed. */
     APPROVAL_HOURS(0, 720),
-    /** The proof that a check-in needs, see {@link Presence}. */
+    /** The proof of presence that a check-in requires; see {@link Presence}. */
     PRESENCE(RuleText.PRESENCE),
-    /** The networks from which a call proves presence. */
+    /** The IP networks from which a request counts as proof of presence. */
     NETWORKS(RuleText.NETWORKS),
-    /** Coming back from a break needs a proof too. */
+    /** Returning from a break also requires proof of presence. */
     PRESENCE_ON_RETURN(Kind.FLAG);
 
     private static final int DAY_MINUTES = 1_440;
@@ -149,18 +152,18 @@ public enum BookingRule {
         this.text = text;
     }
 
-    /** Whether a cluster at level 1 knows all of these rules and values. */
+    /** Returns whether a cluster at level 1 supports all of these rules and values. */
     public static boolean areOfLevelOne(Map<BookingRule, Integer> values) {
         return values.keySet().stream().allMatch(rule -> rule.compareTo(HOLD_MINUTES) <= 0)
                 && values.getOrDefault(START_STEP_MINUTES, 1) <= LEVEL_ONE_STEP_MINUTES_MAX;
     }
 
-    /** As the API, files and refusals call it. */
+    /** Returns the rule's name as used in the API, in files and in refusals. */
     public String field() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Empty: there is no such rule. */
+    /** Returns the rule with this constant name, or empty if there is none. */
     public static Optional<BookingRule> of(String name) {
         return Arrays.stream(values()).filter(rule -> rule.name().equals(name)).findFirst();
     }
@@ -169,17 +172,17 @@ public enum BookingRule {
         return kind;
     }
 
-    /** The form of its value; empty unless that is a text. */
+    /** Returns the format of the rule's value, or empty if the value is not a text. */
     public Optional<RuleText> text() {
         return text;
     }
 
-    /** The least that can be set. */
+    /** Returns the smallest allowed value. */
     public int min() {
         return min;
     }
 
-    /** The most that can be set. */
+    /** Returns the largest allowed value. */
     public int max() {
         return max;
     }

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * What staff have set for one place. What is not set there is as in the wider one.
+ * The booking rules that staff have set for one scope. Rules that are not set are inherited from the enclosing scope.
  *
- * @param since when each rule got its value; it isn't known of values that were set below level 2
+ * @param since when each rule got its value; unknown for values that were set below level 2
  */
 public record BookingRules(
         int number,
@@ -23,7 +23,7 @@ public record BookingRules(
         SortedMap<BookingRule, Instant> since)
         implements PlaceRecord {
 
-    /** Nothing is set. */
+    /** The empty set of rules. */
     public static final BookingRules NONE = new BookingRules(0, Scope.ALL, new TreeMap<>());
 
     public BookingRules {
@@ -31,33 +31,33 @@ public record BookingRules(
         since = Collections.unmodifiableSortedMap(new TreeMap<>(since));
     }
 
-    /** Creates rules that have only numbers. */
+    /** Creates rules that have only numeric values. */
     public BookingRules(int number, Scope scope, SortedMap<BookingRule, Integer> values) {
         this(number, scope, values, RuleTerms.NONE, new TreeMap<>());
     }
 
-    /** Whether a number is set for the rule. */
+    /** Returns whether a numeric value is set for the rule. */
     public boolean has(BookingRule rule) {
         return values.get(rule) != null;
     }
 
-    /** The number of a rule that is set. */
+    /** Returns the numeric value of the rule, which must be set. */
     public int get(BookingRule rule) {
         return values.get(rule);
     }
 
-    /** The number of an upper limit. If it is not set, nothing reaches the result. */
+    /** Returns the value of an upper limit, or {@link Integer#MAX_VALUE} if it is not set. */
     public int limit(BookingRule rule) {
         Integer value = values.get(rule);
         return value == null ? Integer.MAX_VALUE : value;
     }
 
-    /** Empty: it is not set. */
+    /** Returns the rule's numeric value, or empty if it is not set. */
     public Optional<Integer> value(BookingRule rule) {
         return Optional.ofNullable(values.get(rule));
     }
 
-    /** The value of a rule that 0 switches off; empty if it is off. */
+    /** Returns the rule's value, or empty if the rule is not set or is disabled by the value 0. */
     public Optional<Integer> positive(BookingRule rule) {
         return value(rule).filter(number -> number > 0);
     }
@@ -66,17 +66,17 @@ public record BookingRules(
         return positive(flag).isPresent();
     }
 
-    /** Empty: it is not set, or an empty text switches it off. */
+    /** Returns the rule's text, or empty if the rule is not set or is disabled by an empty text. */
     public Optional<String> text(BookingRule rule) {
         return Optional.ofNullable(terms.texts().get(rule)).filter(text -> !text.isEmpty());
     }
 
-    /** The items of a list; none if it is not set. */
+    /** Returns the items of a list-valued rule, or an empty list if it is not set. */
     public List<String> list(BookingRule rule) {
         return text(rule).map(RuleText::items).orElse(List.of());
     }
 
-    /** All rules that are set. */
+    /** Returns all rules that are set. */
     public Stream<BookingRule> rules() {
         return Stream.concat(values.keySet().stream(), terms.texts().keySet().stream());
     }
@@ -85,7 +85,7 @@ public record BookingRules(
         return values.isEmpty() && terms.texts().isEmpty();
     }
 
-    /** Returns a copy in which each rule has the time since which it has had its value. */
+    /** Returns a copy with {@code since} filled in: changed rules get {@code now}, unchanged rules keep their time. */
     public BookingRules replacing(Optional<BookingRules> before, Instant now) {
         var times = new TreeMap<BookingRule, Instant>();
         rules().forEach(rule -> before.filter(old -> old.value(rule).equals(value(rule))
@@ -97,7 +97,7 @@ public record BookingRules(
         return new BookingRules(number, scope, values, terms, times);
     }
 
-    /** Returns these rules with the nearer ones in their place. */
+    /** Returns these rules overridden by the rules of a narrower scope. */
     public BookingRules with(BookingRules nearer) {
         var allValues = new TreeMap<>(values);
         allValues.putAll(nearer.values);

@@ -3,95 +3,89 @@ package dlsms.core.seat;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** What made a record change. The names stand on disk and in the audit log, so they stay. */
+/** The reason why a record changed. The constant names are stored on disk and in the audit log; don't rename them. */
 public enum Cause {
-    /** There is a new account. */
+    /** An account was created. */
     USER_REGISTERED,
-    /** There is a new seat. */
     SEAT_ADDED,
-    /** A seat is a user's for a slot. */
+    /** A seat was reserved. */
     RESERVED,
-    /** The user has come. */
     CHECKED_IN,
-    /** The user has given the seat back. */
+    /** A reservation was cancelled. */
     CANCELLED,
-    /** The user keeps the seat longer. */
+    /** A reservation was extended. */
     EXTENDED,
-    /** Nobody came; the seat is released. */
+    /** The user did not check in, so the seat was released. */
     NO_SHOW,
-    /** The slot is over, and it was used. */
+    /** A checked-in reservation reached its end. */
     COMPLETED,
-    /** Somebody waits. */
     WAITLIST_JOINED,
-    /** Somebody waits no longer. */
     WAITLIST_LEFT,
-    /** A waiter is told that a seat is free. */
+    /** A user on the waitlist was notified of a free seat. */
     WAITER_NOTIFIED,
-    /** The user has sat down on a free seat: reserved and checked in at once. */
+    /** The user took a free seat, which reserves it and checks in at once. */
     SAT_DOWN,
-    /** The user has left for a while and keeps the seat. */
+    /** The user began a break and keeps the seat. */
     WENT_AWAY,
-    /** The user is back. */
+    /** The user returned from a break. */
     CAME_BACK,
-    /** The user did not come back in time; the seat is free. */
+    /** The user did not return from a break in time, so the seat was released. */
     STAYED_AWAY,
-    /** The user needs the seat no longer. */
+    /** The user checked out. */
     ENDED,
-    /** A seat has another label or other features, or is closed or open. */
+    /** A seat's label or features changed, or the seat was closed or reopened. */
     SEAT_CHANGED,
-    /** An account has another password. */
     PASSWORD_SET,
-    /** The waiter's turn is over: the next one is told, if the seat is still free. */
+    /** A waitlist offer expired. The next user is notified if the seat is still free. */
     OFFER_OVER,
-    /** Staff have set the rules for booking at a place, or taken them back. */
+    /** Staff set or cleared the booking rules of a scope. */
     BOOKING_RULES_SET,
-    /** Staff have set when a place is open. */
     OPENING_HOURS_SET,
-    /** The stored summer times of a time zone reach further or have changed. */
+    /** The stored daylight saving transitions of a time zone were extended or changed. */
     TIME_ZONE_RENEWED,
     /** Staff have changed an account, or forgiven no-shows. */
     USER_CHANGED,
-    /** Nobody came, and that counts: the user may not be able to reserve for a while. */
+    /** A no-show was counted against the user, which may lead to a suspension. */
     NO_SHOW_COUNTED,
-    /** The user needs the seat for a shorter time. */
+    /** A reservation was shortened. */
     SHORTENED,
-    /** The user has another seat for the rest of the time. */
+    /** The rest of a reservation was moved to another seat. */
     MOVED,
-    /** A waiter has reserved the seat that they were told of. */
+    /** A user on the waitlist reserved the offered seat. */
     OFFER_TAKEN,
-    /** A user can set a password with a code. */
+    /** A one-time code for setting a password was issued. */
     CODE_SET,
     /** A user has signed out everywhere. */
     SIGNED_OUT,
-    /** Nobody can tell any more who a user was. */
+    /** A user's personal data was erased. */
     USER_ERASED,
     /** The user's use in this week, month or term was counted, because a rule limits it. */
     USE_COUNTED,
-    /** Staff have changed what is said of a branch or an area. */
+    /** Staff changed the details of a branch or an area. */
     PLACE_CHANGED,
-    /** Nobody can have what the user waits for. If the seats are gone for good, the user waits no longer. */
+    /** A waitlist entry cannot be satisfied. The entry is removed if its seats are permanently gone. */
     WAIT_HOPELESS,
-    /** The account was linked to the person who signs in to it at the university. */
+    /** The account was linked to an identity at the university's sign-in service. */
     USER_LINKED,
-    /** The user has another mail address or language, or wants to hear of other things or with another browser. */
+    /** The user's email address, language, message preferences or push subscriptions changed. */
     MESSAGES_CHOSEN,
-    /** A mail server has said that the user's address doesn't exist. */
+    /** A mail server reported that the user's address doesn't exist. */
     MAIL_BOUNCED,
-    /** A reservation that was over already has come from a table. */
+    /** A past reservation was imported from a spreadsheet. */
     RESERVATION_IMPORTED,
-    /** The account no longer remembers a passage, no-shows or the use of areas, because they are too old. */
+    /** Expired gate passages, no-shows or per-area usage were removed from the account. */
     PAST_FORGOTTEN,
     /** The user's card has passed a gate. */
     PASSED_GATE,
-    /** A proof that came late shows that the user was there in time, so a no-show doesn't count. */
+    /** A late proof of presence showed that the user had arrived in time, so a no-show was withdrawn. */
     NO_SHOW_FORGIVEN,
-    /** Such a proof has given the user the released seat again. */
+    /** A late proof of presence restored the user's released reservation. */
     GIVEN_AGAIN,
-    /** Somebody has reported that nobody sits at the seat. */
+    /** Another user reported the seat as empty. */
     REPORTED_EMPTY,
-    /** The screens of an area are off, so no code is needed there. */
+    /** The screens of an area are offline, so check-in there needs no code. */
     PRESENCE_SUSPENDED,
-    /** A screen of the area works again. */
+    /** A screen of the area is back online, so check-in needs a code again. */
     PRESENCE_RESUMED,
     /** The user has changed the guests or the number of people. */
     PARTY_CHANGED,
@@ -109,86 +103,81 @@ public enum Cause {
     NOT_APPROVED,
     /** Staff have set after how many months unused accounts end. */
     UNUSED_MONTHS_SET,
-    /** A use of the account was noted. That happens about once a month, and only where unused accounts end. */
+    /** A use of the account was recorded. This happens about once a month, and only if unused accounts expire. */
     ACCOUNT_USED,
     /** The end of the account was announced. */
     ACCOUNT_ENDS,
-    /** The end of the account was taken back. */
+    /** The announced end of the account was cancelled. */
     ACCOUNT_KEPT,
-    /** An erased account has left the table of accounts. Its number is never given again. */
+    /** An erased account was removed from the table of accounts. Its number is never reused. */
     ACCOUNT_REMOVED,
-    /** There is a new place for loans. */
     LOAN_PLACE_ADDED,
-    /** A place for loans is out of order, or repaired. */
+    /** A loan place was marked as out of order, or as repaired. */
     LOAN_PLACE_CHANGED,
-    /** Staff have removed a place for loans. */
     LOAN_PLACE_REMOVED,
-    /** The times have changed in which a seat is lent or set aside for an allocation. */
+    /** The periods in which a seat is lent or set aside for an allocation changed. */
     SEAT_LENT,
-    /** A place is a user's for months. */
+    /** A place was lent to a user. */
     LOAN_MADE,
-    /** The holder has got a better wish in the allocation. */
+    /** The loan moved to a place that its holder ranked higher in the application. */
     LOAN_MOVED,
-    /** The loan lasts longer. */
     LOAN_EXTENDED,
     /** The loan has ended early. */
     LOAN_ENDED,
     /** The end of the loan is near. */
     LOAN_ENDS_SOON,
-    /** An old loan no longer says whose it was, or is deleted. */
+    /** An old loan was anonymized or deleted. */
     LOAN_FORGOTTEN,
-    /** The holder has got the key or the code. */
+    /** The loan's holder received the key or the lock code. */
     KEY_GIVEN,
-    /** The key is back, or the code is changed. */
+    /** The key was returned, or the lock code was changed. */
     KEY_RETURNED,
-    /** The key is lost. */
     KEY_LOST,
-    /** The holder is reminded of an overdue key. */
+    /** The loan's holder was reminded of an overdue key. */
     KEY_REMINDED,
     /** Staff have announced an allocation. */
     ALLOCATION_ANNOUNCED,
-    /** The list of the allocation is frozen. */
+    /** The ticket list of the allocation was frozen. */
     ALLOCATION_FROZEN,
-    /** A member of staff has entered the public number. */
+    /** A member of staff entered the public number for a draw. */
     NUMBER_ENTERED,
-    /** Two members of staff have entered the same number, which gives the order. */
+    /** Two members of staff entered the same public number, which determines the order of the tickets. */
     ALLOCATION_DRAWN,
-    /** The places of the allocation were computed in another round. */
+    /** The places of the allocation were assigned in a new round. */
     PLACES_COMPUTED,
-    /** A place has left the allocation or is back in it. */
+    /** A place was removed from the allocation or put back. */
     ALLOCATION_CHANGED,
-    /** Staff have stopped the allocation. */
     ALLOCATION_CANCELLED,
     /** The tickets of an old allocation are deleted. */
     ALLOCATION_ARCHIVED,
     /** A user has applied for a place. */
     APPLIED,
-    /** The applicant has other wishes. */
+    /** The applicant changed the list of preferred places. */
     WISHES_CHANGED,
-    /** The applicant has withdrawn before the list was frozen. */
+    /** The applicant withdrew before the ticket list was frozen. */
     APPLICATION_WITHDRAWN,
-    /** The applicant is in a group with another weight when the list is frozen. */
+    /** The ticket's weight was updated to match the applicant's group when the ticket list was frozen. */
     APPLICATION_WEIGHED,
-    /** The applicant is told of the frozen list. */
+    /** The applicant was notified that the ticket list is frozen. */
     APPLICATION_LISTED,
-    /** The applicant is told that the draw has given them no place so far. */
+    /** The applicant was notified that the draw has given them no place so far. */
     APPLICATION_WAITS,
-    /** The applicant has an offer. */
+    /** A place was offered to the applicant. */
     PLACE_OFFERED,
     /** The applicant has accepted the offer. */
     PLACE_ACCEPTED,
-    /** The applicant has got a better wish. */
+    /** The applicant moved to a place that they ranked higher. */
     PLACE_IMPROVED,
-    /** The applicant no longer moves to a better wish. */
+    /** The applicant chose to keep the awarded place, even if a preferred one becomes free. */
     PLACE_KEPT,
-    /** The applicant's place has left the allocation, so they are in line again. */
+    /** The applicant's place was removed from the allocation, so the applicant is waiting again. */
     PLACE_LOST,
     /** The ticket takes no further part in the allocation. */
     APPLICATION_LEFT,
-    /** An old application no longer says whose it was, or is deleted. */
+    /** An old application was anonymized or deleted. */
     APPLICATION_FORGOTTEN;
 
-    /** As the audit log has it: {@code NoShow}. */
+    /** Returns the name used in the audit log, such as {@code NoShow}. */
     public String label() {
         return Arrays.stream(name().split("_"))
                 .map(word -> word.charAt(0) + word.substring(1).toLowerCase(java.util.Locale.ROOT))

@@ -3,9 +3,9 @@ package dlsms.core.seat;
 import java.util.Arrays;
 
 /**
- * The identity that the cluster gave itself at its first start.
+ * The identity that the cluster generated at its first start.
  *
- * @param tokenSecret signs tokens where no secret is configured; never shown
+ * @param tokenSecret the key that signs tokens if no secret is configured; never shown
  */
 public record Cluster(String id, byte[] tokenSecret) {
 

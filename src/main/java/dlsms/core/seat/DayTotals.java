@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The totals of one area on one local day. They name nobody, and they stay for ever. */
+/** The usage totals of one area on one local day. They contain no personal data and are kept forever. */
 public record DayTotals(Scope area, LocalDate day, SortedMap<Figure, SortedMap<Integer, Long>> figures) {
 
-    /** Receives amounts of one area. */
+    /** Receives the amounts to add to the totals of one area. */
     public interface Tally {
         void add(LocalDate day, Figure figure, int key, long amount);
     }
@@ -26,7 +26,7 @@ public record DayTotals(Scope area, LocalDate day, SortedMap<Figure, SortedMap<I
 
         public Tally of(Scope area) {
             SortedMap<LocalDate, DayTotals> days = areas.computeIfAbsent(area, any -> new TreeMap<>());
-            // Changes that cancel each other leave no key.
+            // An amount that sums to zero is removed from the map.
             return (day, figure, key, amount) -> days.computeIfAbsent(
                             day, any -> new DayTotals(area, day, new TreeMap<>()))
                     .figures
@@ -38,7 +38,7 @@ public record DayTotals(Scope area, LocalDate day, SortedMap<Figure, SortedMap<I
             totals.addTo(of(totals.area));
         }
 
-        /** Returns the totals by area, then by day. */
+        /** Returns the totals, ordered by area and then by day. */
         public List<DayTotals> all() {
             return areas.values().stream()
                     .flatMap(days -> days.values().stream())

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Says how far the draw of an allocation has come.
+ * The progress of an allocation's draw.
  *
- * @param entries has the last number that each member of staff has entered, until two agree
- * @param mismatches counts the entries that differed from those of other people
- * @param drawn has the number on which two people agreed
- * @param rounds counts how often the places were computed
+ * @param entries the last public number that each member of staff entered, until two of them agree
+ * @param mismatches how often an entered number differed from a colleague's
+ * @param drawn the number on which two members of staff agreed
+ * @param rounds how often the places have been assigned
  */
 public record DrawProgress(
         Optional<Freeze> freeze, List<Entry> entries, int mismatches, Optional<Drawn> drawn, int rounds) {
@@ -22,16 +22,20 @@ public record DrawProgress(
         entries = List.copyOf(entries);
     }
 
-    /** The list is frozen. @param sha256 is the hash of {@link FrozenList#text} */
+    /**
+     * Records that the ticket list was frozen.
+     *
+     * @param sha256 the hash of {@link FrozenList#text}
+     */
     public record Freeze(Instant time, String sha256, int tickets) {}
 
-    /** A member of staff has entered a number. */
+    /** A public number as entered by one member of staff. */
     public record Entry(UserId by, String number, Instant time) {}
 
-    /** Two people have entered this number. */
+    /** The public number that decides the draw, entered identically by two members of staff. */
     public record Drawn(String number, Instant time) {}
 
-    /** Returns the number that has decided, or else the one that was entered last. */
+    /** Returns the number that decided the draw or, before the draw, the number entered last. */
     public Optional<String> likelyNumber() {
         return drawn.map(Drawn::number)
                 .or(() -> entries.reversed().stream().map(Entry::number).findFirst());

@@ -5,8 +5,8 @@ import dlsms.core.lot.Ticket;
 import java.util.List;
 
 /**
- * Writes the list of an allocation: its rules, places and tickets. The state keeps only the hash and the text is
- * written anew for each reader, so this format must never change. docs/using/allocations.md describes it.
+ * Formats the frozen list of an allocation: its rules, places and tickets. The state keeps only the hash, and the text
+ * is regenerated for each reader, so this format must never change. docs/using/allocations.md describes it.
  */
 public final class FrozenList {
 
@@ -14,7 +14,12 @@ public final class FrozenList {
 
     private FrozenList() {}
 
-    /** @param places are in ascending order @param tickets are in the order of their codes */
+    /**
+     * Returns the text of the frozen list.
+     *
+     * @param places the places, in ascending order
+     * @param tickets the tickets, ordered by code
+     */
     public static String text(Allocation allocation, List<LoanPlace> places, List<Ticket> tickets) {
         var list = new FrozenList();
         list.line("allocation", allocation.number(), allocation.terms().title());
@@ -48,7 +53,7 @@ public final class FrozenList {
         text.append(ticket.anyOther() ? " any\n" : "\n");
     }
 
-    // The first release took any text as the name of a branch or an area, and no name may begin a line of its own.
+    // Appends one line. Line breaks become spaces, because the oldest release allowed them in branch and area names.
     private void line(String word, Object... values) {
         text.append(word);
         for (Object value : values) {

@@ -4,10 +4,11 @@ import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 
 /**
- * A person who is invited to a reservation.
+ * A user who is invited to a reservation.
  *
- * @param byMail whether the host named the mail address and not the student ID. The host is shown only that
- * @param accepted absent: the guest hasn't answered
+ * @param byMail true if the host entered the guest's email address, false for the student ID. The host is shown only
+ *     the one that was entered
+ * @param accepted the guest's answer, or empty if there is none yet
  */
 public record Guest(UserId user, boolean byMail, Optional<Boolean> accepted) {
 

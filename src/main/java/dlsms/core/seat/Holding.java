@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The holder of a seat at a moment.
+ * The reservation that holds a seat at a given moment.
  *
- * @param by absent: nobody
- * @param unchanged the longest interval around the moment in which it is the same; {@link Instant#MIN} and {@link
- *     Instant#MAX} where it has no end
+ * @param by the reservation, or empty if the seat is free
+ * @param unchanged the longest interval around the moment in which the holder doesn't change; unbounded ends are {@link
+ *     Instant#MIN} and {@link Instant#MAX}
  */
 public record Holding(Optional<Reservation> by, Slot unchanged) {
 

@@ -6,16 +6,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * How long the cluster knows who sat where.
+ * The retention period for names, that is, how long the cluster stores who sat where.
  *
- * @param days from a reservation's end until only totals remain of it; 0 means for ever
- * @param droppedBefore log, outbox and caches drop what is older than this
+ * @param days the days from a reservation's end until only anonymous totals remain; 0 means forever
+ * @param droppedBefore the log, the outbox and the caches drop data older than this time
  */
 public record KeptNames(int days, Instant droppedBefore) {
 
     public static final KeptNames FOR_EVER = new KeptNames(0, Instant.EPOCH);
 
-    /** Returns the moment before which everything is old enough. It moves once a day, at midnight of UTC. */
+    /** Returns the time before which names must be deleted. It advances once a day, at midnight UTC. */
     public Optional<Instant> oldBefore(Instant now) {
         return days == 0
                 ? Optional.empty()

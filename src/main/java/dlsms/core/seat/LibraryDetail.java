@@ -7,14 +7,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** What staff say of the whole library, besides its name: the pages show it to everybody. */
+/** A library-wide setting other than the name, such as the logo or a link on the public pages. */
 public enum LibraryDetail implements NamedField {
     COLOUR(7, LibraryDetail::isSeenOnWhite, "a colour such as #1d4f91, with a contrast of 3 to white or more"),
     LOGO(100_000, LibraryDetail.PICTURE, "a PNG, JPEG, WebP or SVG picture, such as data:image/png;base64,iVBORw0K..."),
     IMPRINT_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
     PRIVACY_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
     ACCESSIBILITY_URL(500, LibraryDetail.LINK, LibraryDetail.A_LINK),
-    /** This and the next one store {@code UnusedAccounts}. They have a command of their own, and are not shown. */
+    /**
+     * This constant and the next store {@code UnusedAccounts}. They are set by a separate command and are not shown.
+     */
     UNUSED_MONTHS(3, "[0-9]+", "a number of months"),
     USE_NOTED_SINCE(19, "[0-9]+", "microseconds since 1970");
 
@@ -25,7 +27,7 @@ public enum LibraryDetail implements NamedField {
     private static final String LINK = "https://[^\\s\"<>]+";
     private static final String A_LINK = "an address such as https://library.example.org/privacy";
 
-    /** What WCAG 2.2 asks of graphics (1.4.11). */
+    /** The minimum contrast ratio for graphics in WCAG 2.2 (1.4.11). */
     private static final double CONTRAST_MIN = 3;
 
     private final int charactersMax;
@@ -49,7 +51,7 @@ public enum LibraryDetail implements NamedField {
                 .toArray(LibraryDetail[]::new);
     }
 
-    /** The detail with this name on the disk and in the log. */
+    /** Returns the detail with this constant name, as stored on disk and in the log. */
     public static Optional<LibraryDetail> of(String name) {
         return Stream.of(values()).filter(each -> each.name().equals(name)).findFirst();
     }
@@ -59,7 +61,7 @@ public enum LibraryDetail implements NamedField {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns what is wrong with a value. An empty one removes the detail. */
+    /** Returns why the value is invalid, if it is. An empty value is valid and removes the detail. */
     public Optional<String> problem(String value) {
         if (value.length() > charactersMax) {
             return Optional.of(field() + " is longer than " + charactersMax + " characters");
@@ -78,7 +80,7 @@ public enum LibraryDetail implements NamedField {
         return 1.05 / (luminance + 0.05) >= CONTRAST_MIN;
     }
 
-    /** Converts a part of a colour in sRGB, from 0 to 255, to its share of the light, as WCAG defines it. */
+    /** Converts an sRGB colour component (0 to 255) to linear intensity, as WCAG defines it. */
     private static double linear(int part) {
         double share = part / 255.0;
         return share <= 0.04045 ? share / 12.92 : Math.pow((share + 0.055) / 1.055, 2.4);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-/** A period for which a library can limit how much one person reserves. Accounts remember the use in each. */
+/** A period over which the library can limit how much a user reserves. Accounts store their usage per period. */
 public enum LimitPeriod {
     WEEK(BookingRule.WEEK_MINUTES_MAX, BookingRule.WEEK_RESERVATIONS_MAX),
     MONTH(BookingRule.MONTH_MINUTES_MAX, BookingRule.MONTH_RESERVATIONS_MAX),

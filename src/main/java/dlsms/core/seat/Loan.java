@@ -7,21 +7,21 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * A place belongs to somebody for months.
+ * The long-term loan of a locker, carrel or seat to a user.
  *
- * @param user is {@link LoanRecord#NOBODY} once the name is too old
- * @param allocation has given the place; it is 0 if staff have lent it directly
- * @param toldOfEnd is true if the holder needs no notice that the end is near, or has had it
+ * @param user the holder, or {@link LoanRecord#NOBODY} once the retention period for names has passed
+ * @param allocation the allocation that granted the place, or 0 if staff lent it directly
+ * @param toldOfEnd true if the notice that the loan ends soon has been given or is not needed
  */
 public record Loan(int number, int place, UserId user, int allocation, Term term, LoanKey key, boolean toldOfEnd)
         implements LoanRecord {
 
     /**
-     * The time of a loan.
+     * The duration of a loan.
      *
-     * @param slot has the same days as moments
-     * @param extensionDays is the most that the one extension may add
-     * @param ended is present if the loan has ended early
+     * @param slot the same period as {@code days}, as instants
+     * @param extensionDays the maximum length of the loan's single extension
+     * @param ended present if the loan has ended early
      */
     public record Term(RuleTerms.Days days, Slot slot, int extensionDays, boolean extended, Optional<Instant> ended) {
 
@@ -29,7 +29,7 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
             return !extended && extensionDays > 0;
         }
 
-        /** Returns the last day after the longest extension. */
+        /** Returns the last day to which the loan can be extended. */
         public LocalDate latestDay() {
             return days.last().plusDays(extensionDays);
         }
@@ -57,18 +57,18 @@ public record Loan(int number, int place, UserId user, int allocation, Term term
         return term.ended().isPresent() || !now.isBefore(end());
     }
 
-    /** Returns when the place is the holder's. It is absent if the loan ended before it began. */
+    /** Returns the period in which the holder has the place, or empty if the loan ended before it began. */
     public Optional<Slot> held() {
         return Optional.of(new Slot(term.slot().start(), end()))
                 .filter(slot -> slot.length().isPositive());
     }
 
-    /** Whether the loan is over, and the key must still come back or the code be changed. */
+    /** Returns whether the loan is over but the key has not been returned, or the lock code not changed. */
     public boolean isOverdue(Instant now) {
         return isOver(now) && key.isOut();
     }
 
-    /** Whether the loan lasts, or its key is still out. */
+    /** Returns whether the loan has not ended yet, or its key is still out. */
     public boolean isOpen(Instant now) {
         return !isOver(now) || key.isOut();
     }

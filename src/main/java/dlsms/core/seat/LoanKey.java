@@ -5,18 +5,18 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The key or code of a loan. A code itself is never stored.
+ * The key or lock code of a loan. The code itself is never stored.
  *
- * @param name is the number on the key; it may be empty
- * @param isCode is true if the holder was told a code, which staff change afterwards
- * @param since is when the key came into this state
- * @param reminded has the times of the last reminders to bring it back
+ * @param name the number on the key; may be empty
+ * @param isCode true if the holder was given a lock code, which staff change after the loan
+ * @param since when the key entered this state
+ * @param reminded the times of the most recent reminders to return the key
  */
 public record LoanKey(State state, String name, boolean isCode, Instant since, List<Instant> reminded) {
 
     public static final LoanKey NONE = new LoanKey(State.NOT_GIVEN, "", false, Instant.EPOCH, List.of());
 
-    /** The names stand on disk and in the API. */
+    /** The constant names are stored on disk and appear in the API. */
     public enum State {
         NOT_GIVEN,
         OUT,
@@ -32,7 +32,7 @@ public record LoanKey(State state, String name, boolean isCode, Instant since, L
         return state == State.OUT;
     }
 
-    /** Whether the holder has something that they must bring back. */
+    /** Returns whether the holder has a physical key that must be returned. */
     public boolean isToBring() {
         return isOut() && !isCode;
     }

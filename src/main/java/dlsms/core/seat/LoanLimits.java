@@ -9,7 +9,7 @@ public final class LoanLimits {
     public static final int LOANS_MAX = 50_000;
     public static final int ALLOCATIONS_MAX = 2_000;
 
-    /** One log entry can change the owner of each place of an allocation, and can add as many places. */
+    /** The maximum number of places in an allocation. One log entry may add or reassign all of them. */
     public static final int ALLOCATION_PLACES_MAX = 2_000;
 
     public static final int TICKETS_MAX = 20_000;
@@ -19,7 +19,7 @@ public final class LoanLimits {
     public static final int GROUPS_MAX = 20;
     public static final int PLACE_CHANGES_MAX = 1_000;
 
-    /** Beyond this many changes only broken and repaired places are noted. */
+    /** Once an allocation has this many place changes, only breakdowns and repairs are still accepted. */
     public static final int CHOSEN_CHANGES_MAX = 500;
 
     public static final int LOAN_DAYS_MAX = 731;
@@ -27,13 +27,16 @@ public final class LoanLimits {
     public static final int ANSWER_HOURS_MAX = 720;
     public static final int KEY_REMINDERS_MAX = 3;
 
-    /** The list is public for this long before the number exists, and staff have as long to enter the number. */
+    /**
+     * How long the ticket list must be public before the draw's number is published. Staff have the same time to enter
+     * the number.
+     */
     public static final Duration BEFORE_NUMBER = Duration.ofDays(1);
 
-    /** A holder can extend a loan this long before its end. */
+    /** How long before its end a loan can be extended. */
     public static final Duration EXTEND_WITHIN = Duration.ofDays(30);
 
-    /** A holder is told this long before the end of a loan. */
+    /** How long before the end of a loan its holder is notified. */
     public static final Duration ENDS_SOON = Duration.ofDays(14);
 
     /** Loans and tickets are deleted this long after their end. */

@@ -6,14 +6,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Says what one log entry has done to somebody's application or loan. At least one of the two is present, as it is
- * after the entry. The ticket is for its owner alone: neither the API's notices nor webhooks show it.
+ * Describes how one log entry changed a user's application or loan. At least one of the two is present, in its state
+ * after the entry. The ticket is private to its owner: neither the API's notices nor webhooks show it.
  *
- * @param place is the number of the place that the user has got or lost; it is 0 if there is none
+ * @param place the number of the place that the user gained or lost, or 0 if there is none
  */
 public record LoanNews(Step step, Optional<Application> application, Optional<Loan> loan, int place) {
 
-    /** The names stand on disk, in the API and in the texts of messages. */
+    /** The constant names are stored on disk, and appear in the API and in the message texts. */
     public enum Step {
         APPLIED,
         WISHES_CHANGED,
@@ -26,7 +26,7 @@ public record LoanNews(Step step, Optional<Application> application, Optional<Lo
         PLACE_LOST,
         /** The user has lost a place, and another one is offered at once. */
         PLACE_REPLACED,
-        /** The user has given up an offer or their rank in the line. */
+        /** The user declined an offer or stopped waiting for one. */
         LINE_LEFT,
         OFFER_LAPSED,
         TICKET_REMOVED,
@@ -42,12 +42,15 @@ public record LoanNews(Step step, Optional<Application> application, Optional<Lo
         KEY_LOST,
         KEY_OVERDUE;
 
-        /** Whether it happens only before the draw. */
+        /** Returns whether this step happens only before the draw. */
         public boolean isBeforeDraw() {
             return compareTo(APPLICATION_LISTED) <= 0;
         }
 
-        /** Whether it confirms what the user did, or saw done at the desk. Only mails and webhooks say that. */
+        /**
+         * Returns whether the step only confirms something that the user did or witnessed at the desk. Such receipts
+         * are sent only by email and webhook.
+         */
         public boolean isReceipt() {
             return switch (this) {
                 case APPLIED, WISHES_CHANGED, APPLICATION_WITHDRAWN, PLACE_ACCEPTED, LINE_LEFT -> true;
@@ -56,7 +59,7 @@ public record LoanNews(Step step, Optional<Application> application, Optional<Lo
             };
         }
 
-        /** Whether the pages list it. Staff can read that list too. */
+        /** Returns whether the step appears in the user's list of notices, which staff can read too. */
         public boolean isOnPages() {
             return !isBeforeDraw() && !isReceipt();
         }

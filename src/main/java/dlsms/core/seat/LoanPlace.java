@@ -4,15 +4,16 @@ import dlsms.core.seat.value.SeatId;
 import java.util.Optional;
 
 /**
- * A place that can be lent for months. Its names never change, because the frozen lists of allocations contain them.
+ * A locker, carrel or seat that can be lent for months. Its names never change, because the frozen lists of allocations
+ * contain them.
  *
- * @param seat is present if the place is a seat that people otherwise reserve
+ * @param seat present if the place is a seat that can be reserved while it is not lent
  */
 public record LoanPlace(
         int number, String branch, String area, String label, Kind kind, Optional<SeatId> seat, boolean outOfOrder)
         implements LoanRecord {
 
-    /** The names stand on disk and in the API. */
+    /** The constant names are stored on disk and appear in the API. */
     public enum Kind {
         LOCKER,
         CARREL,

@@ -3,13 +3,13 @@ package dlsms.core.seat;
 import dlsms.core.seat.value.UserId;
 import java.util.Optional;
 
-/** A record about places that are lent for months. {@code LoanBook} holds them. All of them need level 2. */
+/** A record about long-term loans, held by {@code LoanBook}. All such records need level 2. */
 public sealed interface LoanRecord extends StateRecord permits LoanPlace, Loan, Allocation, Application {
 
-    /** Stands for the user of a record that no longer says whose it was. */
+    /** The placeholder for the user of an anonymized record. */
     UserId NOBODY = new UserId(0);
 
-    /** Returns the user whose record it is, if it has one. */
+    /** Returns the user to whom the record belongs, if any. */
     default Optional<UserId> owner() {
         return Optional.empty();
     }

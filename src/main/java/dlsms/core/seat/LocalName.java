@@ -5,13 +5,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The name that a branch or an area has for the readers of one language, from level 2 on. */
+/** A language into which the name of a branch or an area can be translated. Needs level 2. */
 public enum LocalName implements NamedField {
     EN,
     DE,
     ZH;
 
-    /** Returns the name for a language such as {@code de-AT}. Readers of other languages get English texts. */
+    /** Returns the constant for a language tag such as {@code de-AT}, or {@link #EN} for unsupported languages. */
     public static LocalName forReaderOf(String language) {
         String code = language.split("-", 2)[0];
         Optional<LocalName> own = Stream.of(values())

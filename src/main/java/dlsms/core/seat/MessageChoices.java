@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Through which channels users want to hear of something. They choose for each {@link Group}; the page always shows
- * everything. {@link ProfileField#MESSAGES} stores the choices as a text such as {@code offers:mail reminders:none}.
+ * The channels by which a user wants to receive messages, chosen per {@link Group}. The page always shows all notices.
+ * {@link ProfileField#MESSAGES} stores the choices as a text such as {@code offers:mail reminders:none}.
  */
 public final class MessageChoices {
 
@@ -25,23 +25,23 @@ public final class MessageChoices {
 
     private MessageChoices() {}
 
-    /** Notices for which users choose together. The names stand in the stored text. */
+    /** A group of notices that share one choice of channels. The constant names appear in the stored text. */
     public enum Group {
-        /** A seat for which the user waits. */
+        /** Notices about the user's waitlist entries. */
         OFFERS(MessageChannel.MAIL, MessageChannel.PHONE),
-        /** These come for every reservation, so they don't fill the mailbox unless the user asks for it. */
+        /** Reminders are sent for every reservation, so they are not emailed by default. */
         REMINDERS(MessageChannel.PHONE),
         /** Somebody else, or a rule, has changed or ended the user's reservation. */
         CHANGES(MessageChannel.MAIL, MessageChannel.PHONE),
-        /** The user reserves, changes or cancels something and wants it in their calendar. */
+        /** Confirmations of the user's own reservations, changes and cancellations, for the user's calendar. */
         RESERVATIONS(),
-        /** Whether the user may reserve, and their password. */
+        /** Notices about the account, such as suspensions, blocks and password changes. */
         ACCOUNT(MessageChannel.MAIL, MessageChannel.PHONE);
 
-        private final Set<MessageChannel> usual;
+        private final Set<MessageChannel> defaultChannels;
 
-        Group(MessageChannel... usual) {
-            this.usual = Collections.unmodifiableSet(new TreeSet<>(List.of(usual)));
+        Group(MessageChannel... defaultChannels) {
+            this.defaultChannels = Collections.unmodifiableSet(new TreeSet<>(List.of(defaultChannels)));
         }
 
         private String prefix() {
@@ -62,8 +62,8 @@ public final class MessageChoices {
     }
 
     /**
-     * Returns the channels for a notice. Mails about loans can't be turned off, because they are receipts or set
-     * deadlines. A receipt needs no notification.
+     * Returns the channels for a notice. Emails about loans can't be turned off, because they are receipts or set
+     * deadlines. Receipts are never sent as push notifications.
      */
     public static Set<MessageChannel> of(User user, PersonalNotice notice) {
         Set<MessageChannel> chosen = of(user, notice.kind());
@@ -75,22 +75,22 @@ public final class MessageChoices {
                 .orElse(chosen);
     }
 
-    /** The channels that the user has chosen for such a notice. Empty: they see it on the page only. */
+    /** Returns the channels that the user chose for this kind of notice. If there are none, only the page shows it. */
     public static Set<MessageChannel> of(User user, PersonalNotice.Kind kind) {
-        // Somebody who doesn't use the pages must not lose their account without a word.
-        return kind == PersonalNotice.Kind.ACCOUNT_ENDS ? Group.ACCOUNT.usual : of(user, Group.of(kind));
+        // The end of an account is always announced, because the user may never visit the pages.
+        return kind == PersonalNotice.Kind.ACCOUNT_ENDS ? Group.ACCOUNT.defaultChannels : of(user, Group.of(kind));
     }
 
-    /** The channels that the user has chosen for a group, or its usual ones. */
+    /** Returns the channels that the user chose for a group, or the group's default channels. */
     public static Set<MessageChannel> of(User user, Group group) {
         return Stream.of(user.standing().profile().get(ProfileField.MESSAGES).split(" "))
                 .filter(choice -> choice.startsWith(group.prefix()))
                 .findFirst()
                 .map(choice -> channels(choice.substring(group.prefix().length())))
-                .orElse(group.usual);
+                .orElse(group.defaultChannels);
     }
 
-    /** Returns the text to store if {@code changed} replaces some of the choices {@code before}. */
+    /** Merges two texts of choices. Those in {@code changed} override those in {@code before}. */
     public static String merged(String before, String changed) {
         return Stream.of(Group.values())
                 .flatMap(group -> Stream.of(changed, before)
@@ -100,7 +100,7 @@ public final class MessageChoices {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The text for some choices. Users can't choose other channels than mail and phone. */
+    /** Formats choices for storage. Only the channels {@code MAIL} and {@code PHONE} can be chosen. */
     public static String text(Map<Group, Set<MessageChannel>> choices) {
         return choices.entrySet().stream()
                 .map(choice -> choice.getKey().prefix() + text(choice.getValue()))

@@ -4,12 +4,12 @@ import dlsms.core.seat.value.NoticeId;
 import java.time.Instant;
 
 /**
- * How far messages were made of what has happened, and how they have ended.
+ * The position up to which messages have been created from notices, and the delivery counts.
  *
- * @param readTo no later notice has a message yet
- * @param remindedTo people were reminded of everything that was due until then
- * @param sent the number of messages that a server has accepted
- * @param dropped the number of those that were refused, too late or out of date
+ * @param readTo the last notice that was processed
+ * @param remindedTo all reminders due up to this time have been created
+ * @param sent the number of messages that a server accepted
+ * @param dropped the number of messages that were rejected, expired or obsolete
  */
 public record MessageProgress(NoticeId readTo, Instant remindedTo, long sent, long dropped) {
 

@@ -5,23 +5,23 @@ import dlsms.core.seat.value.WaitlistId;
 import java.time.Instant;
 import java.util.List;
 
-/** An event by which names go and figures stay. */
+/** A data retention event: personal data is deleted, and anonymous totals are kept. */
 public sealed interface NamesEvent extends SeatEvent {
 
-    /** {@code keep_names_days} has another value. 0 means for ever. */
+    /** The setting {@code keep_names_days} changed. 0 means forever. */
     record NamesKept(int daysBefore, int days) implements NamesEvent {}
 
     /**
      * These reservations and waitlist entries are deleted.
      *
-     * @param before log, outbox and audit log drop what is older
-     * @param records the reservations themselves. The outbox has only their numbers, so the list is empty there
+     * @param before the log, the outbox and the audit log drop data older than this time
+     * @param records the deleted reservations. Empty in the outbox, which stores only their numbers
      */
     record NamesDropped(
             Instant before, List<ReservationId> reservations, List<WaitlistId> waitlist, List<Reservation> records)
             implements NamesEvent {}
 
-    /** These amounts are added to the totals on the disk. The same entry deletes what they count. */
+    /** Adds these amounts to the totals on disk. The same log entry deletes the records that they count. */
     record TotalsAdded(List<DayTotals> totals) implements NamesEvent {
         @Override
         public boolean isInOutbox() {

@@ -5,10 +5,10 @@ import dlsms.core.seat.value.Slot;
 import java.time.Instant;
 
 /**
- * A waiter was told of this seat.
+ * The offer of a free seat to a user on the waitlist.
  *
- * @param slot in which it fell free
- * @param until then the next waiter is told
- * @param held nobody else can reserve it until then
+ * @param slot the time for which the seat became free
+ * @param until when the next user on the waitlist is notified
+ * @param held true if nobody else can reserve the seat until then
  */
 public record Offer(SeatId seat, Slot slot, Instant until, boolean held) {}

@@ -4,5 +4,9 @@ import dlsms.core.hours.Hours;
 import dlsms.core.hours.ZoneOffsets;
 import java.util.Optional;
 
-/** When a place is open, and in which time zone it lies. @param zone absent: as in the wider place */
+/**
+ * The opening hours and the time zone of the library, a branch or an area.
+ *
+ * @param zone the time zone, or empty to inherit it from the enclosing scope
+ */
 public record OpeningHours(int number, Scope scope, Optional<ZoneOffsets> zone, Hours hours) implements PlaceRecord {}

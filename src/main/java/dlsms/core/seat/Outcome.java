@@ -8,63 +8,73 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** The outcome of a command, as the caller is told. */
+/** The result of a command, as returned to the caller. */
 public sealed interface Outcome {
 
-    /** A list was imported. @param added number of new records @param changed number of records that differ now */
+    /**
+     * An import succeeded.
+     *
+     * @param added the number of new records
+     * @param changed the number of changed records
+     */
     record Imported(int added, int changed) implements Outcome {}
 
-    /** There is nothing to tell. */
+    /** The command succeeded and has no result. */
     record Done() implements Outcome {}
 
-    /** The record is another one now. */
+    /** The command changed this record. */
     record Changed(StateRecord record) implements Outcome {}
 
-    /** The account is made. */
+    /** The account was created. */
     record Registered(User user) implements Outcome {}
 
-    /** The seat can be reserved from now on. */
+    /** The seat was added and can be reserved. */
     record SeatAdded(Seat seat) implements Outcome {}
 
-    /** The seat is the user's. */
+    /** The seat was reserved. */
     record Reserved(Reservation reservation) implements Outcome {}
 
-    /** All of these are the user's. */
+    /** All requested reservations were made. */
     record ReservedSeveral(List<Reservation> reservations) implements Outcome {}
 
-    /** The user has come. */
+    /** The user was checked in. */
     record CheckedIn(Reservation reservation) implements Outcome {}
 
-    /** The seat is given back. */
+    /** The reservation was cancelled. */
     record Cancelled(Reservation reservation) implements Outcome {}
 
-    /** The user waits. */
+    /** The user joined the waitlist. */
     record WaitlistJoined(WaitlistEntry entry) implements Outcome {}
 
-    /** The user waits no longer. */
+    /** The user left the waitlist. */
     record WaitlistLeft(WaitlistEntry entry) implements Outcome {}
 
-    /** This waiter is told. */
+    /** The user with this waitlist entry was notified of a free seat. */
     record Notified(WaitlistEntry entry, String studentId, String message) implements Outcome {}
 
-    /** There is nobody to tell. */
+    /** No matching waitlist entry exists, so nobody was notified. */
     record NobodyWaits() implements Outcome {}
 
-    /** The operator's text stands in the log. @param text as recorded */
+    /**
+     * The operator's text was recorded in the log.
+     *
+     * @param text the text as recorded
+     */
     record Executed(String text) implements Outcome {}
 
-    /** Reservations that are over are kept for this number of days; 0: for ever. */
+    /** Past reservations are now kept for this number of days; 0 means forever. */
     record RetentionSet(int days) implements Outcome {}
 
     /**
-     * Refused: of what was asked for nothing is done. What is over by now may have ended by it.
+     * The command was refused, and none of the requested changes were made. Overdue reservations may still have been
+     * ended. Each optional field is present only if the refusal reports it.
      *
-     * @param status that is in the way, where the refusal names one
-     * @param slot that is taken, where the refusal names one
-     * @param limit that is reached, where the refusal names one
-     * @param possibleFrom when the same would be done, where the refusal names it
-     * @param item which of several that were asked for at once it speaks of, from 1
-     * @param setting a text, where the refusal names one
+     * @param status the reservation status that forbids the command
+     * @param slot the conflicting time
+     * @param limit the limit that was reached
+     * @param possibleFrom the earliest time at which the same request would succeed
+     * @param item the position of the refused item in a batch, from 1
+     * @param setting the text-valued rule or request field that caused the refusal
      */
     record Rejected(
             Refusal refusal,
@@ -88,27 +98,27 @@ public sealed interface Outcome {
             return new Rejected(refusal, status, slot, limit, possibleFrom, item, Optional.of(named));
         }
 
-        /** The same; it would be done from {@code moment} on. */
+        /** Returns a copy that reports when the request would succeed. */
         public Rejected from(Instant moment) {
             return from(Optional.of(moment));
         }
 
-        /** The same; empty: it doesn't say from when on it would be done. */
+        /** Returns a copy that reports when the request would succeed, or no such time if {@code moment} is empty. */
         public Rejected from(Optional<Instant> moment) {
             return new Rejected(refusal, status, slot, limit, moment, item, setting);
         }
 
-        /** The same, of one of several. */
+        /** Returns a copy that refers to the item at this position in a batch. */
         public Rejected ofItem(int number) {
             return new Rejected(refusal, status, slot, limit, possibleFrom, Optional.of(number), setting);
         }
 
-        /** One line for people, without a secret. */
+        /** Returns a one-line, human-readable description. It contains no secrets. */
         public String text() {
             return refusal.text().formatted(details().values().toArray());
         }
 
-        /** The details of the refusal, for programs. */
+        /** Returns the machine-readable details of the refusal. */
         public SequencedMap<String, String> details() {
             var details = new LinkedHashMap<String, String>();
             setting.ifPresent(named -> details.put(named.name(), named.value()));

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The people who use a reservation together, and what the reservation still waits for.
+ * The people who share a reservation, and its pending confirmations and approval.
  *
- * @param people the host included
- * @param confirmBy absent if enough guests have confirmed
- * @param approveBy absent if staff have approved, or needn't
+ * @param people the number of people, including the host
+ * @param confirmBy the deadline for guests to confirm; empty once enough have confirmed
+ * @param approveBy the deadline for staff to approve; empty if approval was given or is not needed
  */
 public record Party(
         int people,
@@ -29,7 +29,7 @@ public record Party(
         guests = List.copyOf(guests);
     }
 
-    /** The earlier of the two deadlines; absent if nothing is missing. */
+    /** Returns the earlier of the confirmation and approval deadlines, or empty if nothing is pending. */
     public Optional<Instant> deadline() {
         return confirmBy.isEmpty() || approveBy.isPresent() && approveBy.get().isBefore(confirmBy.get())
                 ? approveBy
@@ -44,14 +44,18 @@ public record Party(
         return new PartyWish(people, guests);
     }
 
-    /** Returns a copy with other people. @param deadline counts if too few of them have confirmed from now on */
+    /**
+     * Returns a copy with different people.
+     *
+     * @param deadline the confirmation deadline to use if too few guests have confirmed and no deadline is set yet
+     */
     public Party with(int otherPeople, List<Guest> others, Instant deadline) {
         boolean areEnough = others.stream().filter(Guest::hasConfirmed).count() >= confirmationsNeeded;
         Optional<Instant> by = areEnough ? Optional.empty() : confirmBy.or(() -> Optional.of(deadline));
         return new Party(otherPeople, others, confirmationsNeeded, by, approveBy, approved);
     }
 
-    /** Returns a copy without a guest. What the reservation waits for stays the same. */
+    /** Returns a copy without the guest. The pending deadlines are unchanged. */
     public Party without(UserId guest) {
         List<Guest> others =
                 guests.stream().filter(each -> !each.user().equals(guest)).toList();

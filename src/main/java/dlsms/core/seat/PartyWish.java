@@ -2,12 +2,16 @@ package dlsms.core.seat;
 
 import java.util.List;
 
-/** With whom somebody wants to use a seat. @param people the host included; at least the host and the guests */
+/**
+ * The number of people and the guests requested for a reservation.
+ *
+ * @param people the number of people including the host; raised to cover all guests who have not declined
+ */
 public record PartyWish(int people, List<Guest> guests) {
 
     public static final PartyWish ALONE = new PartyWish(1, List.of());
 
-    /** The most guests of a reservation. */
+    /** The maximum number of guests per reservation. */
     public static final int GUESTS_MAX = 20;
 
     public PartyWish {

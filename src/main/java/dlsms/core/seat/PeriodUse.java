@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The use of seats by one user in a week, a month or a term, without reservations that are not over.
+ * One user's use of seats in a week, a month or a term. Only finished reservations are included.
  *
- * @param first the day on which the period begins where the seats stand
- * @param somewhere what was counted below level 2: nobody knows where, so it counts everywhere until the week is over
- * @param areas what was counted since then, by area
+ * @param first the first day of the period, in the time zone of the seats
+ * @param somewhere the usage counted below level 2. Its area is unknown, so it counts in every area until the week ends
+ * @param areas the usage counted from level 2 on, by area
  */
 public record PeriodUse(LimitPeriod period, LocalDate first, Amount somewhere, SortedMap<Scope, Amount> areas) {
 
@@ -18,7 +18,7 @@ public record PeriodUse(LimitPeriod period, LocalDate first, Amount somewhere, S
         areas = Collections.unmodifiableSortedMap(new TreeMap<>(areas));
     }
 
-    /** Of several reservations together. */
+    /** The total length and the number of some reservations. */
     public record Amount(int minutes, int reservations) {
 
         public static final Amount NONE = new Amount(0, 0);
@@ -27,7 +27,7 @@ public record PeriodUse(LimitPeriod period, LocalDate first, Amount somewhere, S
             return new Amount(minutes + other.minutes, reservations + other.reservations);
         }
 
-        /** The same, where the reservation goes on at another seat, and counts when it is over there. */
+        /** Returns only the minutes. Used for a moved reservation, which is counted when it ends at its new seat. */
         public Amount goingOn() {
             return new Amount(minutes, 0);
         }

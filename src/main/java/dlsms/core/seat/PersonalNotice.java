@@ -9,15 +9,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Something happened to a user and was not done by themselves.
+ * A notice to a user, usually about something that another person or a rule did.
  *
- * @param reservation absent where it is about none
- * @param until to which the user can't reserve; in messages also when an offer, a reservation or the time to check in
- *     ends; absent: it is about something else
- * @param since when the user began to wait for a seat; absent: it is about something else
- * @param reason that staff have given, or what was said to who waits; empty: none
- * @param wanted the time for which the user waited, or only its start; absent: any time, or it is about something else
- * @param loan is present if the kind is {@link Kind#LOAN}
+ * @param reservation the reservation concerned, if any
+ * @param until the end of a suspension; in messages also the end of an offer, a reservation or the check-in period
+ * @param since when the user joined the waitlist, for waitlist notices
+ * @param reason the reason given by staff, or the text sent to a user on the waitlist; may be empty
+ * @param wanted the period for which the user waited, or only its start; empty for any time and for other notices
+ * @param loan present if the kind is {@link Kind#LOAN}
  */
 public record PersonalNotice(
         NoticeId id,
@@ -48,7 +47,7 @@ public record PersonalNotice(
                 Optional.of(news));
     }
 
-    /** Returns the name of what happened, as the API, webhooks and the texts of messages have it. */
+    /** Returns the name of the notice's type, as used in the API, in webhooks and in the message texts. */
     public String name() {
         return loan.map(news -> news.step().name()).orElse(kind.name());
     }
@@ -58,12 +57,12 @@ public record PersonalNotice(
                 .orElse(kind.isUrgent() ? MessagePriority.URGENT : MessagePriority.USUAL);
     }
 
-    /** Whether other systems are told of it. They don't learn who applies for a place before the draw. */
+    /** Returns whether the notice is sent to webhooks. Applications are not disclosed to webhooks before the draw. */
     public boolean isForWebhooks() {
         return !kind.isOwn() && loan.filter(news -> news.step().isBeforeDraw()).isEmpty();
     }
 
-    /** The same, with another time until which it holds. */
+    /** Returns a copy with a different {@code until} time. */
     public PersonalNotice until(Instant moment) {
         return new PersonalNotice(
                 id, user, kind, time, reservation, seat, Optional.of(moment), since, reason, wanted, loan);
@@ -78,15 +77,15 @@ public record PersonalNotice(
                 id, user, kind, time, reservation, seat, until, since, reason, Optional.of(slot), loan);
     }
 
-    /** What happened. The names stand in the API. */
+    /** The type of a notice. The constant names appear in the API. */
     public enum Kind {
-        /** The user waits, and a seat is free. */
+        /** A seat for which the user is waiting has become free. */
         SEAT_FREE,
-        /** That seat, or the library, is closed then: the user waits on. */
+        /** The offered seat or its branch is closed at that time, so the user stays on the waitlist. */
         WAITS_ON,
-        /** Nobody can have a seat at the time for which the user waits: they keep their place. */
+        /** No seat is open at the requested time. The user keeps their position on the waitlist. */
         CLOSED_THEN,
-        /** The seats for which the user waited are gone for good: they wait no longer. */
+        /** The requested seats are permanently gone, so the user was removed from the waitlist. */
         WAIT_ENDED,
         /** Staff have taken the user off the waitlist. */
         TAKEN_OFF_WAITLIST,
@@ -98,23 +97,23 @@ public record PersonalNotice(
         MOVED,
         /** Staff have changed when the reservation ends. */
         CHANGED,
-        /** Nobody came: the seat was released. */
+        /** The user did not check in, so the seat was released. */
         NO_SHOW,
         /** The user was away for too long: the seat was released. */
         STAYED_AWAY,
-        /** Nobody came too often: the user can't reserve for a while. */
+        /** The user is suspended for too many no-shows. */
         PAUSED,
-        /** Staff have said that the user can't reserve. */
+        /** Staff have blocked the user from reserving. */
         BLOCKED,
         /** The user can reserve again. */
         UNBLOCKED,
         /** Staff have set the user's password. */
         PASSWORD_SET,
-        /** The account ends, unless the user signs in before. */
+        /** The account will end unless the user signs in first. */
         ACCOUNT_ENDS,
-        /** Somebody has invited the user to a room; the reason is their name. */
+        /** The user was invited to a room. The notice's {@code reason} holds the host's name. */
         INVITED,
-        /** A meeting to which the user is invited has another seat. */
+        /** A meeting to which the user is invited has moved to another seat. */
         MEETING_MOVED,
         /** A meeting to which the user was invited is cancelled, or the user is no longer invited. */
         MEETING_CANCELLED,
@@ -132,24 +131,26 @@ public record PersonalNotice(
         NOT_APPROVED,
         /** Somebody has reported that the user's seat is empty. */
         REPORTED_EMPTY,
-        /** Something happened to a loan or an application. {@link LoanNews} says what. */
+        /** A loan or an application changed. {@link LoanNews} has the details. */
         LOAN,
-        /** The user has to check in soon. Only messages say so, as all that follows. */
+        /** The user must check in soon. This kind and all later ones are sent as messages but not shown on the page. */
         CHECK_IN_SOON,
         /** The user's reservation ends soon. */
         ENDS_SOON,
-        /** The user's reservation ends soon, and the place closes then. */
+        /** The user's reservation ends soon, at closing time. */
         CLOSES_SOON,
         /** The offered seat is no longer held for the user. */
         OFFER_OVER,
-        /** The user has reserved a seat. Only those who want it for their calendar hear of this and what follows. */
+        /**
+         * The user has reserved a seat. The {@code OWN_} kinds are sent only to users who want them for their calendar.
+         */
         OWN_RESERVED,
         /** The user has changed when the reservation ends. */
         OWN_CHANGED,
         /** The user has cancelled the reservation. */
         OWN_CANCELLED;
 
-        /** Whether the user has to act within minutes. */
+        /** Returns whether the user has to act within minutes. */
         public boolean isUrgent() {
             return switch (this) {
                 case SEAT_FREE, CHECK_IN_SOON, ENDS_SOON, CLOSES_SOON, REPORTED_EMPTY -> true;
@@ -157,7 +158,7 @@ public record PersonalNotice(
             };
         }
 
-        /** Whether staff have changed or ended something that the user had reserved or waited for. */
+        /** Returns whether staff changed or ended the user's reservation or waitlist entry. */
         public boolean isChangeByStaff() {
             return switch (this) {
                 case CANCELLED, MOVED, CHANGED, WAITS_ON, CLOSED_THEN, WAIT_ENDED, TAKEN_OFF_WAITLIST -> true;
@@ -165,7 +166,7 @@ public record PersonalNotice(
             };
         }
 
-        /** Whether the user did it. */
+        /** Returns whether the notice confirms the user's own action. */
         public boolean isOwn() {
             return this == OWN_RESERVED || this == OWN_CHANGED || this == OWN_CANCELLED;
         }

@@ -9,16 +9,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What staff say of a branch, of an area, or of the whole library. Its id stays: records and links go on meaning the
- * same place.
+ * The description of a branch, an area or the whole library. Renaming doesn't change the id, so records and links stay
+ * valid.
  *
- * @param name as people see it; empty: the id
- * @param floor of an area; empty: nobody said
- * @param contact whom to ask there; empty: nobody said
- * @param plan what is drawn on an area's plan, besides its seats
- * @param library only of the whole library
- * @param screensOff the latest time in which an area needed no code, because its screens were off
- * @param localNames replace {@code name} for the readers of their languages
+ * @param name the display name; if empty, the id is shown
+ * @param floor the floor of an area; may be empty
+ * @param contact the contact for questions; may be empty
+ * @param plan the shapes on an area's floor plan, other than seats
+ * @param library the library-wide details; empty for branches and areas
+ * @param screensOff the most recent period in which an area needed no code because its screens were offline
+ * @param localNames translations of {@code name}
  */
 public record PlaceDetails(
         int number,
@@ -38,13 +38,13 @@ public record PlaceDetails(
         localNames = Collections.unmodifiableSortedMap(new TreeMap<>(localNames));
     }
 
-    /** Nothing is said yet. */
+    /** Returns empty details for the scope. */
     public static PlaceDetails none(int number, Scope scope) {
         return new PlaceDetails(
                 number, scope, "", "", "", List.of(), new TreeMap<>(), Optional.empty(), new TreeMap<>());
     }
 
-    /** Returns the name for readers whose language has none of its own: the one that staff have set, or the id. */
+    /** Returns the untranslated display name, or the id if staff have set no name. */
     public String shown() {
         String id = scope.area().isEmpty() ? scope.branch() : scope.area();
         return name.isEmpty() ? id : name;
@@ -55,7 +55,11 @@ public record PlaceDetails(
         return localNames.getOrDefault(LocalName.forReaderOf(language), shown());
     }
 
-    /** @param until absent: they are still off */
+    /**
+     * A period in which the screens of an area were offline.
+     *
+     * @param until empty if they are still offline
+     */
     public record ScreensOff(Instant since, Optional<Instant> until) {
 
         public boolean overlaps(Slot slot) {
@@ -63,7 +67,7 @@ public record PlaceDetails(
         }
     }
 
-    /** Since when the area has needed no code; absent if its screens work. */
+    /** Returns since when the area's screens have been offline, or empty if they work. */
     public Optional<Instant> suspendedSince() {
         return screensOff.filter(off -> off.until().isEmpty()).map(ScreensOff::since);
     }
@@ -73,10 +77,10 @@ public record PlaceDetails(
     }
 
     /**
-     * A change of these details. What is absent stays as it is.
+     * A change of the details of a branch, an area or the library. Absent fields stay unchanged.
      *
-     * @param library new values; an empty one removes the detail
-     * @param localNames new names; an empty one removes the name
+     * @param library the new values; an empty value removes the detail
+     * @param localNames the new translations; an empty name removes the translation
      */
     public record Change(
             Optional<String> name,
@@ -91,7 +95,7 @@ public record PlaceDetails(
             localNames = Collections.unmodifiableSortedMap(new TreeMap<>(localNames));
         }
 
-        /** One of a branch or an area. */
+        /** Creates a change without library-wide details or translations. */
         public Change(
                 Optional<String> name,
                 Optional<String> floor,

@@ -1,9 +1,9 @@
 package dlsms.core.seat;
 
-/** What staff have set for all seats, a branch or an area. Numbers are given again. */
+/** Settings that staff have made for the library, a branch or an area. The numbers of these records are reused. */
 public sealed interface PlaceRecord extends StateRecord permits BookingRules, OpeningHours, PlaceDetails {
 
-    /** Of all places together. */
+    /** The highest record number, which limits how many scopes can have settings. */
     int NUMBERS_MAX = 1_000;
 
     Scope scope();

@@ -1,24 +1,23 @@
 package dlsms.core.seat;
 
 /**
- * Something that is drawn on an area's plan. Like seats, in ten-thousandths of the plan's width and height, from the
- * left and from the top.
+ * A shape on an area's floor plan. As for seats, coordinates are in ten-thousandths of the plan's width and height,
+ * from the top left corner.
  *
- * @param text on it; may be empty
+ * @param text the label on the shape; may be empty
  */
 public record PlanShape(Kind kind, int x, int y, int width, int height, String text) {
 
-    /** Of one area. */
+    /** The maximum number of shapes per area. */
     public static final int SHAPES_MAX = 500;
 
-    /** The kind of shape. */
     public enum Kind {
         WALL,
         TABLE,
         LABEL
     }
 
-    /** Whether it lies on a plan. */
+    /** Returns whether the shape lies within the bounds of the plan. */
     public boolean isOnPlan() {
         return x >= 0
                 && y >= 0

@@ -8,18 +8,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The numbers in the rules: part of what all nodes must agree on, so the same on each of them.
+ * The fixed limits that the rules use. They must be identical on all nodes.
  *
- * @param reservationMax longest slot; also how long a completed reservation can still be overlapped by a new one
- * @param aheadMax from now to the latest start
- * @param noShowGrace from start until a reservation that nobody checked in is released
- * @param liveReservationsMax those that the state keeps in memory, about 200 bytes each
- * @param waitlistEntriesMax of all users together
- * @param waitlistEntriesPerUserMax the oldest notified one makes room for a new one
- * @param duePerTickMax reservations that one {@code SeatCommand.Tick} releases or completes
- * @param forgottenPerEntryMax completed reservations that leave memory with one entry
- * @param droppedPerEntryMax numbers of reservations that one {@code SeatCommand.DropHistory} looks at
- * @param retentionDaysMax longest that history is kept, but for ever
+ * @param reservationMax the maximum length of a reservation; also how long a new one can overlap a completed one
+ * @param aheadMax how far in advance a reservation may start
+ * @param noShowGrace the time after the start at which a reservation without a check-in is released
+ * @param liveReservationsMax the maximum number of reservations in memory, about 200 bytes each
+ * @param waitlistEntriesMax the maximum number of waitlist entries of all users together
+ * @param waitlistEntriesPerUserMax the limit per user, at which the oldest notified entry makes room for a new one
+ * @param duePerTickMax how many reservations one {@code SeatCommand.Tick} releases or completes
+ * @param forgottenPerEntryMax how many completed reservations one log entry evicts from memory
+ * @param droppedPerEntryMax how many reservation numbers one {@code SeatCommand.DropHistory} examines
+ * @param retentionDaysMax the longest retention period other than "forever"
  */
 public record Policy(
         Duration reservationMax,
@@ -49,12 +49,12 @@ public record Policy(
             500,
             36_500);
 
-    /** Why nobody can reserve that slot, whichever the seat. Absent: somebody can. */
+    /** Returns the refusal if the slot cannot be reserved on any seat, or empty if the slot is valid. */
     public Optional<Outcome.Rejected> refuses(Slot slot, Instant now) {
         return refuses(slot, Calendar.ALWAYS, now);
     }
 
-    /** The same where that is the calendar. */
+    /** Returns the refusal if the slot cannot be reserved on any seat, measuring its length in the calendar's zone. */
     public Optional<Outcome.Rejected> refuses(Slot slot, Calendar calendar, Instant now) {
         if (!slot.end().isAfter(slot.start())) {
             return Optional.of(Refusal.END_NOT_AFTER_START.rejected());
@@ -75,8 +75,9 @@ public record Policy(
     }
 
     /**
-     * Where it is too long. By the clock on the wall, if that is shorter: who may have a whole day may have it on the
-     * one that has 25 hours, too. Not where it began long ago, for what was completed then is forgotten.
+     * Refuses a slot that is too long. Wall-clock length counts if it is shorter, so that a whole-day reservation is
+     * possible on a 25-hour day. This doesn't apply to a slot that began long ago, because the completed reservations
+     * of that time are no longer in memory.
      */
     public Optional<Outcome.Rejected> refusesLength(Slot slot, Calendar calendar, Instant now) {
         boolean tooLong = slot.length().compareTo(reservationMax) > 0
@@ -85,7 +86,7 @@ public record Policy(
         return tooLong ? Optional.of(Refusal.TOO_LONG.rejected(reservationMax.toHours())) : Optional.empty();
     }
 
-    /** When time alone changes the reservation. Absent: never. */
+    /** Returns the reservation's next deadline, or empty if it has none. */
     public Optional<Instant> dueAt(Reservation reservation) {
         Optional<Instant> released = releasedAt(reservation);
         return reservation.isPending()
@@ -97,7 +98,7 @@ public record Policy(
                 : released;
     }
 
-    /** When the reservation becomes a no-show or is completed. Absent: never. */
+    /** Returns when the reservation becomes a no-show or is completed, or empty if it has already ended. */
     public Optional<Instant> releasedAt(Reservation reservation) {
         return switch (reservation.status()) {
             case CONFIRMED ->
@@ -111,7 +112,7 @@ public record Policy(
         };
     }
 
-    /** Whether nobody comes for it in time any more. */
+    /** Returns whether the reservation's check-in deadline has passed without a check-in. */
     public boolean isLost(Reservation reservation, Instant now) {
         return reservation.status() == Reservation.Status.CONFIRMED
                 && releasedAt(reservation).stream().noneMatch(now::isBefore);

@@ -12,7 +12,7 @@ public enum Presence {
     CODE,
     DESK;
 
-    /** The value that the rules have; {@link #NONE} if they have none. */
+    /** Returns the proof that the rules require, or {@link #NONE} if they don't set one. */
     public static Presence of(BookingRules rules) {
         return rules.text(BookingRule.PRESENCE).flatMap(Presence::of).orElse(NONE);
     }
@@ -21,7 +21,7 @@ public enum Presence {
         return Stream.of(values()).filter(each -> each.field().equals(text)).findFirst();
     }
 
-    /** As the API and files call it. */
+    /** Returns the name used in the API and in files. */
     public String field() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -8,10 +8,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The texts of one user.
+ * The text fields of a user's profile.
  *
- * @param texts in the order of {@link ProfileField}, without empty ones at the end
- * @param bounced when a mail server said that the mail address doesn't exist; absent if mails are sent to it
+ * @param texts the values in the order of {@link ProfileField}, without trailing empty ones
+ * @param bounced when a mail server reported that the email address doesn't exist; empty if email is still sent
  */
 public record Profile(List<String> texts, Optional<Instant> bounced) {
 
@@ -25,12 +25,16 @@ public record Profile(List<String> texts, Optional<Instant> bounced) {
         texts = List.copyOf(texts.subList(0, size));
     }
 
-    /** @param value the text of each field, or an empty one */
+    /**
+     * Creates a profile.
+     *
+     * @param value returns the text of each field, which may be empty
+     */
     public static Profile of(Function<ProfileField, String> value) {
         return new Profile(Stream.of(ProfileField.values()).map(value).toList(), Optional.empty());
     }
 
-    /** Empty if nothing is known. */
+    /** Returns the field's text, or an empty string if it is not set. */
     public String get(ProfileField field) {
         return field.ordinal() < texts.size() ? texts.get(field.ordinal()) : "";
     }
@@ -39,7 +43,9 @@ public record Profile(List<String> texts, Optional<Instant> bounced) {
         return new Profile(texts, moment);
     }
 
-    /** A bounce stays as long as the address does, so that a nightly import doesn't start the mails again. */
+    /**
+     * Applies changes. A bounce is kept until the address changes, so that a nightly import doesn't re-enable email.
+     */
     public Profile with(Map<ProfileField, String> changes) {
         if (changes.isEmpty()) {
             return this;

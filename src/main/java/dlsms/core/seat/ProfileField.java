@@ -11,15 +11,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The texts that the library keeps about a user, besides name and student ID. A new constant needs fields of its name
- * in {@code command.proto} and {@code accounts.proto} and a column in PostgreSQL; tests name what is missing.
+ * The text fields of an account, other than name and student ID. A new constant needs a field of the same name in
+ * {@code command.proto} and {@code accounts.proto}, and a column in PostgreSQL; tests report any that are missing.
  */
 public enum ProfileField implements TextField {
-    /** Has booking rules of its own, such as doctoral. People write it in any letter case. */
+    /** The user's group, such as doctoral, which can have its own booking rules. Case-insensitive. */
     GROUP(TextRule.GROUP, Level.ONE),
     /** The number of the library card. */
     CARD(TextRule.CARD, Level.ONE),
-    /** The user's mail address. */
     EMAIL(
             TextRule.EMAIL,
             Level.TWO,
@@ -31,7 +30,7 @@ public enum ProfileField implements TextField {
             Level.TWO,
             "[A-Za-z]{2,3}(-[A-Za-z0-9]{2,8})*",
             "language must be a code, such as en, de or zh-Hant"),
-    /** Through which channels the user wants messages, as {@link MessageChoices} reads them. */
+    /** The user's choice of message channels, in the format of {@link MessageChoices}. */
     MESSAGES(
             TextRule.MESSAGES,
             Level.TWO,
@@ -39,29 +38,32 @@ public enum ProfileField implements TextField {
             "messages must be choices such as 'offers:mail+phone reminders:none', each group once");
 
     /**
-     * The fields that came after the first two. Older nodes hash a user without them, and programs that count the
-     * columns of a list expect them at its end.
+     * The fields added after level 1. Older nodes hash a user without them, and exports put their columns last for
+     * programs that read columns by position.
      */
     public static final List<ProfileField> ADDED = VersionedField.added(values());
 
-    /** How the library writes to users. They change these fields by themselves. */
+    /** The fields that control messages to a user. Users may change these fields themselves. */
     public static final List<ProfileField> WRITING = List.of(EMAIL, LANGUAGE, MESSAGES);
 
     private final TextRule rule;
     private final Level since;
     private final Pattern form;
-    private final String otherForm;
+    private final String formatError;
 
     ProfileField(TextRule rule, Level since) {
         this(rule, since, ".*", "");
     }
 
-    /** @param form a regular expression @param otherForm what to say of a text that has another form */
-    ProfileField(TextRule rule, Level since, String form, String otherForm) {
+    /**
+     * @param form a regular expression that valid texts match
+     * @param formatError the error message for a text that doesn't match
+     */
+    ProfileField(TextRule rule, Level since, String form, String formatError) {
         this.rule = rule;
         this.since = since;
         this.form = Pattern.compile(form);
-        this.otherForm = otherForm;
+        this.formatError = formatError;
     }
 
     @Override
@@ -69,7 +71,7 @@ public enum ProfileField implements TextField {
         return rule;
     }
 
-    /** Matches a text of this field, also inside a longer one. */
+    /** Returns the pattern of valid values. It is not anchored, so it can also find a value in a longer text. */
     public Pattern form() {
         return form;
     }
@@ -79,7 +81,7 @@ public enum ProfileField implements TextField {
         return rule.problem(text)
                 .or(() -> text.isEmpty() || form.matcher(text.strip()).matches()
                         ? Optional.empty()
-                        : Optional.of(otherForm));
+                        : Optional.of(formatError));
     }
 
     @Override
@@ -87,7 +89,7 @@ public enum ProfileField implements TextField {
         return since;
     }
 
-    /** The text as it is kept. */
+    /** Normalizes typed text for storage. */
     public String clean(String typed) {
         String clean = TypedText.clean(typed);
         return this == GROUP || this == LANGUAGE ? clean.toLowerCase(Locale.ROOT) : clean;

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A message that has to be sent. It is part of the state until it is sent or useless, so a new leader goes on where the
- * last one stopped.
+ * A message waiting to be sent. It is part of the replicated state until it is sent or obsolete, so a new leader
+ * continues where the previous one stopped.
  *
- * @param id the same for each attempt, so that receivers can recognize a repetition
- * @param target the name of the webhook or the id of the browser; empty for mails, whose address belongs to the account
- * @param attempts number of failed attempts
- * @param nextAttempt it isn't sent before
- * @param usefulUntil it isn't sent after that
- * @param problem why the last attempt failed; empty if there was none
+ * @param id the same for every attempt, so that receivers can detect duplicates
+ * @param target the webhook's name or the push subscription's id; empty for email, which uses the account's address
+ * @param attempts the number of failed attempts
+ * @param nextAttempt the earliest time to send the message
+ * @param usefulUntil the time at which the message expires
+ * @param problem why the last attempt failed; empty if none has failed
  */
 public record QueuedMessage(
         String id,

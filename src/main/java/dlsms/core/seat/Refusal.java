@@ -4,17 +4,17 @@ import dlsms.core.seat.value.Slot;
 import java.util.Optional;
 
 /**
- * Why a rule refuses a command. Everything that callers are told of it follows from here, whichever way they came: its
- * name is the reason for programs, its {@link Kind} gives the code, its text is for people.
+ * The reason why a rule refuses a command. All APIs derive their errors from these constants: the name is the
+ * machine-readable reason, the {@link Kind} determines the status code, and the text is for people.
  *
- * <p>Names and texts are released, so they stay.
+ * <p>Names and texts are part of the released API and must not change.
  */
 public enum Refusal {
-    /** Another account has it. */
+    /** Another account has this student ID. */
     STUDENT_ID_TAKEN(Kind.EXISTS, "Student ID already exists"),
     /** No user has this number. */
     USER_UNKNOWN(Kind.PRECONDITION, "User not found"),
-    /** There is no such account to show. */
+    /** The requested account doesn't exist. */
     ACCOUNT_UNKNOWN(Kind.NOT_FOUND, "Account not found"),
     /** No seat is in a branch with this id. */
     BRANCH_UNKNOWN(Kind.NOT_FOUND, "Branch not found"),
@@ -22,19 +22,18 @@ public enum Refusal {
     AREA_UNKNOWN(Kind.NOT_FOUND, "Area not found"),
     /** No seat has this number. */
     SEAT_UNKNOWN(Kind.NOT_FOUND, "Seat not found"),
-    /** No reservation has this number, or it was dropped. */
+    /** No reservation has this number, or it was deleted. */
     RESERVATION_UNKNOWN(Kind.NOT_FOUND, "Reservation not found"),
-    /** No waitlist entry has this number, or no longer. */
+    /** No waitlist entry has this number, or it was removed. */
     WAITLIST_ENTRY_UNKNOWN(Kind.NOT_FOUND, "Waitlist entry not found"),
-    /** Another reservation is in the way: names the slot of the earliest that is. */
+    /** Another reservation overlaps the requested time. Reports the slot of the earliest conflict. */
     SEAT_TAKEN(Kind.EXISTS, "Time slot conflict: seat already reserved for this time period"),
-    /** The seat is held for somebody who waits: names the time that is offered, and until when. */
+    /** The seat is held for a user on the waitlist. Reports the offered time and the end of the hold. */
     OFFERED(Kind.EXISTS, "The seat is held for somebody who has waited for it"),
-    /** Nobody can have the seat. */
     SEAT_IN_MAINTENANCE(Kind.PRECONDITION, "Seat is in maintenance"),
-    /** Staff have closed the seat for a part of that time: names from when until when. */
+    /** Staff have closed the seat for part of the requested time. Reports the closure. */
     SEAT_CLOSED_THEN(Kind.PRECONDITION, "The seat is closed in a part of this time"),
-    /** The slot is empty or runs backwards. */
+    /** The slot is empty or ends before it starts. */
     END_NOT_AFTER_START(Kind.PRECONDITION, "End time must be after start time"),
     /** The slot is longer than a reservation may be. */
     TOO_LONG(Kind.PRECONDITION, "Reservation is longer than %s hours", "hours_max"),
@@ -42,149 +41,152 @@ public enum Refusal {
     ALREADY_OVER(Kind.PRECONDITION, "Reservation is already over: its end time lies in the past"),
     /** An imported reservation is still open, or its end lies in the future. */
     NOT_OVER(Kind.PRECONDITION, "Only reservations that are over can be imported"),
-    /** The slot began so long ago that nobody could check in any more: names the earliest start. */
+    /** The slot began so long ago that its check-in deadline has passed. Reports the earliest possible start. */
     STARTED_TOO_LONG_AGO(
             Kind.PRECONDITION,
             "Reservation starts more than %s minutes ago: the time to check in is over",
             "check_in_late_minutes"),
-    /** The slot starts later than one may reserve. */
+    /** The slot starts too far in the future. */
     TOO_FAR_AHEAD(Kind.PRECONDITION, "Reservation starts more than %s days ahead", "days_max"),
-    /** Staff have said that the user may not reserve. */
+    /** Staff have blocked the user from reserving. */
     BLOCKED(Kind.PRECONDITION, "This account can't reserve seats: please ask the library"),
-    /** Nobody came too often: names until when the user can't reserve. */
+    /** The user is suspended for too many no-shows. Reports the end of the suspension. */
     PAUSED(Kind.PRECONDITION, "Too many reservations were not used: no new ones for a while"),
     /** The account with this ID has a password or rights of staff, and isn't linked to a person at the university. */
     LINK_NEEDS_PASSWORD(
             Kind.PERMISSION, "An account has this ID already: its password or a code from the library is needed once"),
     /** The account with this ID is linked to another person at the university. */
     LINKED_TO_ANOTHER(Kind.PERMISSION, "The account with this ID belongs to another person: please ask the library"),
-    /** It is not the code that was sent to the mail address, or it is too old. */
+    /** The code differs from the one that was sent to the email address, or has expired. */
     EMAIL_CODE_WRONG(Kind.PRECONDITION, "This is not the code that was sent to the address, or it is too old"),
-    /** A link in a message is incomplete or too old, or the user has signed out everywhere since. */
+    /** A link in a message is incomplete or has expired, or the user has since signed out everywhere. */
     LINK_OVER(Kind.NOT_FOUND, "This link is no longer valid"),
-    /** Nobody takes away their own rights. */
+    /** Staff cannot remove their own rights. */
     OWN_ACCOUNT(Kind.PRECONDITION, "Ask somebody else of the staff to do this to your own account"),
-    /** Staff have set a longer shortest time. */
+    /** The reservation is shorter than the minimum that staff have set. */
     TOO_SHORT(Kind.PRECONDITION, "Reservation is shorter than %s minutes", "minutes_min"),
-    /** Staff have set a shorter longest time. */
+    /** The reservation is longer than the maximum that staff have set. */
     LONGER_THAN_ALLOWED(Kind.PRECONDITION, "Reservation is longer than %s minutes", "minutes_max"),
-    /** Reservations begin at certain minutes of the hour. */
+    /** The start is not a multiple of the step that staff have set. */
     START_BETWEEN_STEPS(Kind.PRECONDITION, "Reservations start every %s minutes, or at once", "start_step_minutes"),
-    /** Staff have set how long before its start a seat can be reserved: names when that is. */
+    /** The start is more hours ahead than the booking rules allow. Reports when reserving becomes possible. */
     NOT_OPEN_YET(Kind.PRECONDITION, "Seats can be reserved %s hours ahead", "ahead_hours_max"),
-    /** Staff have set how many days ahead a seat can be reserved: names when that day opens. */
+    /** The start is more days ahead than the booking rules allow. Reports when that day opens for reservations. */
     DAY_NOT_OPEN_YET(Kind.PRECONDITION, "Seats can be reserved %s days ahead", "ahead_days_max"),
-    /** The place is closed in a part of that time: names from when until when. */
+    /** Part of the requested time is outside the opening hours. Reports the closed period. */
     CLOSED(Kind.PRECONDITION, "The library is closed in a part of this time"),
-    /** The user would have a seat for longer than one may on that day. */
+    /** The user would exceed the daily limit on reserved time. */
     DAY_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a day", "day_minutes_max"),
-    /** The user has as many reservations on that day as one may have. */
+    /** The user has reached the daily limit on reservations. */
     DAY_HAS_ENOUGH(Kind.PRECONDITION, "Nobody may have more than %s reservations a day", "day_reservations_max"),
-    /** The user would have seats for longer than one may in that week. */
+    /** The user would exceed the weekly limit on reserved time. */
     WEEK_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a week", "week_minutes_max"),
-    /** The user has as many reservations in that week as one may have. */
+    /** The user has reached the weekly limit on reservations. */
     WEEK_HAS_ENOUGH(Kind.PRECONDITION, "Nobody may have more than %s reservations a week", "week_reservations_max"),
-    /** A day is closed only when it is said what becomes of its reservations: names how many. */
+    /** The closure affects reservations, and the request doesn't ask to cancel them. Reports their number. */
     CLOSING_HITS_RESERVATIONS(
             Kind.PRECONDITION, "%s reservations would fall into closed times, and must be cancelled", "reservations"),
-    /** The user has as many reservations as one may have: names when there will be one less. */
+    /** The user has reached the limit on open reservations. Reports when the first of them ends. */
     TOO_MANY_OPEN(Kind.PRECONDITION, "Nobody may have more than %s reservations at once", "open_reservations_max"),
-    /** The user has as many seats at that time as one may have: names the time of one of them. */
+    /** The user has reached the limit on simultaneous seats. Reports the time of one conflicting reservation. */
     HAS_SEAT_THEN(Kind.PRECONDITION, "Another seat is reserved for this user at this time", "seats_at_a_time_max"),
-    /** Only a confirmed reservation is checked in: names the status. */
+    /** Only a confirmed reservation can be checked in. Reports the actual status. */
     CANNOT_CHECK_IN(Kind.PRECONDITION, "Cannot check in: reservation status is %s"),
     /** The reservation has not begun. */
     TOO_EARLY_TO_CHECK_IN(Kind.PRECONDITION, "Cannot check in before reservation start time"),
     /** The reservation has ended. */
     TOO_LATE_TO_CHECK_IN(Kind.PRECONDITION, "Cannot check in after reservation end time"),
-    /** Staff have not set how long one may be away. */
+    /** The booking rules allow no breaks. */
     NO_BREAKS(Kind.PRECONDITION, "Nobody may leave this seat and keep it"),
-    /** Only who has checked in leaves for a while: names the status. */
+    /** Only a checked-in user can take a break. Reports the reservation's status. */
     CANNOT_LEAVE(Kind.PRECONDITION, "Cannot leave: reservation status is %s"),
-    /** Only who has checked in ends a reservation early: names the status. */
+    /** Only a checked-in user can check out. Reports the reservation's status. */
     CANNOT_END(Kind.PRECONDITION, "Cannot end: reservation status is %s"),
-    /** A seat is closed only when it is said what becomes of its reservations: names how many. */
+    /** The seat to be closed has reservations, and the request doesn't cancel or move them. Reports their number. */
     SEAT_HAS_RESERVATIONS(Kind.PRECONDITION, "%s reservations of this seat must be cancelled first", "reservations"),
-    /** Only a confirmed or checked-in reservation is cancelled: names the status. */
+    /** Only a confirmed or checked-in reservation can be cancelled. Reports the actual status. */
     CANNOT_CANCEL(Kind.PRECONDITION, "Cannot cancel: reservation status is %s"),
-    /** Only a confirmed or checked-in reservation gets another end: names the status. */
+    /** Only a confirmed or checked-in reservation can be extended or shortened. Reports the actual status. */
     CANNOT_EXTEND(Kind.PRECONDITION, "Cannot extend: reservation status is %s"),
-    /** Only a confirmed or checked-in reservation is moved to another seat: names the status. */
+    /** Only a confirmed or checked-in reservation can be moved to another seat. Reports the actual status. */
     CANNOT_MOVE(Kind.PRECONDITION, "Cannot move: reservation status is %s"),
-    /** Only a reservation that hasn't begun is moved to another time. */
+    /** A reservation that has begun cannot be moved to another time. */
     ALREADY_BEGUN(Kind.PRECONDITION, "The reservation has begun, so only its seat and its end can be changed"),
-    /** Only fixed periods can be reserved: names them, and when the next one begins. */
+    /** Only fixed periods can be reserved. Reports these periods and the start of the next one. */
     NOT_A_SLOT(Kind.PRECONDITION, "Only these periods can be reserved: %s"),
-    /** The length is no multiple of the step that staff have set. */
+    /** The length is not a multiple of the step that staff have set. */
     LENGTH_BETWEEN_STEPS(Kind.PRECONDITION, "Reservations last a multiple of %s minutes", "length_step_minutes"),
-    /** The start is too near: names the earliest one. */
+    /** The start is too soon. Reports the earliest possible start. */
     TOO_LATE_TO_RESERVE(Kind.PRECONDITION, "Seats must be reserved %s minutes ahead", "reserve_before_minutes"),
     /** The start is too near to cancel, shorten or move the reservation. */
     TOO_LATE_TO_CANCEL(Kind.PRECONDITION, "Reservations must be cancelled %s minutes ahead", "cancel_before_minutes"),
-    /** Nobody reserves for a later start: names when it can be reserved. */
+    /** Seats cannot be reserved in advance. Reports when reserving becomes possible. */
     ONLY_FOR_NOW(Kind.PRECONDITION, "Seats can be reserved only from now on"),
-    /** The rules allow no sitting down, or ask for guests or approval first. */
+    /** The seat cannot be taken without a reservation: the rules forbid it, or require guests or approval. */
     RESERVATION_NEEDED(Kind.PRECONDITION, "This seat must be reserved first"),
-    /** The end is too far away: names when it can be extended. */
+    /** The end of the reservation is too far away. Reports when it can be extended. */
     TOO_EARLY_TO_EXTEND(
             Kind.PRECONDITION, "Reservations can be extended in their last %s minutes", "extend_within_minutes"),
-    /** The extra time is only for seats for which nobody waits. */
+    /** Extra time beyond the maximum length is allowed only if nobody is waiting for the seat. */
     OTHERS_WAIT(Kind.PRECONDITION, "Others wait, so a reservation lasts at most %s minutes", "minutes_max"),
-    /** The user would have seats for longer than one may in that month. */
+    /** The user would exceed the monthly limit on reserved time. */
     MONTH_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a month", "month_minutes_max"),
-    /** The user has as many reservations in that month as one may have. */
+    /** The user has reached the monthly limit on reservations. */
     MONTH_HAS_ENOUGH(Kind.PRECONDITION, "Nobody may have more than %s reservations a month", "month_reservations_max"),
-    /** The user would have seats for longer than one may in that term. */
+    /** The user would exceed the term's limit on reserved time. */
     TERM_TOO_LONG(Kind.PRECONDITION, "Nobody may have a seat for more than %s minutes a term", "term_minutes_max"),
-    /** The user has as many reservations in that term as one may have. */
+    /** The user has reached the term's limit on reservations. */
     TERM_HAS_ENOUGH(Kind.PRECONDITION, "Nobody may have more than %s reservations a term", "term_reservations_max"),
-    /** The user is in none of the groups that may reserve: names them. */
+    /** The user is not in a group that may reserve the seat. Reports the allowed groups. */
     ONLY_FOR_GROUPS(Kind.PRECONDITION, "This seat is only for these groups: %s"),
-    /** The user's group may not reserve: names the groups that may not. */
+    /** The user's group may not reserve the seat. Reports the excluded groups. */
     NOT_FOR_GROUP(Kind.PRECONDITION, "This seat is not for these groups: %s"),
-    /** The reservation is for fewer people than staff have set. */
+    /** The reservation is for fewer people than the minimum that staff have set. */
     TOO_FEW_PEOPLE(Kind.PRECONDITION, "This room is for at least %s people", "people_min"),
     /** The reservation is for more people than the seat has room for. */
     TOO_MANY_PEOPLE(Kind.PRECONDITION, "This seat is for at most %s people", "people"),
     /** Fewer guests are invited than must confirm. */
     TOO_FEW_GUESTS(Kind.PRECONDITION, "At least %s guests must be invited and confirm", "confirmations_min"),
-    /** A guest has no account, or is the user: names the guest. */
+    /** A guest has no account, or is the host. Reports the guest. */
     GUEST_UNKNOWN(Kind.PRECONDITION, "No other account has this student ID or mail address: %s"),
-    /** Only a confirmed or checked-in reservation gets other guests: names the status. */
+    /** Guests can be changed only on a confirmed or checked-in reservation. Reports the actual status. */
     CANNOT_CHANGE_PARTY(Kind.PRECONDITION, "Cannot change the guests: reservation status is %s"),
-    /** The user is no guest of the reservation, or it is over. */
+    /** The user is not a guest of the reservation, or the reservation is over. */
     NOT_INVITED(Kind.NOT_FOUND, "There is no such invitation, or no longer"),
-    /** The guest is in another room then: names its time. */
+    /** The guest has another room at that time. Reports the conflicting time. */
     GUEST_BUSY(Kind.PRECONDITION, "Nobody can be in two rooms at the same time"),
-    /** A guest who has confirmed is in another room in the time that would be added. */
+    /** A confirmed guest has another room during the requested extension. */
     GUEST_ELSEWHERE(Kind.PRECONDITION, "Cannot extend: a guest is in another room then"),
     /** Too few guests have confirmed so far. */
     NOT_CONFIRMED_YET(Kind.PRECONDITION, "Cannot check in before %s guests have confirmed", "confirmations_min"),
     /** Staff have yet to approve the reservation. */
     NOT_APPROVED_YET(Kind.PRECONDITION, "Cannot check in before staff have approved the reservation"),
-    /** Staff have approved a certain time, and only they can make it longer. */
+    /** The reservation needs approval, so only staff can extend it. */
     APPROVAL_NEEDED(Kind.PRECONDITION, "Only staff can extend a reservation that needs their approval"),
-    /** The reservation needs no approval, has it, or is over: names the status. */
+    /** The reservation needs no approval, is already approved, or is over. Reports its status. */
     NOT_AWAITING_APPROVAL(Kind.PRECONDITION, "The reservation does not wait for approval"),
-    /** The rule of presence asks for the building's network. */
+    /** The presence rule requires a request from the library's network. */
     NETWORK_NEEDED(Kind.PRECONDITION, "This is possible only from the library's network, or at the desk"),
-    /** The rule of presence asks for the code of a screen. */
+    /** The presence rule requires the code from a screen. */
     CODE_NEEDED(Kind.PRECONDITION, "This needs the code on the screen of the area, or staff at the desk"),
-    /** The rule of presence asks for staff or a gate. */
+    /** The presence rule requires confirmation by staff or by a gate. */
     DESK_NEEDED(Kind.PRECONDITION, "Staff at the desk or a gate must confirm that the user is there"),
     /** No screen of the seat's area has shown this code lately. */
     CODE_WRONG(Kind.PRECONDITION, "This is not the code on the screen of the area"),
-    /** The code was right, but its time is over. */
+    /** The screen's code was correct but has expired. */
     CODE_TOO_OLD(Kind.PRECONDITION, "This code is too old: use the one that the screen shows now"),
-    /** The user has no reservation at the place of the screen. */
+    /** The user has no reservation in the screen's branch or area. */
     NOTHING_DUE(Kind.PRECONDITION, "The user has no reservation here to check in"),
-    /** A report is about a seat at which somebody else has checked in and isn't on a break, where presence counts. */
+    /**
+     * A seat can be reported as empty only if it requires proof of presence, and another user is checked in there and
+     * not on a break.
+     */
     CANNOT_REPORT(Kind.PRECONDITION, "This seat can't be reported as empty"),
-    /** The seat was reported within the last hour: names when that is over. */
+    /** The seat was reported as empty within the last hour. Reports when it can be reported again. */
     REPORTED_RECENTLY(Kind.PRECONDITION, "This seat was reported as empty within the last hour"),
-    /** The key of a screen or a gate is wrong, of the other kind, expired or withdrawn. */
+    /** The key of a screen or a gate is wrong, expired, revoked, or meant for the other kind of device. */
     DEVICE_KEY_INVALID(Kind.PERMISSION, "This is no valid key for this kind of device"),
-    /** The seat is lent, or set aside for an allocation: names from when until when. */
+    /** The seat is lent, or set aside for an allocation. Reports the period. */
     SEAT_LENT(Kind.PRECONDITION, "The seat is given out as a long loan in a part of this time"),
     /** No place for loans has this number, or it is in another branch. */
     LOAN_PLACE_UNKNOWN(Kind.NOT_FOUND, "Place for loans not found"),
@@ -194,59 +196,56 @@ public enum Refusal {
     ALLOCATION_UNKNOWN(Kind.NOT_FOUND, "Allocation not found"),
     /** The user has not applied, or no ticket has this code. */
     APPLICATION_UNKNOWN(Kind.NOT_FOUND, "Application not found"),
-    /** Another loan or an allocation is in the way: names the place. */
+    /** The place conflicts with another loan or an allocation. Reports the place. */
     PLACE_PROMISED(Kind.EXISTS, "This place is promised to others in a part of this time: %s"),
-    /** The place is out of order, or its seat is in maintenance: names the place. */
+    /** The place is out of order, or its seat is in maintenance. Reports the place. */
     PLACE_OUT_OF_ORDER(Kind.PRECONDITION, "This place is out of order: %s"),
     /** A loan or an allocation refers to the place. */
     PLACE_IN_USE(Kind.PRECONDITION, "Loans or allocations refer to this place, so it can't be removed"),
-    /** The loan has ended, or would have. */
+    /** The loan has ended, or its end would be in the past. */
     LOAN_OVER(Kind.PRECONDITION, "The loan is over"),
-    /** The key of this loan, or of an earlier one of the place, is out. */
+    /** The key of this loan, or of an earlier loan of the same place, has not been returned. */
     KEY_STILL_OUT(Kind.PRECONDITION, "The key of this place must come back to the desk first"),
     /** There is no key to take back. */
     NO_KEY_OUT(Kind.PRECONDITION, "No key or code of this loan is out"),
-    /** The key isn't overdue, or the holder was reminded within a day: names when a reminder is possible. */
+    /** The key isn't overdue, or the holder was reminded within the last day. Reports when a reminder is possible. */
     NO_REMINDER_DUE(Kind.PRECONDITION, "A reminder is possible once a day, for a key that is overdue"),
-    /** The loan allows no extension, or has had it. */
+    /** The loan allows no extension, or has already been extended. */
     NO_EXTENSION(Kind.PRECONDITION, "This loan can't be extended, or not again"),
-    /** The end is too far away: names when the loan can be extended. */
+    /** The end of the loan is too far away. Reports when it can be extended. */
     EXTENSION_TOO_EARLY(Kind.PRECONDITION, "A loan can be extended in its last %s days", "extend_within_days"),
     /** The new last day is not after the old one, or too far after it. */
     EXTENSION_TOO_LONG(Kind.PRECONDITION, "An extension adds 1 to %s days", "extension_days"),
-    /** The time to apply is over. */
     APPLICATIONS_CLOSED(Kind.PRECONDITION, "The time to apply is over"),
-    /** The account is linked to nobody at the university. */
+    /** The account is not linked to an identity at the university. */
     ACCOUNT_NOT_CONFIRMED(Kind.PRECONDITION, "Only people who sign in through the university can apply"),
-    /** The user is in none of the groups that may apply: names them. */
+    /** The user is not in a group that may apply. Reports the allowed groups. */
     ALLOCATION_FOR_GROUPS(Kind.PRECONDITION, "Only these groups can apply: %s"),
-    /** The place is not one of the allocation's. */
     NOT_IN_ALLOCATION(Kind.PRECONDITION, "This place is not part of the allocation"),
     /** The allocation is cancelled or over, or it is too late for its draw. */
     ALLOCATION_OVER(Kind.PRECONDITION, "The allocation is over or cancelled"),
-    /** The public number doesn't exist yet: names when it will. */
+    /** The draw's public number has not been published yet. Reports when it will be. */
     NUMBER_TOO_EARLY(Kind.PRECONDITION, "This number does not exist yet"),
-    /** The first number was not entered in time. */
+    /** The draw's first public number was not entered in time, so the substitute number decides. */
     SUBSTITUTE_COUNTS(Kind.PRECONDITION, "The first number came too late, so its substitute decides"),
-    /** The text doesn't have the announced form: names that form. */
+    /** The entered number doesn't have the announced format. Reports that format. */
     NUMBER_MALFORMED(Kind.INVALID, "This is not the announced number, which consists of %s"),
-    /** The order is known already. */
     ALREADY_DRAWN(Kind.PRECONDITION, "The allocation is drawn already"),
-    /** Staff neither see nor remove applicants before the draw. */
+    /** Staff can neither see nor remove applicants before the draw. */
     NOT_DRAWN_YET(Kind.PRECONDITION, "This is possible only after the draw"),
-    /** The user has no offer of this place, or its time is over. */
+    /** The user has no offer of this place, or the offer has expired. */
     NO_OFFER(Kind.PRECONDITION, "There is no such offer, or no longer"),
-    /** The user has a loan, which they must end to give the place back. */
+    /** The user has accepted the place, and must end the loan to give it back. */
     PLACE_ACCEPTED_ALREADY(Kind.PRECONDITION, "The place is accepted already: end its loan to give it back"),
-    /** The people concerned, or the public, will read why staff did it. */
+    /** Staff must give a reason, which is shown to the affected users or to the public. */
     REASON_NEEDED(Kind.INVALID, "This change needs a reason"),
-    /** One waits for a seat or for a branch. */
+    /** A waitlist entry needs a seat or a branch. */
     SEAT_OR_BRANCH_NEEDED(Kind.INVALID, "Either seat_id or branch must be provided"),
-    /** The actor may not do this, or not for that user. */
+    /** The actor may not issue this command, or not for that user. */
     NOT_ALLOWED(Kind.PERMISSION, "Not allowed for this user"),
-    /** The request id was used before, with another body. */
+    /** The request id was already used for a different request. */
     REQUEST_ID_REUSED(Kind.EXISTS, "Request ID was already used for another request"),
-    /** There is no room for one more: names the limit, as in the policy, and its value. */
+    /** A capacity limit has been reached. Reports the limit's name in {@link Policy} and its value. */
     LIMIT_REACHED(Kind.EXHAUSTED, "Limit reached: %s is %s");
 
     private final Kind kind;
@@ -257,14 +256,14 @@ public enum Refusal {
         this(kind, text, "");
     }
 
-    /** @param text has {@code %s} for the limit's value */
+    /** @param text the message, with {@code %s} in place of the limit's value */
     Refusal(Kind kind, String text, String limitName) {
         this.kind = kind;
         this.text = text;
         this.limitName = limitName;
     }
 
-    /** What sort of error it is: gives the codes of gRPC and HTTP. */
+    /** The category of a refusal, which determines the gRPC and HTTP status codes. */
     public enum Kind {
         EXISTS,
         NOT_FOUND,
@@ -274,52 +273,55 @@ public enum Refusal {
         EXHAUSTED
     }
 
-    /** What sort of error it is. */
     public Kind kind() {
         return kind;
     }
 
-    /** For people; each {@code %s} stands for a value that the refusal names. */
+    /** Returns the human-readable message. Each {@code %s} is a placeholder for a value that the refusal reports. */
     public String text() {
         return text;
     }
 
-    /** What programs know the limit as; empty where each case names its own, or none. */
+    /** Returns the machine-readable name of the limit, or an empty string if there is no fixed limit. */
     public String limitName() {
         return limitName;
     }
 
-    /** Refuses, and names nothing more. */
+    /** Returns a refusal without details. */
     public Outcome.Rejected rejected() {
         return new Outcome.Rejected(this, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** Refuses because of what is taken. */
+    /** Returns a refusal that reports the conflicting time. */
     public Outcome.Rejected rejected(Slot taken) {
         return new Outcome.Rejected(this, Optional.empty(), Optional.of(taken), Optional.empty());
     }
 
-    /** Refuses because of what is taken, where this refusal's limit allows no more. */
+    /** Returns a refusal that reports the conflicting time and the value of the limit. */
     public Outcome.Rejected rejected(Slot taken, long max) {
         return new Outcome.Rejected(this, Optional.empty(), Optional.of(taken), Optional.of(new Limit(limitName, max)));
     }
 
-    /** Refuses because of the reservation's status. */
+    /** Returns a refusal that reports the reservation's status. */
     public Outcome.Rejected rejected(Reservation.Status status) {
         return new Outcome.Rejected(this, Optional.of(status), Optional.empty(), Optional.empty());
     }
 
-    /** Refuses because of this refusal's limit. */
+    /** Returns a refusal that reports the value of the limit. */
     public Outcome.Rejected rejected(long max) {
         return new Outcome.Rejected(this, Optional.empty(), Optional.empty(), Optional.of(new Limit(limitName, max)));
     }
 
-    /** Refuses because of a value that is a text. */
+    /** Returns a refusal that reports a named text value. */
     public Outcome.Rejected rejected(String name, String value) {
         return rejected().with(new Setting(name, value));
     }
 
-    /** {@link #LIMIT_REACHED}. @param limit its name, as in the policy */
+    /**
+     * Returns a {@link #LIMIT_REACHED} refusal.
+     *
+     * @param limit the limit's name, as in {@link Policy}
+     */
     public static Outcome.Rejected limitReached(String limit, long max) {
         var reached = Optional.of(new Limit(limit, max));
         return new Outcome.Rejected(LIMIT_REACHED, Optional.empty(), Optional.empty(), reached);

@@ -9,12 +9,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A seat is somebody's for a time.
+ * A user's reservation of a seat for a time slot.
  *
- * @param created the stamp of the entry that made it
- * @param checkedIn absent: nobody has come yet
- * @param checkInDeadline when a CONFIRMED one is released unless somebody comes; absent: {@link Policy#noShowGrace}
- *     after its start. When a CHECKED_IN one ends unless the user comes back; absent: the user is there
+ * @param created the time stamp of the log entry that created the reservation
+ * @param checkedIn the time of the check-in, if any
+ * @param checkInDeadline if CONFIRMED: when the seat is released without a check-in; empty means {@link
+ *     Policy#noShowGrace} after the start. If CHECKED_IN: the end of a break; empty means the user is present
  */
 public record Reservation(
         ReservationId id,
@@ -41,17 +41,17 @@ public record Reservation(
         CANCELLED,
         NO_SHOW;
 
-        /** Whether the seat is taken in the reservation's slot. */
+        /** Returns whether a reservation with this status occupies its seat during its slot. */
         public boolean blocks() {
             return this != CANCELLED && this != NO_SHOW;
         }
 
-        /** Whether somebody may still come, or is there. */
+        /** Returns whether the reservation is still active: confirmed or checked in. */
         public boolean isOpen() {
             return this == CONFIRMED || this == CHECKED_IN;
         }
 
-        /** What time alone makes of it, see {@link Policy#dueAt}. */
+        /** Returns the status that follows when the deadline passes; see {@link Policy#dueAt}. */
         Status afterDue() {
             return switch (this) {
                 case CONFIRMED -> NO_SHOW;
@@ -61,12 +61,11 @@ public record Reservation(
         }
     }
 
-    /** The same, as it stands next. */
+    /** Returns a copy with a different status. */
     public Reservation with(Status next) {
         return new Reservation(id, user, seat, slot, next, created, checkedIn, checkInDeadline, details);
     }
 
-    /** The same, with another {@code checkInDeadline}. */
     public Reservation withCheckInDeadline(Optional<Instant> moment) {
         return new Reservation(id, user, seat, slot, status, created, checkedIn, moment, details);
     }
@@ -76,12 +75,12 @@ public record Reservation(
         return new Reservation(id, user, seat, slot, status, created, checkedIn, checkInDeadline, other);
     }
 
-    /** Whether the user came and has left for a while. */
+    /** Returns whether the user is on a break. */
     public boolean isAway() {
         return status == Status.CHECKED_IN && checkInDeadline.isPresent();
     }
 
-    /** Whether somebody has reported that the seat is empty, and the user has yet to come back. */
+    /** Returns whether the seat was reported as empty and the user has not returned yet. */
     public boolean isReportedEmpty() {
         return isAway()
                 && details.report()
@@ -89,7 +88,7 @@ public record Reservation(
                         .isPresent();
     }
 
-    /** The same, after the user has come back from a break or answered a report. */
+    /** Returns the reservation as it is after the user has returned from a break or from a reported absence. */
     public Reservation cameBack() {
         Reservation there = withCheckInDeadline(Optional.empty());
         return details.report()
@@ -98,8 +97,8 @@ public record Reservation(
     }
 
     /**
-     * Whether this one, and so every reservation with a lower number, was made before that moment. An imported one
-     * doesn't tell, because it was made long before it got its number.
+     * Returns whether this reservation, and hence every one with a lower number, was created before that moment. Always
+     * false for an imported reservation, which was created long before it got its number.
      */
     public boolean endsSearchSince(Instant moment) {
         return !details.uncounted() && created.isBefore(moment);
@@ -109,12 +108,12 @@ public record Reservation(
         return details.party();
     }
 
-    /** Whether it waits for guests to confirm or for staff to approve. */
+    /** Returns whether the reservation is waiting for guests to confirm or for staff to approve. */
     public boolean isPending() {
         return status == Status.CONFIRMED && party().deadline().isPresent();
     }
 
-    /** The same, where the user needs it no longer: what was not used of it is free. */
+    /** Returns the reservation ended early at that moment, which frees the unused time. */
     public Reservation endedAt(Instant moment) {
         if (!moment.isAfter(slot.start())) {
             return with(Status.CANCELLED);
@@ -123,7 +122,7 @@ public record Reservation(
         return until(end).withCheckInDeadline(Optional.empty()).with(Status.COMPLETED);
     }
 
-    /** What time makes of it, where it is due at {@code now}. */
+    /** Returns the reservation as it is after its deadline or end has passed. */
     public Reservation overAt(Instant now) {
         if (!isAway()) {
             return with(isPending() ? Status.CANCELLED : status.afterDue());
@@ -131,35 +130,35 @@ public record Reservation(
         return now.isBefore(slot.end()) ? endedAt(now) : endedAt(slot.end());
     }
 
-    /** The same, under another number. */
+    /** Returns a copy with a different number. */
     public Reservation numbered(ReservationId number) {
         return new Reservation(number, user, seat, slot, status, created, checkedIn, checkInDeadline, details);
     }
 
-    /** The same, with another end. */
+    /** Returns a copy with a different end. */
     public Reservation until(Instant end) {
         return in(new Slot(slot.start(), end));
     }
 
-    /** The same, at another time. */
+    /** Returns a copy with a different time slot. */
     public Reservation in(Slot other) {
         return new Reservation(id, user, seat, other, status, created, checkedIn, checkInDeadline, details);
     }
 
-    /** The same, before anybody came. */
+    /** Returns a copy with the status CONFIRMED and without a check-in. */
     public Reservation confirmed() {
         ReservationDetails unproven = details.withProof(Optional.empty());
         return new Reservation(
                 id, user, seat, slot, Status.CONFIRMED, created, Optional.empty(), checkInDeadline, unproven);
     }
 
-    /** The same, CHECKED_IN at {@code moment}. */
+    /** Returns a copy that was checked in at {@code moment}. */
     public Reservation checkedInAt(Instant moment) {
         return new Reservation(
                 id, user, seat, slot, Status.CHECKED_IN, created, Optional.of(moment), Optional.empty(), details);
     }
 
-    /** The same, CHECKED_IN at {@code moment} with that proof. */
+    /** Returns a copy that was checked in at {@code moment} with the given proof of presence. */
     public Reservation checkedInAt(Instant moment, Optional<Proof> proof) {
         return checkedInAt(moment).with(details.withProof(proof));
     }

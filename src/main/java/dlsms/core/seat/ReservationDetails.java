@@ -8,13 +8,14 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The properties that only some reservations have, all from level 2 on. Copies of a reservation and its compact form in
- * memory keep them as a whole, so a new field belongs here.
+ * The properties that only some reservations have; all need level 2. Copies of a reservation and its compact form in
+ * memory keep this record as a whole, so a new field belongs here.
  *
- * @param origin absent unless the reservation continues another one, after a move or a late proof of presence
- * @param proof with which the user checked in
- * @param uncounted limits leave it out, because the user sat down without a reservation or because it was imported
- * @param report the latest report that nobody sits there
+ * @param origin present if the reservation continues another one, after a move or a late proof of presence
+ * @param proof the proof of presence given at check-in
+ * @param uncounted true if usage limits ignore the reservation, because it was imported or the user sat down without
+ *     reserving
+ * @param report the latest report that the seat is empty
  */
 public record ReservationDetails(
         Optional<Origin> origin, Optional<Proof> proof, boolean uncounted, Optional<EmptyReport> report, Party party) {
@@ -23,16 +24,20 @@ public record ReservationDetails(
     public static final ReservationDetails USUAL =
             new ReservationDetails(Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE);
 
-    /** The reservation that the user had before all moves. Each move gives a new number. */
+    /** The original reservation, before any moves. Each move creates a reservation with a new number. */
     public record Origin(ReservationId id, Instant created) {
 
-        /** A reservation that was never moved is its own origin. */
+        /** Returns the reservation's origin. A reservation that was never moved is its own origin. */
         public static Origin of(Reservation reservation) {
             return reservation.details().origin().orElseGet(() -> new Origin(reservation.id(), reservation.created()));
         }
     }
 
-    /** @param isOpen the user hasn't come back since */
+    /**
+     * A report that the seat is empty.
+     *
+     * @param isOpen true if the user has not returned since the report
+     */
     public record EmptyReport(Instant time, boolean isOpen) {}
 
     /** Returns the details of the reservation that continues {@code before}. */
@@ -58,7 +63,7 @@ public record ReservationDetails(
         return other.equals(party) ? this : new ReservationDetails(origin, proof, uncounted, report, other);
     }
 
-    /** A field that isn't set adds nothing, because older releases must come to the same hash. */
+    /** Hashes only the fields that are set, because older releases must compute the same hash. */
     public void hashInto(StableHash hash) {
         origin.ifPresent(first -> hash.add("origin").add(first.id().value()).add(Micros.of(first.created())));
         proof.ifPresent(kind -> hash.add(kind.name()));

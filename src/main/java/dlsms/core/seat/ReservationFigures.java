@@ -11,15 +11,15 @@ import java.util.List;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Turns reservations of one area into amounts of {@link Figure}s. Reports and totals both use it, so a report is the
- * same before and after its reservations are deleted. A reservation counts on the day on which it begins, and its
- * minutes count on the day and in the hour in which they pass.
+ * Turns the reservations of one area into amounts of {@link Figure}s. Reports and totals both use this class, so a
+ * report is the same before and after its reservations are deleted. A reservation counts on the day on which it begins;
+ * its minutes count in the day and hour in which they fall.
  *
- * @param now a seat can have been used only until then
+ * @param now the current time, up to which a seat can count as used
  */
 public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally tally) {
 
-    /** The times to check in that reports try, in minutes. */
+    /** The alternative check-in deadlines that reports evaluate, in minutes. */
     public static final List<Integer> CHECK_IN_LIMITS = List.of(5, 10, 15, 20, 30, 45, 60);
 
     private static final int MINUTE_SECONDS = 60;
@@ -31,7 +31,7 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
         if (reservation.status() != Reservation.Status.CANCELLED) {
             tally.add(day, Figure.SEATS, reservation.seat().value(), 1);
         }
-        // What began before it was reserved may have been another one's, for whom nobody came.
+        // Ignore the time before the reservation was created: it may belong to another user's no-show.
         var slot = new Slot(
                 later(reservation.slot().start(), reservation.created()),
                 reservation.slot().end());
@@ -62,7 +62,7 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
     private void addUse(LocalDate day, Reservation reservation, Slot slot) {
         tally.add(day, Figure.USED, 0, 1);
         reservation.details().proof().ifPresent(proof -> tally.add(day, Figure.PROVEN, proof.ordinal(), 1));
-        // Until their own time begins, the seat may still be somebody else's.
+        // An early check-in counts only from the start, because the seat may be someone else's until then.
         Instant came = later(slot.start(), reservation.checkedIn().orElse(slot.start()));
         Duration delay = Duration.between(slot.start(), came);
         for (int limit : CHECK_IN_LIMITS) {
@@ -94,7 +94,7 @@ public record ReservationFigures(Calendar calendar, Instant now, DayTotals.Tally
         }
     }
 
-    /** Cuts the slot at the full hours of the place, and passes the local start and the minutes of each part. */
+    /** Splits the slot at full hours of local time, and passes each part's local start and length in minutes. */
     public static void eachHour(Calendar calendar, Slot slot, ObjLongConsumer<LocalDateTime> take) {
         Instant from = slot.start();
         while (from.isBefore(slot.end())) {

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The parts of a place's rules that are no numbers. All of them need level 2.
+ * The non-numeric parts of a scope's booking rules. All of them need level 2.
  *
  * @param texts the rules whose values are texts
- * @param days absent: the rules apply on all days
- * @param explanation for the people whom the rules bind; empty: none
+ * @param days the days on which the rules apply; empty means all days
+ * @param explanation a text for the users to whom the rules apply; may be empty
  */
 public record RuleTerms(Map<BookingRule, String> texts, Optional<Days> days, String explanation) {
 
@@ -22,14 +22,14 @@ public record RuleTerms(Map<BookingRule, String> texts, Optional<Days> days, Str
         texts = inOrder(texts);
     }
 
-    /** Returns a copy in the order of the rules, which finds a value in one step. */
+    /** Returns an unmodifiable copy that iterates in declaration order and has constant-time lookup. */
     static <V> Map<BookingRule, V> inOrder(Map<BookingRule, V> values) {
         var copy = new EnumMap<BookingRule, V>(BookingRule.class);
         copy.putAll(values);
         return Collections.unmodifiableMap(copy);
     }
 
-    /** Local days; both are included. */
+    /** An inclusive range of local days. */
     public record Days(LocalDate first, LocalDate last) {
 
         public boolean has(LocalDate day) {

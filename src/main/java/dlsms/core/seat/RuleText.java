@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The forms of rules whose values are texts. All but {@link #PRESENCE} are lists, stored with ", " between items. */
+/** The formats of text-valued rules. All but {@link #PRESENCE} are lists, stored with ", " between items. */
 public enum RuleText {
     TIMES("a list of periods such as 08:00-13:00, 13:00-18:00"),
     DAYS_OF_YEAR("a list of months with their days, such as 04-01, 10-01"),
@@ -24,7 +24,7 @@ public enum RuleText {
     NETWORKS("a list of networks, such as 192.0.2.0/24, 2001:db8:7::/48"),
     PRESENCE("none, network, code or desk");
 
-    /** The most items in a list. */
+    /** The maximum number of items in a list. */
     public static final int ITEMS_MAX = 100;
 
     private static final String BETWEEN = ", ";
@@ -44,7 +44,7 @@ public enum RuleText {
         return expected;
     }
 
-    /** Returns the text as it is stored, however people have typed it. Empty if it doesn't have this form. */
+    /** Normalizes typed text for storage. Returns empty if the text is not in this format. */
     public Optional<String> clean(String typed) {
         List<Optional<String>> items = TYPED_BETWEEN
                 .splitAsStream(Normalizer.normalize(typed, Normalizer.Form.NFKC))
@@ -78,12 +78,12 @@ public enum RuleText {
         };
     }
 
-    /** The items of a stored list. */
+    /** Splits a stored list into its items. */
     public static List<String> items(String stored) {
         return stored.isEmpty() ? List.of() : List.of(stored.split(BETWEEN));
     }
 
-    /** Whether a stored list has the item. */
+    /** Returns whether a stored list contains the item. */
     public static boolean hasItem(String stored, String item) {
         return !item.isEmpty() && stored.contains(item) && items(stored).contains(item);
     }

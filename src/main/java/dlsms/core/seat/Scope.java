@@ -4,32 +4,32 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * For which seats, and for whom, something is set.
+ * The seats and users to which a setting applies.
  *
- * @param branch empty: for all seats
- * @param area empty: for the whole branch
- * @param group empty: for everybody; else for users of this group
+ * @param branch a branch, or empty for the whole library
+ * @param area an area, or empty for the whole branch
+ * @param group a group of users, or empty for everybody
  */
 public record Scope(String branch, String area, String group) implements Comparable<Scope> {
 
     public static final Scope ALL = new Scope("", "");
 
-    /** For everybody. */
+    /** Creates a scope that applies to all users. */
     public Scope(String branch, String area) {
         this(branch, area, "");
     }
 
-    /** Where a seat stands. */
+    /** Returns the scope of the seat's area. */
     public static Scope of(Seat seat) {
         return new Scope(seat.branch(), seat.area());
     }
 
-    /** The same seats, for users of a group. */
+    /** Returns the scope of the same seats, restricted to a group of users. */
     public Scope of(String users) {
         return new Scope(branch, area, users);
     }
 
-    /** This one, then the wider ones that hold it. What is set for a group counts before what is for everybody. */
+    /** Returns this scope followed by its enclosing scopes. Scopes for a group come before those for everybody. */
     public List<Scope> nearestFirst() {
         List<Scope> places = branch.isEmpty()
                 ? List.of(ALL)
@@ -40,19 +40,19 @@ public record Scope(String branch, String area, String group) implements Compara
                         .toList();
     }
 
-    /** Whether the seat stands there. */
+    /** Returns whether the seat is in this scope. */
     public boolean has(Seat seat) {
         return holds(of(seat));
     }
 
-    /** Whether all seats of the other place stand there. */
+    /** Returns whether this scope contains all seats of the other scope. */
     public boolean holds(Scope other) {
         return (branch.isEmpty() || branch.equals(other.branch)) && (area.isEmpty() || area.equals(other.area));
     }
 
     @Override
     public int compareTo(Scope other) {
-        // This is written out, because each decision compares places many times.
+        // Written without a Comparator for speed: each command compares scopes many times.
         int order = branch.compareTo(other.branch);
         order = order == 0 ? area.compareTo(other.area) : order;
         return order == 0 ? group.compareTo(other.group) : order;

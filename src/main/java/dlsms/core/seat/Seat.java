@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A seat and what it offers.
+ * A seat and its equipment.
  *
- * @param maintenance never available while it is set
- * @param label as it stands on the desk; empty: none
- * @param details the same for most
+ * @param maintenance true if the seat is closed until further notice
+ * @param label the label on the desk; may be empty
+ * @param details further properties, which are the defaults for most seats
  */
 public record Seat(
         SeatId id,
@@ -28,12 +28,12 @@ public record Seat(
         return id.value();
     }
 
-    /** Returns the label, or else the number: people know the seat by it. */
+    /** Returns the seat's display name: its label, or its number if it has no label. */
     public String shown() {
         return label.isEmpty() ? id.toString() : label;
     }
 
-    /** Whether nobody can have it in a part of that time. */
+    /** Returns whether the seat is closed or lent during any part of the slot. */
     public boolean isClosed(Slot slot) {
         return maintenance
                 || details.closing()
@@ -42,7 +42,7 @@ public record Seat(
                 || lentIn(slot).isPresent();
     }
 
-    /** Returns the first time of a long loan or an allocation that overlaps the slot. */
+    /** Returns the first period of a loan or an allocation that overlaps the slot. */
     public Optional<Slot> lentIn(Slot slot) {
         return details.lent().isEmpty()
                 ? Optional.empty()
@@ -61,7 +61,7 @@ public record Seat(
         return new Seat(id, branch, area, power, monitor, maintenance, label, next);
     }
 
-    /** Whether nobody can have it in all of that time. */
+    /** Returns whether the seat is closed or lent during the whole slot. */
     public boolean isClosedThroughout(Slot slot) {
         return maintenance
                 || details.blocked()
@@ -69,7 +69,7 @@ public record Seat(
                                 && !closed.end().isBefore(slot.end()));
     }
 
-    /** Whether it has all that the other one has. */
+    /** Returns whether this seat has all features of the other seat and at least its capacity. */
     public boolean offersAsMuchAs(Seat other) {
         return (power || !other.power)
                 && (monitor || !other.monitor)

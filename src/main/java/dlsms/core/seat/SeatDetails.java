@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 /**
  * The properties that only some seats have.
  *
- * @param features in their order
- * @param quantities only those that differ from their usual value are kept
- * @param closing when nobody can have it; absent: it is open
- * @param position on the area's plan; absent: nobody said
- * @param retired the seat is gone for good: only history knows it
- * @param texts none of them is empty
- * @param lent has the times of long loans and allocations in order, past ones too; the rules derive them
+ * @param features the features, in declaration order
+ * @param quantities the quantities that differ from their default
+ * @param closing the seat's closure, if any
+ * @param position the position on the area's floor plan, if set
+ * @param retired true if the seat is permanently gone and appears only in the history
+ * @param texts the text fields that are not empty
+ * @param lent the periods of loans and allocations in order, including past ones; derived by the rules
  */
 public record SeatDetails(
         List<SeatFeature> features,
@@ -31,7 +31,7 @@ public record SeatDetails(
         SortedMap<SeatText, String> texts,
         List<Slot> lent) {
 
-    /** A seat for one person. */
+    /** The default details: a seat for one person without features. */
     public static final SeatDetails USUAL = new SeatDetails(
             List.of(),
             Collections.emptySortedMap(),
@@ -69,25 +69,31 @@ public record SeatDetails(
         return quantity(SeatQuantity.PEOPLE);
     }
 
-    /** From the left and from the top, in ten-thousandths of the plan's width and height; both are 1 or more. */
+    /**
+     * A position on a floor plan, in ten-thousandths of its width and height from the top left. Both are at least 1.
+     */
     public record Position(int x, int y) {
 
-        /** The plan's right or lower edge. */
+        /** The coordinate of the plan's right and bottom edges. */
         public static final int MAX = 10_000;
 
-        /** Says that a seat is on no plan. */
+        /** Marks a seat that is not on a floor plan. */
         public static final Position NONE = new Position(0, 0);
 
-        /** Whether it lies on a plan. */
+        /** Returns whether the position lies within the bounds of the plan. */
         public boolean isOnPlan() {
             return x >= 1 && x <= MAX && y >= 1 && y <= MAX;
         }
     }
 
-    /** @param reason for people; may be empty */
+    /**
+     * A period in which a seat is closed.
+     *
+     * @param reason an explanation for users; may be empty
+     */
     public record Closing(Slot slot, String reason) {}
 
-    /** Older releases know neither details nor, among them, texts, and must come to the same hash. */
+    /** Hashes only non-default details, because older releases lack details or texts and must compute the same hash. */
     public void hashInto(StableHash hash) {
         if (equals(USUAL)) {
             return;

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Something that has happened. State, disk and projection follow from these events. */
+/** A change decided by the rules. The state in memory, on disk and in PostgreSQL is derived from these events. */
 public sealed interface SeatEvent
         permits SeatEvent.ClusterInitialized,
                 SeatEvent.Changed,
@@ -19,24 +19,24 @@ public sealed interface SeatEvent
                 SeatEvent.OperationExecuted,
                 NamesEvent {
 
-    /** The change of a record; empty if the event changes something else. */
+    /** Returns the change of a record, or empty if the event changes something else. */
     default Optional<Changed> changed() {
         return Optional.empty();
     }
 
-    /** Whether consumers outside the state machine are told of the event. */
+    /** Returns whether the event is written to the outbox, for consumers outside the state machine. */
     default boolean isInOutbox() {
         return true;
     }
 
-    /** The cluster has its identity. */
+    /** The cluster's identity was created. */
     record ClusterInitialized(Cluster cluster) implements SeatEvent {}
 
     /**
-     * A record is new, is another one than before, or is gone.
+     * A record was added, updated or removed.
      *
-     * @param before absent: it is new
-     * @param after absent: it is gone
+     * @param before the old record, or empty if it was added
+     * @param after the new record, or empty if it was removed
      */
     record Changed(Cause cause, Optional<StateRecord> before, Optional<StateRecord> after) implements SeatEvent {
 
@@ -45,31 +45,31 @@ public sealed interface SeatEvent
             return Optional.of(this);
         }
 
-        /** There is one more. */
         public static Changed added(Cause cause, StateRecord after) {
             return new Changed(cause, Optional.empty(), Optional.of(after));
         }
 
-        /** There is one less. */
         public static Changed removed(Cause cause, StateRecord before) {
             return new Changed(cause, Optional.of(before), Optional.empty());
         }
 
-        /** It is another one. */
         public static Changed updated(Cause cause, StateRecord before, StateRecord after) {
             return new Changed(cause, Optional.of(before), Optional.of(after));
         }
 
-        /** The record as it is now, or as it was where it is gone. */
+        /** Returns the record after the change, or its last version if it was removed. */
         public StateRecord record() {
             return after.or(() -> before).orElseThrow();
         }
     }
 
-    /** A waiter is told that {@code seat} is free. */
+    /** A user on the waitlist was notified that {@code seat} is free. */
     record WaiterNotified(Changed change, SeatId seat, String message) implements SeatEvent {
 
-        /** @param before who waits @param after the same, notified */
+        /**
+         * @param before the waitlist entry before the notice
+         * @param after the same entry, marked as notified
+         */
         public static WaiterNotified of(WaitlistEntry before, WaitlistEntry after, SeatId seat, String message) {
             return new WaiterNotified(Changed.updated(Cause.WAITER_NOTIFIED, before, after), seat, message);
         }
@@ -79,42 +79,42 @@ public sealed interface SeatEvent
             return Optional.of(change);
         }
 
-        /** The entry of the waiter who is told, marked as notified. */
+        /** Returns the user's waitlist entry, marked as notified. */
         public WaitlistEntry entry() {
             return (WaitlistEntry) change.record();
         }
     }
 
     /**
-     * From now on what is over is kept for another time than before.
+     * The retention period for past reservations changed.
      *
-     * @param daysBefore 0: for ever
-     * @param days 0: for ever
+     * @param daysBefore the old period; 0 means forever
+     * @param days the new period; 0 means forever
      */
     record RetentionSet(int daysBefore, int days) implements SeatEvent {}
 
     /**
-     * These are known no more.
+     * These reservations were deleted from the history.
      *
-     * @param next the first number that is still known; those before that are not named were dropped earlier
+     * @param next the first reservation number that is still kept; lower numbers that aren't listed were deleted
+     *     earlier
      */
     record HistoryDropped(List<Reservation> reservations, int next) implements SeatEvent {}
 
-    /** From here on what is new at {@code level} may be in the log. */
+    /** The cluster's level was raised. Later log entries may use the features of {@code level}. */
     record LevelRaised(Level before, Level level) implements SeatEvent {}
 
-    /** The state's time was in the future, and is {@code now} from here on. What has happened stays as it is. */
+    /** The state's time was in the future and was reset to {@code now}. Earlier changes are not undone. */
     record TimeSetBack(Instant before, Instant now) implements SeatEvent {}
 
     /**
-     * Messages have to be sent, or no longer. The outbox doesn't have this event: it would be one more that is read for
-     * messages.
+     * The message queue changed. This event is not written to the outbox, which is the source of new messages.
      *
-     * @param progress absent: it stays
-     * @param put new messages, and those after a failed attempt
-     * @param removed ids of messages that were sent or are useless
-     * @param webhooks all that there are now; absent: the same as before
-     * @param announcements those that are new or have changed
+     * @param progress the new progress, or empty if it is unchanged
+     * @param put new messages, and messages updated after a failed attempt
+     * @param removed the ids of messages that were sent or are obsolete
+     * @param webhooks the complete new list of webhooks, or empty if it is unchanged
+     * @param announcements the new and changed announcements
      */
     record MessagesChanged(
             Optional<MessageProgress> progress,

@@ -6,17 +6,17 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Features of a seat besides power and a monitor. Disk and API contain their names. */
+/** Features of a seat besides power and a monitor. The constant names are stored on disk and appear in the API. */
 public enum SeatFeature implements VersionedField {
-    /** It stands at a window. */
+    /** The seat is at a window. */
     WINDOW,
-    /** Nobody talks there. */
+    /** The seat is in a quiet zone. */
     QUIET,
-    /** One gets there without steps, and a wheelchair fits. */
+    /** The seat has step-free access and room for a wheelchair. */
     ACCESSIBLE,
-    /** The desk is for standing, or can be raised. */
+    /** The desk is a standing desk or is height-adjustable. */
     STANDING,
-    /** It is a room for a group. */
+    /** The seat is a room for a group. */
     GROUP_ROOM;
 
     @Override
@@ -29,7 +29,7 @@ public enum SeatFeature implements VersionedField {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Empty: there is no such feature. */
+    /** Returns the feature with this field name, or empty if there is none. */
     public static Optional<SeatFeature> of(String name) {
         return Arrays.stream(values())
                 .filter(feature -> feature.field().equals(name))

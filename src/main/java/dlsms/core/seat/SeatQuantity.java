@@ -5,11 +5,11 @@ import dlsms.core.seat.value.VersionedField;
 import java.util.Locale;
 
 /**
- * The whole numbers that describe a seat. A new constant needs fields of its name in {@code command.proto} and
- * {@code seats.proto} and a column in PostgreSQL; tests name what is missing.
+ * The integer fields of a seat. A new constant needs a field of the same name in {@code command.proto} and {@code
+ * seats.proto}, and a column in PostgreSQL; tests report any that are missing.
  */
 public enum SeatQuantity implements VersionedField {
-    /** The number of people for whom the seat, such as a room for groups, has space. */
+    /** The number of people who fit at the seat, such as in a group room. */
     PEOPLE(1, 1_000, Level.ONE);
 
     private final int usual;
@@ -22,12 +22,12 @@ public enum SeatQuantity implements VersionedField {
         this.since = since;
     }
 
-    /** Returns the value of a seat for which nobody has set one. */
+    /** Returns the default value. */
     public int usual() {
         return usual;
     }
 
-    /** Returns the greatest value that can be set. The least one is 1. */
+    /** Returns the largest allowed value. The smallest is 1. */
     public int max() {
         return max;
     }

@@ -5,11 +5,11 @@ import dlsms.core.seat.value.TextField;
 import dlsms.core.seat.value.TextRule;
 
 /**
- * The texts that the library keeps about a seat, besides its label. A new constant needs fields of its name in
- * {@code command.proto} and {@code seats.proto} and a column in PostgreSQL; tests name what is missing.
+ * The text fields of a seat, other than its label. A new constant needs a field of the same name in {@code
+ * command.proto} and {@code seats.proto}, and a column in PostgreSQL; tests report any that are missing.
  */
 public enum SeatText implements TextField {
-    /** What people should know before they sit down, such as where the socket is. */
+    /** A note for users of the seat, such as where the socket is. */
     NOTE(TextRule.NOTE);
 
     private final TextRule rule;

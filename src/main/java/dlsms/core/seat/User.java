@@ -21,12 +21,12 @@ public record User(
     /** The student ID of an erased user is this text and the user's number. */
     public static final String ERASED = "erased-";
 
-    /** The group whose booking rules count for the user; empty: only the rules for everybody. */
+    /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */
     public static String groupOf(Optional<User> user) {
         return user.map(each -> each.standing().group()).orElse("");
     }
 
-    /** Returns an account without a name that nobody can sign in to. */
+    /** Returns the placeholder for an erased account. It has no name, and nobody can sign in to it. */
     public static User nobody(UserId id, Instant created, Instant erased) {
         var standing = new AccountStanding(
                 Profile.EMPTY,
@@ -42,17 +42,17 @@ public record User(
         return new User(id, ERASED + id.value(), "", "", Role.STUDENT, created, standing);
     }
 
-    /** Whether nobody can tell any more who it was. */
+    /** Returns whether the user's personal data has been erased. */
     public boolean isErased() {
         return studentId.equals(ERASED + number());
     }
 
-    /** Whether the account is erased, and was not given to anybody since. Such an account leaves the table. */
+    /** Returns whether the account is erased and has not been reassigned since. Such an account will be removed. */
     public boolean isNobody() {
         return name.isEmpty() && passwordHash.isEmpty() && isErased();
     }
 
-    /** Whether the account can end. Those of staff, operators, programs and screens can't. */
+    /** Returns whether the account can expire. Accounts of staff, operators, programs and screens can't. */
     public boolean canEnd() {
         return role == Role.STUDENT
                 && standing.branches().isEmpty()
@@ -74,14 +74,13 @@ public record User(
         return id.value();
     }
 
-    /** Whether the user is one of the staff. */
     public boolean staff() {
         return role == Role.STAFF;
     }
 
     /**
-     * Whether only the password opens the account: it has one, and rights of staff at some branches at least or of an
-     * operator, and isn't linked to a person at the university.
+     * Returns whether this is a privileged account (staff, staff of a branch, or operator) that has a password and is
+     * not linked to an identity at the university.
      */
     public boolean isStaffWithPassword() {
         return !passwordHash.isEmpty()
@@ -89,7 +88,7 @@ public record User(
                 && (role != Role.STUDENT || !standing.branches().isEmpty());
     }
 
-    /** A one-time code is of no use then. */
+    /** Returns a copy with a new password hash. Any one-time code is removed. */
     public User withPassword(String hash) {
         return new User(id, studentId, name, hash, role, created, standing.with(Optional.empty()));
     }
@@ -98,7 +97,7 @@ public record User(
         return new User(id, studentId, name, passwordHash, role, created, next);
     }
 
-    /** The same, for those who neither check passwords nor send notifications. */
+    /** Returns a copy without secrets: no password hash, one-time code or push subscriptions. */
     public User withoutHash() {
         AccountStanding open = standing.with(Optional.empty()).withSubscriptions(List.of());
         return new User(id, studentId, name, "", role, created, open);

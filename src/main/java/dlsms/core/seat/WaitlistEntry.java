@@ -8,15 +8,15 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Somebody waits for a seat, or for any of a branch.
+ * A user's place on the waitlist, for one seat or for any seat of a branch.
  *
- * @param seat absent: any seat of {@code branch}
- * @param branch the seat's, where a seat is named
- * @param desired a moment at which the seat is wanted; absent: any
- * @param end until then it is wanted, from {@code desired} on; absent: that moment is enough
- * @param notified absent: still waits
- * @param offer of what the user was told, while the next waiter's turn depends on it
- * @param area of {@code branch}, where no seat is named; empty: any
+ * @param seat the requested seat, or empty for any seat of {@code branch}
+ * @param branch the requested branch, or the branch of the requested seat
+ * @param desired the moment at which the seat is wanted, or empty for any time
+ * @param end the end of the requested period, or empty if only the moment {@code desired} matters
+ * @param notified when the user was notified of a free seat, or empty if still waiting
+ * @param offer the user's offer, for as long as it delays the offer to the next user
+ * @param area the requested area if no seat is given; empty for any area
  */
 public record WaitlistEntry(
         WaitlistId id,
@@ -36,7 +36,7 @@ public record WaitlistEntry(
         return id.value();
     }
 
-    /** The same, told at {@code moment} that a seat is free. */
+    /** Returns a copy that is marked as notified at {@code moment}. */
     public WaitlistEntry notifiedAt(Instant moment) {
         return new WaitlistEntry(
                 id, user, seat, branch, desired, end, created, Optional.of(moment), Optional.empty(), area);
@@ -46,7 +46,7 @@ public record WaitlistEntry(
         return new WaitlistEntry(id, user, seat, branch, desired, end, created, notified, next, area);
     }
 
-    /** Whether it asks for the same as {@code other}. */
+    /** Returns whether both entries are for the same user, seats and time. */
     public boolean isLike(WaitlistEntry other) {
         return user.equals(other.user)
                 && seat.equals(other.seat)
@@ -56,17 +56,17 @@ public record WaitlistEntry(
                 && end.equals(other.end);
     }
 
-    /** Whether the seat stands where any one is wanted. */
+    /** Returns whether the seat is in the requested branch and area. */
     public boolean isForPlaceOf(Seat any) {
         return branch.equals(any.branch()) && (area.isEmpty() || area.equals(any.area()));
     }
 
-    /** For how long the seat is wanted; absent: nobody said. */
+    /** Returns the requested period, or empty if the entry lacks a start or an end. */
     public Optional<Slot> span() {
         return desired.flatMap(start -> end.map(until -> new Slot(start, until)));
     }
 
-    /** The same, before anybody was told. */
+    /** Returns a copy that is waiting again, without a notification or an offer. */
     public WaitlistEntry waiting() {
         return new WaitlistEntry(
                 id, user, seat, branch, desired, end, created, Optional.empty(), Optional.empty(), area);

@@ -3,29 +3,29 @@ package dlsms.core.seat;
 import java.time.Instant;
 
 /**
- * A system of the university that is told what happens to people.
+ * An external system that receives users' notices by HTTP.
  *
- * @param name given by operators
- * @param url the address that gets the messages
- * @param secret signs them, so that the receiver knows who has sent them
- * @param problem why it was switched off; empty if it is on
+ * @param name the name chosen by an operator
+ * @param url the URL that receives the messages
+ * @param secret the key that signs the messages, so that the receiver can verify the sender
+ * @param problem why the webhook was disabled; empty if it is enabled
  */
 public record Webhook(String name, String url, String secret, Instant created, String problem) {
 
-    /** The most webhooks of a cluster. */
+    /** The maximum number of webhooks per cluster. */
     public static final int WEBHOOKS_MAX = 20;
 
     public boolean isOn() {
         return problem.isEmpty();
     }
 
-    /** The same, switched off. */
+    /** Returns a disabled copy. */
     public Webhook offBecause(String why) {
         return new Webhook(name, url, secret, created, why);
     }
 
     @Override
     public String toString() {
-        return "Webhook(" + name + ")"; // without its secret
+        return "Webhook(" + name + ")"; // omits the secret
     }
 }

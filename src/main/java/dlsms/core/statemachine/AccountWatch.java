@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tells other threads which accounts have left the table and whether any can end, and collects the accounts that were
- * used at this node. Any thread may call its public methods.
+ * Publishes to other threads which accounts have been removed and whether any can expire, and collects the accounts
+ * that were used on this node. The public methods are thread-safe.
  */
 public final class AccountWatch {
 
@@ -45,24 +45,24 @@ public final class AccountWatch {
                 countsUse || state.accounts().erased() > 0 && state.level().compareTo(Level.TWO) >= 0;
     }
 
-    /** Whether the number was given once, and has no account now. */
+    /** Returns whether an account with this number existed and has been removed. */
     public synchronized boolean isRemoved(UserId user) {
         return user.value() >= 1 && user.value() <= lastNumber && !present.get(user.value());
     }
 
-    /** Whether time can make something due for an account. */
+    /** Returns whether accounts must be reviewed periodically, because some may expire or await removal. */
     public boolean needsReview() {
         return needsReview;
     }
 
-    /** Remembers a use until it is taken. Each account is there at most once. */
+    /** Records a use of the account for {@link #takeUsed}. Repeated uses are recorded once. */
     public void use(UserId user) {
         if (countsUse) {
             used.add(user);
         }
     }
 
-    /** Returns at most {@code max} of the used accounts, and forgets them. */
+    /** Removes and returns at most {@code max} of the recently used accounts. */
     public List<UserId> takeUsed(int max) {
         var taken = new ArrayList<UserId>();
         for (var each = used.iterator(); each.hasNext() && taken.size() < max; each.remove()) {

@@ -18,46 +18,46 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Of each branch, the index of the last entry that changed anything that its seats can show: the seats themselves,
- * which slots are taken by a reservation in which status, and which are offered to who waits. The loop's thread.
+ * Tracks a version per branch: the index of the last log entry that changed its seats, their reservations or their
+ * waitlist offers. Confined to the main loop's thread.
  *
- * <p>At any time a branch is as it was right after the entry that its version names, on whichever node. So where two
- * nodes of one cluster have the same version, they have the same branch. It need not be the last change, only nothing
- * may have changed since: what was before a start is not known, so all begin at the entry that the state was loaded at.
+ * <p>A branch never differs from its state right after the entry that its version names. So if two nodes of one cluster
+ * have the same version, they have the same data for the branch. The version may be later than the last change: after a
+ * restart, all versions begin at the index at which the state was loaded.
  */
 final class BranchVersions {
 
-    private long others; // of all branches that have no version of their own
+    private long defaultVersion; // the version of all branches that are not in the map
     private final SortedMap<String, Long> versions = new TreeMap<>();
     private long newest;
     private long catalogue;
 
     BranchVersions(long loadedAt) {
-        this.others = loadedAt;
+        this.defaultVersion = loadedAt;
         this.newest = loadedAt;
         this.catalogue = loadedAt;
     }
 
-    /** Also of a branch that isn't there: it has no seats, and will be another one when it has. */
+    /** Returns the branch's version. An unknown branch has one too, which changes when the branch gets a seat. */
     long of(String branch) {
-        return versions.getOrDefault(branch, others);
+        return versions.getOrDefault(branch, defaultVersion);
     }
 
-    /** Of all branches together. */
+    /** Returns the highest version of all branches. */
     long newest() {
         return newest;
     }
 
-    /** Of which seats there are, whoever has them. */
+    /** Returns the version of the seats themselves, ignoring reservations. */
     long catalogue() {
         return catalogue;
     }
 
-    /** @param before the state that {@code event} changes */
+    /** @param before the state before {@code event} is applied */
     void happens(long index, SeatEvent event, SeatState before) {
         event.changed().ifPresent(changed -> {
-            changed.before().ifPresent(record -> touched(index, record, before));
-            changed.after().ifPresent(record -> touched(index, record, before));
+            changed.before().ifPresent(record -> raiseFor(index, record, before));
+            changed.after().ifPresent(record -> raiseFor(index, record, before));
         });
         List<Reservation> dropped = switch (event) {
             case SeatEvent.HistoryDropped history -> history.reservations();
@@ -65,7 +65,7 @@ final class BranchVersions {
             default -> List.of();
         };
         if (!dropped.isEmpty()) {
-            // Reservations that had left the state before were no longer shown.
+            // Reservations that were already evicted from memory are not shown, so deleting them changes no version.
             left(
                     index,
                     dropped.stream()
@@ -75,7 +75,7 @@ final class BranchVersions {
         }
     }
 
-    private void touched(long index, StateRecord record, SeatState state) {
+    private void raiseFor(long index, StateRecord record, SeatState state) {
         switch (record) {
             case Seat seat -> {
                 raise(seat.branch(), index);
@@ -91,7 +91,9 @@ final class BranchVersions {
         }
     }
 
-    /** These leave the state: a window in the past shows their seats as free from now on. */
+    /**
+     * Raises the versions for reservations evicted from memory: queries about the past now show their seats as free.
+     */
     void left(long index, List<Reservation> reservations, SeatState state) {
         reservations.forEach(reservation -> raise(reservation.seat(), index, state));
     }
@@ -100,10 +102,10 @@ final class BranchVersions {
         state.seat(seat).ifPresent(known -> raise(known.branch(), index));
     }
 
-    // Few and seldom: hours for all seats, or of one branch.
+    // Raises all versions. Used for changes of opening hours, which are rare and may affect every branch.
     private void raiseAll(long index) {
         versions.clear();
-        others = index;
+        defaultVersion = index;
         newest = index;
     }
 

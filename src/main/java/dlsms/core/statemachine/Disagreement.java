@@ -8,20 +8,20 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Where this node's state is another one than other nodes'.
+ * A mismatch between this node's state and that of other nodes.
  *
- * @param index up to which the events differ
- * @param outvoted a majority of the voters agree on another state: this node is the one that is wrong
+ * @param index a log index at which the event hashes differ
+ * @param outvoted true if a majority of the voters agree on a different hash, so this node is the wrong one
  */
 public record Disagreement(long index, boolean outvoted) {
 
     /**
-     * Compares what was told of the same indexes. No minority of nodes, the leader among them, can make a majority
-     * believe that it is wrong.
+     * Compares the hashes that nodes reported for the same log indexes. A minority, even one that includes the leader,
+     * can never make the majority consider itself wrong.
      *
-     * @param own hashes by index
-     * @param voters what the other voters tell; who tells nothing counts for nobody
-     * @param votersInAll this node too, if it is one
+     * @param own this node's hashes, by log index
+     * @param voters the other voters' reports; a voter without a report counts for neither side
+     * @param votersInAll the number of voters, including this node if it is one
      */
     public static Optional<Disagreement> find(
             SortedMap<Long, Long> own, Collection<StateReport> voters, int votersInAll) {
@@ -38,7 +38,7 @@ public record Disagreement(long index, boolean outvoted) {
         return found;
     }
 
-    /** How many tell each other hash. */
+    /** Counts, for each hash that differs from this node's, the voters that reported it. */
     private static SortedMap<Long, Integer> othersAt(Map.Entry<Long, Long> own, Collection<StateReport> voters) {
         SortedMap<Long, Integer> counts = new TreeMap<>();
         for (StateReport voter : voters) {

@@ -9,15 +9,15 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * When the oldest reservation that is still kept may be dropped: remembered, so that the disk is asked once for each.
- * The loop's thread.
+ * Caches when the oldest retained reservation may be deleted, so that each is read from disk only once. Confined to the
+ * main loop's thread.
  */
 final class DropDue {
 
     private Retention of = Retention.FOR_EVER;
     private Optional<Instant> due = Optional.empty();
 
-    /** Absent: never, as things stand. */
+    /** Returns when the next reservation may be deleted, or empty if there is none or history is kept forever. */
     Optional<Instant> of(SeatState state, Function<ReservationId, Optional<Reservation>> past) {
         Retention retention = state.retention();
         if (retention.isForEver() || retention.next() > state.lastIds().reservation()) {
@@ -25,12 +25,12 @@ final class DropDue {
         }
         if (due.isEmpty() || !retention.equals(of)) {
             of = retention;
-            due = Optional.of(look(state, past));
+            due = Optional.of(readDueTime(state, past));
         }
         return due;
     }
 
-    private Instant look(SeatState state, Function<ReservationId, Optional<Reservation>> past) {
+    private Instant readDueTime(SeatState state, Function<ReservationId, Optional<Reservation>> past) {
         var oldest = new ReservationId(of.next());
         return state.reservation(oldest)
                 .or(() -> past.apply(oldest))

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** What guests are told of the reservations to which they are invited. */
+/** Derives the notices for guests about the reservations to which they are invited. */
 final class GuestNotices {
 
     private GuestNotices() {}
@@ -47,7 +47,7 @@ final class GuestNotices {
 
     private static void tell(
             SeatEvent.Changed changed, Reservation after, BiConsumer<UserId, PersonalNotice.Kind> tell) {
-        List<UserId> now = expected(after);
+        List<UserId> now = expectedGuests(after);
         switch (changed.cause()) {
             case RESERVED -> now.forEach(guest -> tell.accept(guest, PersonalNotice.Kind.INVITED));
             case MOVED -> {
@@ -58,7 +58,7 @@ final class GuestNotices {
             case CANCELLED, NOT_CONFIRMED, NOT_APPROVED, APPROVAL_REFUSED ->
                 now.forEach(guest -> tell.accept(guest, PersonalNotice.Kind.MEETING_CANCELLED));
             case PARTY_CHANGED -> {
-                List<UserId> before = expected((Reservation) changed.before().orElseThrow());
+                List<UserId> before = expectedGuests((Reservation) changed.before().orElseThrow());
                 now.stream()
                         .filter(guest -> !before.contains(guest))
                         .forEach(guest -> tell.accept(guest, PersonalNotice.Kind.INVITED));
@@ -70,7 +70,7 @@ final class GuestNotices {
         }
     }
 
-    private static List<UserId> expected(Reservation reservation) {
+    private static List<UserId> expectedGuests(Reservation reservation) {
         List<Guest> guests = reservation.party().guests();
         return guests.isEmpty()
                 ? List.of()
@@ -80,7 +80,7 @@ final class GuestNotices {
                         .toList();
     }
 
-    /** Whether a guest's confirmation was the last one that the reservation needed. */
+    /** Returns whether a guest's confirmation was the last one that the reservation needed. */
     static boolean completes(SeatEvent.Changed confirmed) {
         return ((Reservation) confirmed.before().orElseThrow())
                         .party()

@@ -5,20 +5,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The hash of all events at some indexes, to be compared with those of other nodes. All nodes note it at the same
- * indexes, and each tells of its newest entry besides: in a quiet cluster that is the same one. The loop's thread
- * writes, any thread reads.
+ * Records the rolling event hash at fixed log indexes, for comparison with other nodes. Each node also reports the hash
+ * at its newest entry, which is the same entry on all nodes of an idle cluster. Written by the main loop's thread, and
+ * readable by any thread.
  */
 final class HashMarks {
 
     static final int EVERY_ENTRIES = 4_096;
 
-    /** The last 65,536 entries: 6 s of 11,000 a second, longer than a report counts. */
+    /**
+     * The number of hashes kept. They cover 65,536 entries (6 s at 11,000 per second), longer than a report is valid.
+     */
     private static final int KEPT = 16;
 
-    private volatile SortedMap<Long, Long> marks = new TreeMap<>(); // never changed, only replaced
+    private volatile SortedMap<Long, Long> marks = new TreeMap<>(); // copy-on-write
 
-    /** To be told of each entry. */
+    /** Must be called after each applied entry. */
     void applied(AppliedState state) {
         if (state.position().index() % EVERY_ENTRIES == 0) {
             SortedMap<Long, Long> next = with(state);
@@ -29,12 +31,16 @@ final class HashMarks {
         }
     }
 
-    /** The state is another one from here on. */
+    /** Discards all hashes, because the state has been replaced. */
     void forget() {
         marks = new TreeMap<>();
     }
 
-    /** By index. @param newest the state now */
+    /**
+     * Returns the recorded hashes and the current one, by log index.
+     *
+     * @param newest the current state
+     */
     SortedMap<Long, Long> with(AppliedState newest) {
         SortedMap<Long, Long> hashes = new TreeMap<>(marks);
         hashes.put(newest.position().index(), newest.eventsHash());

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Gives other threads the totals, and tells them how long names are kept. */
+/** Gives other threads access to the daily totals and to the retention period for names. */
 public final class History {
 
     private static final int DAYS_AT_ONCE = 7;
@@ -33,14 +33,17 @@ public final class History {
     }
 
     /**
-     * A reader takes the version on the main loop's thread, and again when it has read the disk. If both are the same,
-     * it has seen each reservation exactly once: by itself or in the totals.
+     * Returns a counter that increases when reservations move into the totals. A reader gets it on the main loop's
+     * thread, and again after reading the disk. If it is unchanged, the reader has seen each reservation exactly once,
+     * either individually or in the totals.
      */
     public long version() {
         return version.get();
     }
 
-    /** Passes the totals of a branch's areas to the consumer, both days included. It reads the disk in pieces. */
+    /**
+     * Passes the totals of a branch's areas for an inclusive range of days to the consumer. Reads the disk in batches.
+     */
     public void totals(String branch, LocalDate first, LocalDate last, Consumer<DayTotals> each) {
         for (LocalDate from = first; !from.isAfter(last); from = from.plusDays(DAYS_AT_ONCE)) {
             LocalDate until = from.plusDays(DAYS_AT_ONCE - 1L);

@@ -19,12 +19,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Finds what people are told of their loans and applications. One log entry can change an application and its loan
- * several times, and their owner gets one notice of the result.
+ * Derives the notices about loans and applications from a log entry. One entry can change an application and its loan
+ * several times; their owner gets a single notice of the result.
  */
 final class LoanNotices {
 
-    /** Only these steps have the entry's reason. People who move up must not learn why somebody else has left. */
+    /**
+     * The steps whose notices include the staff's reason. Users who move up must not learn why another applicant left.
+     */
     private static final Set<Step> WITH_REASON = EnumSet.of(
             Step.PLACE_LOST,
             Step.PLACE_REPLACED,
@@ -44,10 +46,10 @@ final class LoanNotices {
     }
 
     /**
-     * Sums up what the entry did to one record.
+     * Summarizes how one log entry changed one record.
      *
-     * @param first is the record before the entry, or as it was added
-     * @param event is the position of the last change among the entry's events
+     * @param first the record before the entry, or as it was added
+     * @param event the position of the last change among the entry's events
      */
     private record Changes<R>(R first, R last, List<Cause> causes, int event) {
 
@@ -72,7 +74,7 @@ final class LoanNotices {
         }
     }
 
-    /** Returns the notices by the positions of their events, which count from 0. */
+    /** Returns the entry's notices, keyed by the position of their event, from 0. */
     static SortedMap<Integer, PersonalNotice> of(OutboxEntry entry) {
         var found = new LoanNotices(entry);
         for (int event = 0; event < entry.events().size(); event++) {
@@ -80,8 +82,8 @@ final class LoanNotices {
                 found.collect(changed, event);
             }
         }
-        found.applications.values().forEach(found::tellApplicant);
-        found.loans.values().forEach(found::tellHolder);
+        found.applications.values().forEach(found::notifyApplicant);
+        found.loans.values().forEach(found::notifyHolder);
         return found.notices;
     }
 
@@ -93,8 +95,8 @@ final class LoanNotices {
         }
     }
 
-    /** The notice also covers the application's loan, so that loan gets none of its own. */
-    private void tellApplicant(Changes<Application> changes) {
+    /** Creates the applicant's notice. It also covers the application's loan, which gets no notice of its own. */
+    private void notifyApplicant(Changes<Application> changes) {
         Application.Award before = changes.first().award();
         Application after = changes.last();
         step(changes).ifPresent(step -> {
@@ -102,7 +104,7 @@ final class LoanNotices {
                             loans.remove(Math.max(before.loan(), after.award().loan())))
                     .map(Changes::last);
             int place = after.hasPlace() ? after.award().place() : before.place();
-            tell(changes.event(), new LoanNews(step, Optional.of(after), loan, place));
+            addNotice(changes.event(), new LoanNews(step, Optional.of(after), loan, place));
         });
     }
 
@@ -136,11 +138,11 @@ final class LoanNotices {
         };
     }
 
-    private void tellHolder(Changes<Loan> changes) {
+    private void notifyHolder(Changes<Loan> changes) {
         Loan loan = changes.last();
         loanStep(changes)
                 .ifPresent(step ->
-                        tell(changes.event(), new LoanNews(step, Optional.empty(), Optional.of(loan), loan.place())));
+                        addNotice(changes.event(), new LoanNews(step, Optional.empty(), Optional.of(loan), loan.place())));
     }
 
     private Optional<Step> loanStep(Changes<Loan> changes) {
@@ -151,7 +153,7 @@ final class LoanNotices {
             case LOAN_ENDED -> Optional.of(isGivenBack(changes) ? Step.LOAN_GIVEN_BACK : Step.LOAN_ENDED);
             case LOAN_ENDS_SOON -> Optional.of(Step.LOAN_ENDS_SOON).filter(any -> !loan.isOver(entry.stamp()));
             case KEY_GIVEN -> Optional.of(loan.key().isCode() ? Step.CODE_GIVEN : Step.KEY_GIVEN);
-            // Staff change a code without its holder.
+            // Changing a lock code doesn't involve the holder, so it causes no notice.
             case KEY_RETURNED, KEY_LOST ->
                 Optional.of(Step.valueOf(cause.name()))
                         .filter(any -> !loan.key().isCode());
@@ -160,14 +162,17 @@ final class LoanNotices {
         };
     }
 
-    /** Staff who end a loan against the holder's will must give a reason. */
+    /**
+     * Returns whether the holder ended the loan voluntarily. Staff who end it against the holder's will must give a
+     * reason.
+     */
     private boolean isGivenBack(Changes<Loan> ended) {
         return entry.actor().user().equals(ended.last().user())
                 || entry.actor().reason().isBlank()
                 || ended.has(Cause.KEY_RETURNED);
     }
 
-    private void tell(int event, LoanNews news) {
+    private void addNotice(int event, LoanNews news) {
         if (!news.user().equals(LoanRecord.NOBODY)) {
             var id = new NoticeId(entry.position().index(), event + 1);
             String reason = WITH_REASON.contains(news.step()) ? entry.actor().reason() : "";

@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The newest entries of this node's log, in words. Reads the disk: any thread but the loop's. */
+/** Describes the newest entries of this node's log as text. Reads the disk, so it must not run on the main loop. */
 public final class LogTail {
 
     private static final int READ_BYTES_MAX = 1 << 20;
@@ -21,16 +21,16 @@ public final class LogTail {
     }
 
     /**
-     * One entry.
+     * The description of one log entry.
      *
-     * @param chain rolling hash over it and all before it
-     * @param text secrets and hashes of passwords never stand here
+     * @param chain the rolling hash of this entry and all earlier ones
+     * @param text a summary that never contains secrets or password hashes
      */
     public record Line(long index, long term, Instant stamp, String text, long chain) {}
 
     /**
-     * The {@code count} lines that end at {@code lastIndex}, oldest first; fewer where the log has fewer, or was cut
-     * meanwhile.
+     * Returns the {@code count} lines that end at {@code lastIndex}, oldest first. Returns fewer if the log is shorter
+     * or is truncated meanwhile.
      */
     public List<Line> upTo(long lastIndex, int count) {
         var lines = new ArrayList<Line>();

@@ -24,19 +24,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds what is older than {@code keep_names_days}, and makes the commands that drop it. It remembers the earliest end
- * in each block of reservation numbers, so it reads only blocks that are new or due. An early booking or an imported
- * reservation delays nothing. If a command fails, the caller begins with a new search. Confined to one thread.
+ * Finds personal data older than {@code keep_names_days}, and creates the commands that delete it. It remembers the
+ * earliest end in each block of reservation numbers, so it reads only blocks that are new or due. Reservations made far
+ * in advance or imported don't delay the deletion of others. If a command fails, the caller must start a new search.
+ * Confined to one thread.
  */
 public final class OldNamesSearch {
 
     private static final int BLOCK_NUMBERS = 256;
-    /** The search sorts about this many reservations by their end before it drops them. */
+    /** The approximate number of reservations that are collected and sorted by end before they are deleted. */
     private static final int SORTED_MAX = 50_000;
 
     private final History history;
     private final int perEntryMax;
-    /** No reservation of a block that is still kept ends before this. */
+    /** For each block of reservation numbers, a lower bound on the ends of its remaining reservations. */
     private final SortedMap<Integer, Instant> earliestEnds = new TreeMap<>();
 
     private int searchedUpTo;
@@ -47,15 +48,15 @@ public final class OldNamesSearch {
     }
 
     /**
-     * Holds the part of the state that a search needs.
+     * A snapshot of the state that a search needs.
      *
-     * @param before what is earlier is old
+     * @param before data from before this time has expired
      * @param last the newest reservation's number
      */
     public record Moment(
             Instant now, Instant before, Timetable live, int last, List<WaitlistId> waitlist, List<UserId> users) {
 
-        /** Is absent if names are kept for ever. It runs on the main loop's thread. */
+        /** Takes the snapshot, or returns empty if names are kept forever. Must run on the main loop's thread. */
         public static Optional<Moment> of(SeatState state, Instant now) {
             return OldFacts.of(state, now)
                     .map(old -> new Moment(
@@ -75,34 +76,34 @@ public final class OldNamesSearch {
     }
 
     /**
-     * Passes the commands to {@code apply}, which returns when the command is applied.
+     * Passes the deletion commands to {@code apply}, which must block until each command is applied.
      *
-     * @param waits those that are old and not counted yet, the earliest first
+     * @param waits the expired waiting times that are not in the totals yet, earliest first
      */
     public void run(Moment moment, List<NamesCommand.Wait> waits, Consumer<NamesCommand.DropNames> apply) {
-        // Log and outbox stay as they are until the waits are counted.
+        // The log and the outbox must not be trimmed until the waiting times are in the totals.
         Instant kept = Instant.EPOCH;
         dropReservations(
                 moment, ids -> apply.accept(new NamesCommand.DropNames(kept, ids, List.of(), List.of(), List.of())));
-        pieces(moment.waitlist())
+        batches(moment.waitlist())
                 .forEach(ids -> apply.accept(new NamesCommand.DropNames(kept, List.of(), ids, List.of(), List.of())));
-        pieces(moment.users())
+        batches(moment.users())
                 .forEach(ids -> apply.accept(new NamesCommand.DropNames(kept, List.of(), List.of(), ids, List.of())));
         for (int from = 0; from + perEntryMax < waits.size(); ) {
             Instant before = waits.get(from + perEntryMax).told();
-            List<NamesCommand.Wait> piece = waits.subList(from, from + perEntryMax);
-            apply.accept(new NamesCommand.DropNames(before, List.of(), List.of(), List.of(), piece));
+            List<NamesCommand.Wait> batch = waits.subList(from, from + perEntryMax);
+            apply.accept(new NamesCommand.DropNames(before, List.of(), List.of(), List.of(), batch));
             long counted =
-                    piece.stream().filter(wait -> wait.told().isBefore(before)).count();
+                    batch.stream().filter(wait -> wait.told().isBefore(before)).count();
             from += counted == 0 ? perEntryMax : (int) counted;
         }
-        // The rules leave out the waits that are counted by now.
+        // The rules skip any waiting times that have already been counted.
         List<NamesCommand.Wait> rest = waits.subList(Math.max(0, waits.size() - perEntryMax), waits.size());
         var last = new NamesCommand.DropNames(moment.before(), List.of(), List.of(), List.of(), rest);
         if (history.names().droppedBefore().isBefore(moment.before())) {
             apply.accept(last);
         }
-        // Each entry deletes only a part of a long outbox.
+        // Each command deletes only part of a long outbox, so repeat it until nothing old is left.
         while (history.stored().hasEventsBefore(history.names().droppedBefore())) {
             apply.accept(last);
         }
@@ -156,11 +157,11 @@ public final class OldNamesSearch {
 
     private void dropByEnd(List<Reservation> old, Consumer<List<ReservationId>> drop) {
         old.sort(Comparator.comparing(each -> each.slot().end()));
-        pieces(old.stream().map(Reservation::id).toList()).forEach(drop);
+        batches(old.stream().map(Reservation::id).toList()).forEach(drop);
         old.clear();
     }
 
-    private <T> Stream<List<T>> pieces(List<T> all) {
+    private <T> Stream<List<T>> batches(List<T> all) {
         return all.stream().gather(Gatherers.windowFixed(perEntryMax));
     }
 

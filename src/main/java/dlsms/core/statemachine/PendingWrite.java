@@ -22,7 +22,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
-/** The changes of the current call's entries that aren't on the disk yet. Confined to the main loop's thread. */
+/**
+ * Collects the changes of a batch of log entries until they are written to disk. Confined to the main loop's thread.
+ */
 final class PendingWrite {
 
     private final List<StateChange.EntryEvents> events = new ArrayList<>();
@@ -33,29 +35,29 @@ final class PendingWrite {
     private final List<DayTotals> totals = new ArrayList<>();
     private long eventsHash;
 
-    /** @param eventsHash of all events before */
+    /** @param eventsHash the rolling hash of all earlier events */
     PendingWrite(long eventsHash) {
         this.eventsHash = eventsHash;
     }
 
     void happened(LogPosition position, long stampMicros, Actor actor, Decision decision) {
-        List<SeatEvent> told = new ArrayList<>(decision.events().size());
+        List<SeatEvent> outboxEvents = new ArrayList<>(decision.events().size());
         for (SeatEvent event : decision.events()) {
             if (event.isInOutbox()) {
-                told.add(event);
+                outboxEvents.add(event);
             } else if (event instanceof SeatEvent.MessagesChanged changed) {
                 messages.add(changed);
             } else if (event instanceof NamesEvent.TotalsAdded added) {
                 totals.addAll(added.totals());
             }
         }
-        if (told.isEmpty()) {
+        if (outboxEvents.isEmpty()) {
             return;
         }
-        var entry = StateChange.EntryEvents.of(told, EventCodec.encode(position, stampMicros, actor, told));
+        var entry = StateChange.EntryEvents.of(outboxEvents, EventCodec.encode(position, stampMicros, actor, outboxEvents));
         events.add(entry);
         eventsHash = rolled(eventsHash, entry.encoded());
-        for (SeatEvent event : told) {
+        for (SeatEvent event : outboxEvents) {
             ended(event).ifPresent(reservation -> past.put(reservation.id(), reservation));
             if (event instanceof SeatEvent.HistoryDropped(List<Reservation> dropped, int next)) {
                 drop(dropped);
@@ -84,7 +86,7 @@ final class PendingWrite {
                 : Optional.ofNullable(past.get(id)).or(() -> records.past(id));
     }
 
-    /** Returns what has to be written. */
+    /** Returns the batch to write to disk. */
     StateChange change(AppliedState applied, List<RememberedRequest> requests, long requestsKeptFrom) {
         return new StateChange(applied, events, forgotten, messages, totals, requests, requestsKeptFrom);
     }
@@ -97,7 +99,8 @@ final class PendingWrite {
         return eventsHash;
     }
 
-    // A completed reservation stays in the state for a day, and moves to the history then.
+    // Returns the reservation if the event cancels it or makes it a no-show. A completed one moves to the history a day
+    // later.
     private static Optional<Reservation> ended(SeatEvent event) {
         return event.changed()
                 .map(SeatEvent.Changed::record)

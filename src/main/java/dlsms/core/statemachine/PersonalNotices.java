@@ -18,10 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/**
- * What happened to people and was not done by themselves, as this node's outbox has it. Reads the disk: any thread but
- * the loop's.
- */
+/** Derives users' notices from this node's outbox. Reads the disk, so it must not run on the main loop's thread. */
 public final class PersonalNotices {
 
     private static final int ENTRIES_MAX = 5_000;
@@ -34,24 +31,28 @@ public final class PersonalNotices {
     }
 
     /**
-     * The notices of some entries.
+     * The notices of a range of log entries.
      *
      * @param through the index of the last entry
      * @param missed the number of requested entries that the outbox no longer has
      */
     public record Batch(List<PersonalNotice> notices, long through, long missed) {}
 
-    /** The notices of the next entries after {@code index}. Entries that the outbox has dropped are skipped. */
+    /** Returns the notices of the next entries after {@code index}. Entries that the outbox has dropped are skipped. */
     public Batch after(long index) {
         return after(index, Optional.empty());
     }
 
-    /** Also those that only messages tell. @param hearOfOwn users who want to hear what they have done themselves */
+    /**
+     * Like {@link #after(long)}, but includes the notices that are sent only as messages.
+     *
+     * @param hearOfOwn selects the users who want messages about their own actions
+     */
     public Batch forMessages(long index, Predicate<UserId> hearOfOwn) {
         return after(index, Optional.of(hearOfOwn));
     }
 
-    /** @param forMessages absent if only the pages tell the notices */
+    /** @param forMessages empty to return only the notices that the pages show */
     private Batch after(long index, Optional<Predicate<UserId>> forMessages) {
         Outbox.Batch batch = outbox.after(index, ENTRIES_MAX, BYTES_MAX);
         List<PersonalNotice> notices = new ArrayList<>();
@@ -178,7 +179,7 @@ public final class PersonalNotices {
             case CANCELLED -> Optional.of(PersonalNotice.Kind.CANCELLED).filter(any -> byOthers);
             case EXTENDED, SHORTENED, ENDED ->
                 Optional.of(PersonalNotice.Kind.CHANGED).filter(any -> byOthers);
-            // Of the two reservations the new one says where to go.
+            // A move has two events. Use the one for the new reservation, which has the new seat.
             case MOVED ->
                 Optional.of(PersonalNotice.Kind.MOVED)
                         .filter(any -> byOthers && changed.before().isEmpty());
@@ -186,7 +187,7 @@ public final class PersonalNotices {
         };
     }
 
-    /** Tells of an offer whose time has run out. Other notices tell of one that staff have ended early. */
+    /** Returns the notice for an expired offer. Offers that staff end early have other notices. */
     private static Optional<PersonalNotice> offerOver(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
         return changed.before()
                 .filter(any -> changed.cause() == Cause.OFFER_OVER)
@@ -206,7 +207,7 @@ public final class PersonalNotices {
                         Optional.empty()));
     }
 
-    /** Tells users what they have done with their reservations, for their calendars. */
+    /** Returns a notice that confirms a user's own change of a reservation, for their calendar. */
     private static Optional<PersonalNotice> own(
             OutboxEntry entry, SeatEvent.Changed changed, NoticeId id, Predicate<UserId> hearOfOwn) {
         return changed.record() instanceof Reservation reservation
@@ -229,7 +230,10 @@ public final class PersonalNotices {
         };
     }
 
-    /** Where time has ended the offer, the user knew until when it was. */
+    /**
+     * Returns the notice that an offer was withdrawn and the user is waiting again. An expired offer needs none,
+     * because the user knew its deadline.
+     */
     private static Optional<PersonalNotice> waitsOn(OutboxEntry entry, SeatEvent.Changed changed, NoticeId id) {
         var before = (WaitlistEntry) changed.before().orElseThrow();
         var after = (WaitlistEntry) changed.record();
@@ -249,7 +253,7 @@ public final class PersonalNotices {
                         Optional.empty()));
     }
 
-    /** Then one notice is enough. */
+    /** Returns whether the same log entry also finds the wait hopeless, which has a notice of its own. */
     private static boolean endsWait(OutboxEntry entry, WaitlistEntry waiting) {
         return entry.events().stream()
                 .flatMap(event -> event.changed().stream())

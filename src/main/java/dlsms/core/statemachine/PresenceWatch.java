@@ -14,9 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Keeps the facts about presence that are read outside the loop. The times at which screens were seen are no part of
- * the state: each node takes them from the log, and forgets them when it stops. It is changed on the loop's thread, and
- * any thread may read it.
+ * Publishes presence data to other threads. The times at which screens were last seen are not part of the state: each
+ * node takes them from the log, and loses them on restart. Written by the main loop's thread, and readable by any
+ * thread.
  */
 public final class PresenceWatch {
 
@@ -41,17 +41,17 @@ public final class PresenceWatch {
         suspendedAreas = state.places().suspended().size();
     }
 
-    /** Whether the rule of presence is set for any place. */
+    /** Returns whether the presence rule is set in any scope. */
     public boolean isNeeded() {
         return isNeeded;
     }
 
-    /** The number of areas that need no code, because their screens are off. */
+    /** Returns the number of areas that need no code because their screens are offline. */
     public long suspendedAreas() {
         return suspendedAreas;
     }
 
-    /** When a screen of the place, or of its whole branch, last fetched a code. */
+    /** Returns when a screen of the area, or of its whole branch, last fetched a code. */
     public Optional<Instant> screenSeen(Scope place) {
         return Stream.of(place, new Scope(place.branch(), ""))
                 .map(screensSeen::get)

@@ -23,15 +23,14 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Applies each request only once: if it is repeated within a day, the first answer is returned. The day is measured by
- * the time stamps in the log, so all nodes give the same answers, even after a restart. Only for the main loop's
- * thread.
+ * Applies each request only once: a repetition within a day gets the first answer. The day is measured by the time
+ * stamps in the log, so all nodes give the same answers, even after a restart. Confined to the main loop's thread.
  */
 final class RequestDeduplicator {
 
     static final long SECONDS_KEPT = 86_400;
 
-    /** The most requests that are remembered, in about 20 bytes of memory each. Further ones are refused. */
+    /** The maximum number of remembered requests, at about 20 bytes of memory each. Further requests are refused. */
     static final int REQUEST_IDS_MAX = 4_000_000;
 
     private static final int COMMAND_HASH_BYTES = 16;
@@ -41,7 +40,7 @@ final class RequestDeduplicator {
     private final RequestTable table = new RequestTable();
     private final MessageDigest sha256 = sha256();
 
-    // Applied, but not yet on disk.
+    // The requests that have been applied but not yet written to disk, by log index.
     private final SortedMap<Long, RememberedRequest> unwritten = new TreeMap<>();
 
     RequestDeduplicator(SeatRecords records, int max) {
@@ -49,22 +48,24 @@ final class RequestDeduplicator {
         this.max = max;
     }
 
-    /** Requests before the state's time was set back count as stamped at the new time, if their stamp is later. */
+    /**
+     * Records that the state's time was set back. Earlier requests with a later stamp count as stamped at the new time.
+     */
     void timeSetBack(LatestTimeReset setBack) {
         table.timeSetBack(setBack);
     }
 
-    /** Loads the requests that the disk remembers, as of {@code nowMicros}. */
+    /** Loads the remembered requests from disk, except those that have expired by {@code nowMicros}. */
     void load(long nowMicros) {
         records.loadRequests(table::add);
         table.forget(nowMicros, SECONDS_KEPT);
     }
 
     /**
-     * Applies the request by {@code apply}, unless it is a repetition. Refuses a request id that was used for another
-     * command. Stamps never decrease, except after {@link #timeSetBack}.
+     * Runs {@code apply}, unless the request is a repetition. Refuses a request id that was used for another command.
+     * Stamps must never decrease, except after {@link #timeSetBack}.
      *
-     * @param encoded the request as it stands in the log
+     * @param encoded the request as it is stored in the log
      */
     SeatAnswer once(
             Request request, byte[] encoded, LogPosition position, long stampMicros, Supplier<SeatAnswer> apply) {
@@ -92,7 +93,9 @@ final class RequestDeduplicator {
         return answer;
     }
 
-    /** Old answers say who sat where, so they go with the names, also if no other request comes. */
+    /**
+     * Expires old answers whenever names are deleted, even if no new request arrives, because they say who sat where.
+     */
     void applied(SeatCommand command, long stampMicros) {
         if (command instanceof NamesCommand.DropNames) {
             table.forget(stampMicros, SECONDS_KEPT);
@@ -137,7 +140,7 @@ final class RequestDeduplicator {
         return table.oldestIndex().orElse(none);
     }
 
-    // With a simpler hash, callers could choose ids that collide, and each search would compare all of them.
+    // Uses SHA-256 so that callers cannot choose colliding ids, which would make every lookup slow.
     private int hash(int actor, String requestId) {
         sha256.update(ByteBuffer.allocate(Integer.BYTES).putInt(actor).array());
         return ByteBuffer.wrap(sha256.digest(requestId.getBytes(StandardCharsets.UTF_8)))

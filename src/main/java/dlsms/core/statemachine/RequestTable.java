@@ -6,19 +6,19 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /**
- * Which entries applied a request lately: a queue by age, with a hash table over it, in about 20 bytes for each. It
- * knows of an entry its index, a hash of its request's id and the second of its stamp; whether a hash found is the
- * request in question, the caller knows. One thread.
+ * Remembers which log entries applied recent requests: a queue ordered by age with a hash table over it, at about 20
+ * bytes per request. It stores only the log index, a hash of the request id and the time stamp in seconds, so the
+ * caller must check whether a match is the right request. Not thread-safe.
  *
- * <p>A busy day has millions of requests: too many for a map of objects in a small heap. A look-up on the disk for each
- * would cost some microseconds, and the disk would rewrite its data again and again.
+ * <p>A busy day has millions of requests, too many for a map of objects in a small heap. Looking each one up on disk
+ * would cost microseconds per request and cause constant compaction.
  */
 final class RequestTable {
 
     private static final int SLOTS_MIN = 1_024;
     private static final long UNSIGNED_INT_MAX = 0xFFFF_FFFFL;
 
-    // The queue: a ring whose size is a power of two. Indexes are the low 32 bits of the entry's.
+    // The queue, as three ring buffers whose size is a power of two. Only the low 32 bits of a log index are stored.
     private int[] hashes = new int[SLOTS_MIN];
     private int[] indexes = new int[SLOTS_MIN];
     private int[] seconds = new int[SLOTS_MIN];
@@ -27,24 +27,24 @@ final class RequestTable {
     private long newestIndex;
     private LatestTimeReset setBack = LatestTimeReset.NEVER;
 
-    // Linear probing over twice as many places: 1 + the slot in the ring; 0 where nothing is.
+    // The hash table, with linear probing and twice the ring's size. Each element is a ring slot plus 1, or 0 if empty.
     private int[] places = new int[2 * SLOTS_MIN];
 
     int size() {
         return size;
     }
 
-    /** Empty where nothing is remembered. */
+    /** Returns the log index of the oldest request, or empty if the table is empty. */
     OptionalLong oldestIndex() {
         return size == 0 ? OptionalLong.empty() : OptionalLong.of(index(head));
     }
 
-    /** Requests with a stamp after the new time count as stamped at it; else they would be remembered too long. */
+    /** Caps the stamps of earlier requests at the new time. Otherwise they would be remembered for too long. */
     void timeSetBack(LatestTimeReset newest) {
         setBack = newest;
     }
 
-    /** Takes one more: its index is greater than all before, its stamp not smaller, but for {@link #timeSetBack}. */
+    /** Adds a request. Indexes must increase, and stamps must not decrease except after {@link #timeSetBack}. */
     void add(int hash, long index, long stampMicros) {
         if (size == hashes.length) {
             grow();
@@ -58,21 +58,21 @@ final class RequestTable {
         place(slot);
     }
 
-    /** The index of the entry with this hash that {@code isIt}. */
-    OptionalLong find(int hash, LongPredicate isIt) {
+    /** Returns the log index of the request that has this hash and whose index satisfies {@code matches}. */
+    OptionalLong find(int hash, LongPredicate matches) {
         for (int place = home(hash); places[place] != 0; place = next(place)) {
             int slot = places[place] - 1;
-            if (hashes[slot] == hash && isIt.test(index(slot))) {
+            if (hashes[slot] == hash && matches.test(index(slot))) {
                 return OptionalLong.of(index(slot));
             }
         }
         return OptionalLong.empty();
     }
 
-    /** Forgets what was stamped {@code seconds} or more before {@code nowMicros}, in whole seconds. */
+    /** Removes the requests stamped {@code secondsKept} or more before {@code nowMicros}, compared in whole seconds. */
     void forget(long nowMicros, long secondsKept) {
         while (size > 0 && second(nowMicros) - headSecond() >= secondsKept) {
-            displace(head);
+            removeFromTable(head);
             head = (head + 1) & (hashes.length - 1);
             size -= 1;
         }
@@ -87,7 +87,7 @@ final class RequestTable {
         return Math.clamp(Math.floorDiv(micros, 1_000_000L), 0, UNSIGNED_INT_MAX);
     }
 
-    // An entry is less than 2^32 entries older than the newest, so its low bits tell the rest.
+    // Restores a full log index from its low 32 bits, as every entry is within 2^32 entries of the newest.
     private long index(int slot) {
         return newestIndex - Integer.toUnsignedLong((int) newestIndex - indexes[slot]);
     }
@@ -100,12 +100,12 @@ final class RequestTable {
         places[place] = slot + 1;
     }
 
-    private void displace(int slot) {
+    private void removeFromTable(int slot) {
         int hole = home(hashes[slot]);
         while (places[hole] != slot + 1) {
             hole = next(hole);
         }
-        // What stands behind the hole moves up where its way from home leads over the hole.
+        // Backward-shift deletion: move each following element into the hole if its probe sequence passes the hole.
         for (int place = next(hole); places[place] != 0; place = next(place)) {
             int distanceFromHome = (place - home(hashes[places[place] - 1])) & (places.length - 1);
             int distanceFromHole = (place - hole) & (places.length - 1);

@@ -8,23 +8,25 @@ import dlsms.engine.node.Answer;
 import dlsms.engine.raft.LogPosition;
 
 /**
- * An outcome on its way to the caller.
+ * The outcome of a command, together with its position in the log.
  *
- * @param position of the entry that was applied; for a repetition of a request: of the first one
+ * @param position the applied entry's position; for a repeated request, that of the first attempt
  */
 public record SeatAnswer(Outcome outcome, LogPosition position) implements Answer {
 
-    /** An answer, whether it was made here or has travelled. @throws CorruptDataException where it can't be decoded */
+    /**
+     * Converts an answer, decoding it if it came from another node.
+     *
+     * @throws CorruptDataException if it can't be decoded
+     */
     public static SeatAnswer of(Answer answer) {
         return answer instanceof SeatAnswer here ? here : decode(answer.encoded());
     }
 
-    /** Of the entry that was applied; at least 1. */
     public long index() {
         return position.index();
     }
 
-    /** Of the entry that was applied; at least 1. */
     public long term() {
         return position.term();
     }

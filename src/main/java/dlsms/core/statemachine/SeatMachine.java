@@ -59,7 +59,7 @@ public final class SeatMachine implements StateMachine {
     private final PresenceWatch presence = new PresenceWatch();
     private final History history;
     private volatile Published published;
-    private final AtomicReference<UpgradeHold> upgradeHoldHeard = new AtomicReference<>(UpgradeHold.NONE);
+    private final AtomicReference<UpgradeHold> reportedUpgradeHold = new AtomicReference<>(UpgradeHold.NONE);
     private final List<Runnable> whenChanged = new CopyOnWriteArrayList<>();
 
     /** Loads the state from the records. @throws CorruptDataException if they can't be read */
@@ -73,7 +73,7 @@ public final class SeatMachine implements StateMachine {
         this.requestIdsMax = requestIdsMax;
         this.history =
                 new History(records, () -> published.applied().retention().names());
-        this.rules = new SeatRules(policy, this::pastSoFar);
+        this.rules = new SeatRules(policy, this::findPast);
         reload();
     }
 
@@ -84,8 +84,8 @@ public final class SeatMachine implements StateMachine {
      */
     @Override
     public void reload() {
-        // The larger part is let go of first, so that it is not there twice. Readers keep the old state until the new
-        // one is whole.
+        // Release the old request table first, so that the largest structure is not in memory twice. Readers keep the
+        // old state until the new one is complete.
         requestIds = new RequestDeduplicator(records, requestIdsMax);
         var loaded = new SeatState(policy);
         AppliedState loadedTo = records.load(loaded);
@@ -161,9 +161,9 @@ public final class SeatMachine implements StateMachine {
         return answer;
     }
 
-    // A hold from a later entry waits until then, so that all nodes decide the entries before it alike.
+    // Adopts a hold reported by another node once its entry is reached, so that all nodes decide earlier entries alike.
     private void takeUpgradeHold(long index) {
-        UpgradeHold heard = upgradeHoldHeard.get();
+        UpgradeHold heard = reportedUpgradeHold.get();
         if (heard.index() <= index) {
             state.restore(heard);
         }
@@ -226,7 +226,7 @@ public final class SeatMachine implements StateMachine {
     private void publish() {
         accounts.publish(state);
         state.loans().prepareOrders();
-        published = published(dropDue.of(state, this::pastSoFar));
+        published = published(dropDue.of(state, this::findPast));
     }
 
     private Published published(Optional<Instant> nextDrop) {
@@ -239,7 +239,7 @@ public final class SeatMachine implements StateMachine {
                 state.messages().webhooks());
     }
 
-    /** The numbers in the rules. Any thread. */
+    /** Returns the fixed limits that the rules use. Thread-safe. */
     public Policy policy() {
         return policy;
     }
@@ -267,122 +267,126 @@ public final class SeatMachine implements StateMachine {
 
     @Override
     public void heard(StateReport report) {
-        upgradeHoldHeard.accumulateAndGet(UpgradeHold.decode(report.upgradeHold()), UpgradeHold::newer);
+        reportedUpgradeHold.accumulateAndGet(UpgradeHold.decode(report.upgradeHold()), UpgradeHold::newer);
     }
 
-    /** The cluster's level, as of {@link #appliedIndex}. Any thread. */
+    /** Returns the cluster's level as of {@link #appliedIndex}. Thread-safe. */
     public Level level() {
         return published.applied().level();
     }
 
-    /** The newest hold that this node has applied or heard of from other nodes. Any thread. */
+    /** Returns the newest upgrade hold that this node has applied or received from other nodes. Thread-safe. */
     public UpgradeHold upgradeHold() {
-        return published.applied().upgradeHold().newer(upgradeHoldHeard.get());
+        return published.applied().upgradeHold().newer(reportedUpgradeHold.get());
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public PresenceWatch presence() {
         return presence;
     }
 
-    /** For queries on the loop's thread. */
+    /** Returns the state in memory. Only for queries on the main loop's thread. */
     public SeatState state() {
         return state;
     }
 
-    /** Returns the outcome of an earlier request, if its id is still remembered. For queries on the loop's thread. */
+    /** Returns the outcome of an earlier request, if its id is still remembered. Only for the main loop's thread. */
     public Optional<Outcome> outcomeOf(UserId user, String requestId) {
         return requestIds.answerTo(user, requestId).map(SeatAnswer::outcome);
     }
 
     /**
      * Returns the index of an entry since which no seat or reservation of the branch has changed. Nodes of one cluster
-     * with the same version show the same seats as taken, except for seats that fall free as time passes. The version
-     * may decrease after a {@link #reload}. For queries on the loop's thread.
+     * with the same version show the same seats as taken, except for seats that become free as time passes. The version
+     * may decrease after a {@link #reload}. Only for the main loop's thread.
      */
     public long version(String branch) {
         return versions.of(branch);
     }
 
-    /** The version of all branches together. For queries on the loop's thread. */
+    /** Returns the highest version of all branches. Only for the main loop's thread. */
     public long version() {
         return versions.newest();
     }
 
-    /** The version of the seats themselves, without their reservations. For queries on the loop's thread. */
+    /** Returns the version of the seats themselves, ignoring reservations. Only for the main loop's thread. */
     public long catalogueVersion() {
         return versions.catalogue();
     }
 
     /**
-     * Runs {@code listener} on the loop's thread whenever there are new events on disk, and after a {@link #reload}.
-     * It must return at once and never throw. Any thread.
+     * Registers a listener that runs on the main loop's thread whenever there are new events on disk, and after a
+     * {@link #reload}. The listener must not block or throw. Thread-safe.
      */
     public void whenChanged(Runnable listener) {
         whenChanged.add(listener);
     }
 
-    /** The newest stamp applied: time as the state knows it. Any thread. */
+    /** Returns the state's current time, which is the newest applied time stamp. Thread-safe. */
     public Instant now() {
         return Micros.toInstant(published.applied().stampMicros());
     }
 
-    /** When the next {@code Tick} has something to do. Any thread. */
+    /** Returns when a {@code Tick} next has something to do. Thread-safe. */
     public Optional<Instant> nextDue() {
         return published.nextDue();
     }
 
-    /** When the next {@code DropHistory} has something to do; absent where all is kept. Any thread. */
+    /**
+     * Returns when a {@code DropHistory} next has something to do, or empty if history is kept forever. Thread-safe.
+     */
     public Optional<Instant> nextDrop() {
         return published.nextDrop();
     }
 
-    /** Absent until the cluster's first command is applied. Any thread. */
+    /** Returns the cluster's identity, or empty until its first command is applied. Thread-safe. */
     public Optional<Cluster> cluster() {
         return published.cluster();
     }
 
-    /** How many messages to people wait to be sent. Any thread. */
+    /** Returns the number of queued messages. Thread-safe. */
     public int messagesWaiting() {
         return published.messages();
     }
 
-    /** How many webhooks are switched off. Any thread. */
+    /** Returns the number of disabled webhooks. Thread-safe. */
     public long webhooksOff() {
         return published.webhooks().stream().filter(each -> !each.isOn()).count();
     }
 
-    /** The user's current role; absent if this node doesn't know the user yet. Any thread. */
+    /** Returns the user's current role, or empty if this node doesn't know the user yet. Thread-safe. */
     public Optional<Role> roleOf(UserId user) {
         return user.value() <= published.applied().lastIds().user() ? Optional.of(roles.of(user)) : Optional.empty();
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public UserRoles roles() {
         return roles;
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public AccountWatch accounts() {
         return accounts;
     }
 
-    /** A reservation that is over, from the disk. Any thread; not from the loop's. */
+    /** Reads a past reservation from disk. Thread-safe, but must not be called on the main loop. */
     public Optional<Reservation> past(ReservationId id) {
         return records.past(id);
     }
 
-    /** A user's reservations that are over, newest number first, at most {@code max}. Any thread; not the loop's. */
+    /**
+     * Reads at most {@code max} past reservations of a user, highest number first. Must not be called on the main loop.
+     */
     public List<Reservation> pastOf(UserId user, int max) {
         return records.pastOf(user, max);
     }
 
-    /** All users' reservations that are over, from the number {@code last} down. Any thread; not from the loop's. */
+    /** Reads past reservations of all users, from the number {@code last} down. Must not be called on the main loop. */
     public List<Reservation> pastUpTo(ReservationId last, int max) {
         return records.pastUpTo(last, max);
     }
 
-    /** Any thread. */
+    /** Thread-safe. */
     public History history() {
         return history;
     }
@@ -392,13 +396,13 @@ public final class SeatMachine implements StateMachine {
         return Micros.of(history.names().droppedBefore());
     }
 
-    /** Rolling hash of all events applied so far, as of {@link #appliedIndex}. Any thread. */
+    /** Returns the rolling hash of all events applied up to {@link #appliedIndex}. Thread-safe. */
     public long eventsHash() {
         return published.applied().eventsHash();
     }
 
-    /** Finds a past reservation for the rules, also if the entry that ended it is not on disk yet. */
-    private Optional<Reservation> pastSoFar(ReservationId id) {
+    /** Finds a past reservation for the rules, even if the entry that ended it is not on disk yet. */
+    private Optional<Reservation> findPast(ReservationId id) {
         return id.value() < state.retention().next() ? Optional.empty() : changes.past(id, records);
     }
 }

@@ -17,18 +17,18 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The role of each user, and when they have signed out everywhere, for any thread to read: each call needs both, and
- * the main loop has other things to do. Also who wants messages about their own reservations, because the thread that
- * makes messages looks at each reservation. Changed on the loop's thread only.
+ * Publishes each user's role and last global sign-out to other threads, so that requests can be authorized without the
+ * main loop. Also tracks who wants messages about their own reservations, which the message thread checks for every
+ * reservation. Written only by the main loop's thread.
  */
 public final class UserRoles {
 
-    /** Of all but students, by their numbers. Never changed: replaced as a whole, which is seldom. */
+    /** The roles of all users except students, by user number. Copy-on-write, because changes are rare. */
     private volatile Map<Integer, Role> roles = Map.of();
 
     private volatile Map<Integer, Instant> signedOut = new ConcurrentHashMap<>();
 
-    /** Those of them that have a password. */
+    /** The privileged users who sign in with a password. */
     private volatile Set<Integer> withPassword = Set.of();
 
     private volatile Set<Integer> hearOfOwn = Set.of();
@@ -100,17 +100,17 @@ public final class UserRoles {
         return roles.getOrDefault(user.value(), Role.STUDENT);
     }
 
-    /** Whether the user has rights of staff and a password. */
+    /** Returns whether the user is privileged and signs in with a password; see {@link User#isStaffWithPassword}. */
     public boolean hasPassword(UserId user) {
         return withPassword.contains(user.value());
     }
 
-    /** Whether the user wants messages about what they have reserved themselves. */
+    /** Returns whether the user wants messages that confirm their own reservations. */
     public boolean hearsOfOwn(UserId user) {
         return hearOfOwn.contains(user.value());
     }
 
-    /** When the user has signed out everywhere; absent: never, or this node doesn't know of it yet. */
+    /** Returns when the user last signed out everywhere, or empty if this node knows of no such sign-out. */
     public Optional<Instant> signedOut(UserId user) {
         return Optional.ofNullable(signedOut.get(user.value()));
     }

@@ -12,8 +12,8 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * A cache of answers. It looks in this process first, then in Redis, which the nodes may share. If there is no answer,
- * it is computed once for all callers who ask for the same at the same time. Any thread except the loop's.
+ * A cache of query answers, held in this process and optionally shared through Redis. On a miss, the answer is computed
+ * once for all concurrent callers with the same key. Thread-safe, but must not be used on the main loop.
  */
 public final class AnswerCache<T> implements AutoCloseable {
 
@@ -22,18 +22,18 @@ public final class AnswerCache<T> implements AutoCloseable {
      */
     private static final Duration JOINED_MAX = Duration.ofSeconds(1);
 
-    /** The memory of key, query and collections, in addition to the answer. */
+    /** The memory overhead of a cache entry, in addition to its answer. */
     private static final long ENTRY_BYTES = 400;
 
     private final Codec<T> codec;
     private final CacheCounters counters;
     private final LocalAnswers<T> local;
     private final Optional<SharedAnswers<T>> shared;
-    private final ConcurrentHashMap<CacheKey, CompletableFuture<CachedAnswer<T>>> underWay = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<CacheKey, CompletableFuture<CachedAnswer<T>>> inFlight = new ConcurrentHashMap<>();
 
     /**
-     * @param cluster empty until the cluster is founded
-     * @param tookNanos receives the duration of each look-up in Redis; must be quick
+     * @param cluster empty until the cluster is initialized
+     * @param tookNanos receives the duration of each lookup in Redis; must be quick
      */
     public AnswerCache(Settings place, Codec<T> codec, Supplier<Optional<Cluster>> cluster, LongConsumer tookNanos) {
         this.codec = codec;
@@ -49,9 +49,9 @@ public final class AnswerCache<T> implements AutoCloseable {
     }
 
     /**
-     * Where answers are stored, and how many.
+     * The cache's Redis address and limits.
      *
-     * @param redis empty to use only this process
+     * @param redis empty to cache only in this process
      */
     public record Settings(Optional<RedisAddress> redis, CacheSettings settings) {}
 
@@ -64,7 +64,7 @@ public final class AnswerCache<T> implements AutoCloseable {
      * Returns the answer for a key and a time. Waits for Redis no longer than its timeout.
      *
      * @param now the caller's time
-     * @param make computes the answer; only called if there is none
+     * @param make computes the answer on a cache miss
      */
     public CompletableFuture<CachedAnswer<T>> answer(
             CacheKey key, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
@@ -73,12 +73,12 @@ public final class AnswerCache<T> implements AutoCloseable {
             return CompletableFuture.completedFuture(held.get());
         }
         var mine = new CompletableFuture<CachedAnswer<T>>();
-        var others = underWay.putIfAbsent(key, mine);
+        var others = inFlight.putIfAbsent(key, mine);
         if (others != null) {
             return join(others, now, make);
         }
         fetch(key, now, make).whenComplete((answer, error) -> {
-            underWay.remove(key, mine);
+            inFlight.remove(key, mine);
             if (error == null) {
                 mine.complete(answer);
             } else {
@@ -94,7 +94,7 @@ public final class AnswerCache<T> implements AutoCloseable {
         return held;
     }
 
-    // The other caller's answer has the same key, but may be valid for another time.
+    // Waits for another caller's computation of the same key. Computes its own if that answer is for another time.
     private CompletableFuture<CachedAnswer<T>> join(
             CompletableFuture<CachedAnswer<T>> others, Instant now, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
         return others.thenApply(Optional::of)
@@ -116,7 +116,7 @@ public final class AnswerCache<T> implements AutoCloseable {
         }
         return shared.filter(redis -> redis.isStable(key))
                 .map(redis -> fetch(redis, key, now, make))
-                .orElseGet(() -> made(key, make));
+                .orElseGet(() -> compute(key, make));
     }
 
     private CompletableFuture<CachedAnswer<T>> fetch(
@@ -127,14 +127,14 @@ public final class AnswerCache<T> implements AutoCloseable {
                 keep(key, found.get());
                 return CompletableFuture.completedFuture(found.get());
             }
-            return made(key, make).thenApply(answer -> {
+            return compute(key, make).thenApply(answer -> {
                 redis.put(key, answer);
                 return answer;
             });
         });
     }
 
-    private CompletableFuture<CachedAnswer<T>> made(CacheKey key, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
+    private CompletableFuture<CachedAnswer<T>> compute(CacheKey key, Supplier<CompletableFuture<CachedAnswer<T>>> make) {
         counters.misses.increment();
         return make.get().thenApply(answer -> {
             CachedAnswer<T> kept = sameAsBefore(key, answer);
@@ -143,8 +143,8 @@ public final class AnswerCache<T> implements AutoCloseable {
         });
     }
 
-    // Most changes don't affect what a list shows. Then the previous object is returned, by which callers recognize
-    // that they needn't encode it again.
+    // Returns the previous object if the new answer equals it, so that callers can skip encoding it again. Most changes
+    // don't affect what a list shows.
     private CachedAnswer<T> sameAsBefore(CacheKey key, CachedAnswer<T> answer) {
         return local.last(key)
                 .filter(answer.value()::equals)

@@ -4,7 +4,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 
-/** Threads for background work. */
+/** Creates the daemon threads for the cache's background work. */
 final class BackgroundThreads {
 
     private BackgroundThreads() {}

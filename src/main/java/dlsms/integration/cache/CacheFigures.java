@@ -16,17 +16,16 @@ public record CacheFigures(long localHits, long redisHits, long joined, long mis
      * Statistics of Redis.
      *
      * @param connected whether there is a connection
-     * @param readsBreaker circuit breaker of look-ups: 0 closed, 1 half open, 2 open
-     * @param storesBreaker the same for writes
-     * @param notAsked look-ups that were skipped because Redis is unavailable, the breaker is open or the branch has
-     *     just changed
+     * @param readsBreaker the circuit breaker for lookups: 0 closed, 1 half open, 2 open
+     * @param storesBreaker the circuit breaker for writes, with the same values
+     * @param notAsked lookups skipped because Redis is unavailable, the breaker is open or the branch has just changed
      * @param errors failed commands, including timeouts
      * @param badValues invalid values under our keys
      * @param stores stored answers
-     * @param storesDropped answers that were not stored because they were too large or too many, or Redis accepts
-     *     nothing
+     * @param storesDropped answers that were not stored because they were too large or too many, or Redis was
+     *     unavailable
      * @param unlinked deleted keys of older versions
-     * @param invalidationsHeard received messages about changes in this cluster
+     * @param invalidationsHeard received invalidation messages for this cluster
      */
     public record Redis(
             boolean connected,

@@ -7,11 +7,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /**
- * The key of an answer. Equal keys have equal answers, within the time for which these are valid.
+ * The key of a cached answer. Equal keys have equal answers, within the answers' period of validity.
  *
- * @param cluster id of the cluster, because other clusters have other histories
- * @param scope what the answer depends on, see {@link #branch}
- * @param version index of the last entry that changed the scope
+ * @param cluster the cluster's id, because log indexes of different clusters are unrelated
+ * @param scope the data on which the answer depends; see {@link #branch}
+ * @param version the index of the last entry that changed the scope
  * @param query the query in its canonical form
  */
 public record CacheKey(String cluster, String scope, long version, String query) {
@@ -35,7 +35,7 @@ public record CacheKey(String cluster, String scope, long version, String query)
         return PREFIX + cluster + ":" + scope + ":";
     }
 
-    /** The key in Redis for the set of a scope's keys. */
+    /** Returns the Redis key of the sorted set that lists a scope's keys. */
     static String index(String cluster, String scope) {
         return prefix(cluster, scope) + "keys";
     }

@@ -11,7 +11,7 @@ import java.time.Instant;
  */
 public record CachedAnswer<T>(T value, long version, Instant from, Instant until) {
 
-    /** Whether the answer is valid for a caller whose time is {@code now}. */
+    /** Returns whether the answer is valid for a caller whose time is {@code now}. */
     public boolean holdsAt(Instant now) {
         return !now.isBefore(from) && now.isBefore(until);
     }

@@ -20,19 +20,19 @@ final class CircuitBreaker {
     private long pauseNanos = PAUSE_MIN.toNanos();
     private long nextTryNanos;
 
-    /** @param nanos a clock that never goes back */
+    /** @param nanos a monotonic clock */
     CircuitBreaker(LongSupplier nanos) {
         this.nanos = nanos;
     }
 
-    /** The order determines the metric's values. */
+    /** The breaker's state. The ordinals are the values of a metric, so their order must not change. */
     enum State {
         CLOSED,
         HALF_OPEN,
         OPEN
     }
 
-    /** Whether the caller may make a call. If so, it must report the outcome. */
+    /** Returns whether a call is allowed. If so, the caller must report its outcome. */
     synchronized boolean allows() {
         if (state == State.CLOSED) {
             return true;

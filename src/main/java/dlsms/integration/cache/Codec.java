@@ -8,6 +8,6 @@ public interface Codec<T> {
     /** @throws IllegalArgumentException if the bytes don't come from {@link #encode} */
     T decode(byte[] bytes);
 
-    /** Returns the approximate memory of a value. */
+    /** Returns the approximate heap size of a value, in bytes. */
     long heapBytes(T value);
 }

@@ -4,8 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * The message that is published when a scope has changed. It consists of three words, so that other programs can read
- * it too.
+ * The message that is published when a cache scope has changed. It is plain text with three fields, so that other
+ * programs can read it too.
  *
  * @param index answers of earlier versions are obsolete
  */
@@ -20,7 +20,7 @@ record Invalidation(String cluster, long index, String scope) {
         return (cluster + " " + index + " " + scope).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns an empty result if the message is invalid. */
+    /** Parses a message, or returns empty if it is invalid. */
     static Optional<Invalidation> parse(byte[] bytes) {
         if (bytes.length > BYTES_MAX) {
             return Optional.empty();

@@ -21,19 +21,19 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes keys of older versions from Redis and informs the other nodes. This only saves memory and isn't needed for
- * correct answers. Callers don't wait, and failed work is tried again. Has one thread.
+ * correct answers. The work runs on a background thread and is retried after failures.
  */
 final class Invalidator implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Invalidator.class);
 
-    /** The most scopes that may wait. Keys of further ones expire after their lifetime. */
+    /** The maximum number of pending scopes. The keys of further scopes are left to expire. */
     static final int SCOPES_MAX = 10_000;
 
     /**
      * Changes of a scope within this time are combined, because a busy cluster commits dozens of batches in a second.
      */
-    private static final Duration GATHER = Duration.ofMillis(50);
+    private static final Duration BATCH_DELAY = Duration.ofMillis(50);
 
     private static final int KEYS_AT_ONCE = 500;
     private static final Duration COMMAND_TIMEOUT = Duration.ofMillis(500);
@@ -43,29 +43,29 @@ final class Invalidator implements AutoCloseable {
     private final Supplier<Optional<String>> cluster;
     private final CacheCounters counters;
     private final TreeMap<String, Long> waiting = new TreeMap<>();
-    private boolean underWay;
+    private boolean scheduled;
     private final ScheduledExecutorService thread = BackgroundThreads.thread("redis-invalidator");
 
-    /** @param cluster id of the cluster; empty until it is founded */
+    /** @param cluster supplies the cluster's id; empty until the cluster is initialized */
     Invalidator(RedisLink link, Supplier<Optional<String>> cluster, CacheCounters counters) {
         this.link = link;
         this.cluster = cluster;
         this.counters = counters;
     }
 
-    /** Reports changed scopes, each with the index of the newest entry that changed it. Any thread. */
+    /** Reports changed scopes, each with the index of the newest entry that changed it. Thread-safe. */
     synchronized void changed(SortedMap<String, Long> scopes) {
         scopes.forEach((scope, index) -> {
             if (waiting.size() < SCOPES_MAX || waiting.containsKey(scope)) {
                 waiting.merge(scope, index, Math::max);
             }
         });
-        go(GATHER);
+        scheduleWork(BATCH_DELAY);
     }
 
-    private synchronized void go(Duration after) {
-        if (!underWay && !waiting.isEmpty()) {
-            underWay = true;
+    private synchronized void scheduleWork(Duration after) {
+        if (!scheduled && !waiting.isEmpty()) {
+            scheduled = true;
             thread.schedule(this::work, after.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
@@ -79,9 +79,9 @@ final class Invalidator implements AutoCloseable {
             LOG.error("event=invalidation-failed scopes={}", taken.size(), e);
         }
         synchronized (this) {
-            underWay = false;
+            scheduled = false;
         }
-        go(done ? GATHER : PAUSE_AFTER_FAILURE);
+        scheduleWork(done ? BATCH_DELAY : PAUSE_AFTER_FAILURE);
     }
 
     private synchronized SortedMap<String, Long> take() {
@@ -90,7 +90,7 @@ final class Invalidator implements AutoCloseable {
         return taken;
     }
 
-    /** @return whether Redis did everything; the rest will be tried again */
+    /** @return whether all scopes were cleared; the remaining ones are retried later */
     private boolean clear(String id, SortedMap<String, Long> scopes) {
         var left = new TreeMap<>(scopes);
         try {
@@ -113,7 +113,7 @@ final class Invalidator implements AutoCloseable {
     private void clear(Invalidation gone) {
         var commands = link.commands().orElseThrow(() -> new RedisTroubleException("Redis is away"));
         while (unlinkSome(commands, gone) == KEYS_AT_ONCE) {
-            // There are more keys.
+            // A full batch was deleted, so there may be more keys.
         }
         await(commands.publish(Invalidation.CHANNEL, gone.bytes()));
     }
@@ -134,7 +134,7 @@ final class Invalidator implements AutoCloseable {
         if (names.isEmpty()) {
             return 0;
         }
-        // Other programs may have added names to our index. Their own keys must not be deleted.
+        // Other programs may have added their keys to our index. Delete only keys with our prefix.
         String prefix = CacheKey.prefix(gone.cluster(), gone.scope());
         String[] ours = names.stream()
                 .map(name -> new String(name, StandardCharsets.UTF_8))

@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
- * The answers in this process. For each query it stores the answer of the newest version, and drops the least recently
- * used ones when memory is full. Any thread except the loop's, which must never wait for a lock.
+ * The in-process cache. It stores the newest answer to each query, and evicts the least recently used ones when it is
+ * full. Thread-safe, but must not be used on the main loop, which must never wait for a lock.
  */
 final class LocalAnswers<T> {
 
-    /** An answer may use at most one in this many parts of the memory. */
+    /** A single answer may use at most 1 / {@code ANSWERS_MIN} of the cache's memory. */
     private static final int ANSWERS_MIN = 8;
 
     private final long bytesMax;
@@ -46,7 +46,7 @@ final class LocalAnswers<T> {
                 .map(held -> held.answer().value());
     }
 
-    /** Stores an answer in place of an older one, unless it is too large or older itself. */
+    /** Stores an answer, unless it is too large or a newer version is already cached. */
     synchronized void put(CacheKey key, CachedAnswer<T> answer, long answerBytes) {
         Question question = Question.of(key);
         Held<T> before = byUse.get(question);
@@ -73,7 +73,7 @@ final class LocalAnswers<T> {
         });
     }
 
-    /** The approximate memory of all answers. */
+    /** Returns the approximate heap size of all answers. */
     synchronized long bytes() {
         return bytes;
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /**
  * The address of Redis in the form {@code redis://[[USER]:PASSWORD@]HOST[:PORT][/DATABASE]}, or {@code rediss://…} for
- * TLS. Its text never contains the password.
+ * TLS. {@link #toString} never includes the password.
  */
 public final class RedisAddress {
 
@@ -51,9 +51,9 @@ public final class RedisAddress {
     }
 
     /**
-     * Returns a copy for TLS with a certificate authority that Java doesn't know.
+     * Returns a copy that trusts the given certificate authority for TLS.
      *
-     * @throws IllegalArgumentException without TLS
+     * @throws IllegalArgumentException if the address doesn't use TLS
      */
     public RedisAddress signedBy(Path certificate) {
         if (!url.getScheme().equals(SECURE)) {

@@ -19,13 +19,15 @@ import java.util.function.Supplier;
  */
 final class RedisAnswers implements AutoCloseable {
 
-    /** The most keys in the index of a scope. Further ones just expire after their lifetime. */
+    /** The maximum number of keys in a scope's index. Further keys are left to expire. */
     static final int KEYS_INDEXED_MAX = 10_000;
 
-    /** Nobody waits for writes, so they may take this many times as long as a look-up. */
+    /**
+     * The timeout of a write, as a multiple of the lookup timeout. It can be longer because no caller waits for writes.
+     */
     private static final int STORE_TIMEOUTS = 10;
 
-    /** After this many consecutive failures, and again after as many more, the connection is replaced. */
+    /** The connection is replaced after every run of this many consecutive failures. */
     private static final int RENEW_AFTER_FAILURES = CircuitBreaker.FAILURES_MAX + 2;
 
     private final RedisLink link;
@@ -112,7 +114,7 @@ final class RedisAnswers implements AutoCloseable {
         return false;
     }
 
-    /** Returns the counter for the outcome. */
+    /** Writes the value, and returns the counter to increment for the outcome. */
     private CompletableFuture<LongAdder> store(
             RedisAsyncCommands<String, byte[]> commands, CacheKey key, byte[] value) {
         if (value.length > settings.answerBytesMax()) {

@@ -37,7 +37,7 @@ final class RedisLink implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RedisLink.class);
 
-    /** The most commands that may wait for an answer; further ones are refused. */
+    /** The maximum number of commands awaiting a reply; further ones are rejected. */
     static final int COMMANDS_MAX = 1_000;
 
     private static final Duration HANDSHAKE = Duration.ofSeconds(2);
@@ -51,25 +51,25 @@ final class RedisLink implements AutoCloseable {
     private final RedisAddress address;
     private final RedisURI uri;
     private final String channel;
-    private final BiConsumer<String, byte[]> heard;
+    private final BiConsumer<String, byte[]> onMessage;
     private final ClientResources resources;
     private final RedisClient client;
     private final ScheduledExecutorService thread = BackgroundThreads.thread("redis-link");
 
     private volatile Optional<StatefulRedisConnection<String, byte[]>> commands = Optional.empty();
-    private volatile Optional<StatefulRedisPubSubConnection<String, byte[]>> hearing = Optional.empty();
-    // Only for this object's thread.
+    private volatile Optional<StatefulRedisPubSubConnection<String, byte[]>> subscription = Optional.empty();
+    // Whether the current outage has been logged. This field and the next two are confined to the link's thread.
     private boolean reported;
-    private boolean deaf;
+    private boolean subscribeFailed;
     // True from the first attempt until both connections exist. No other attempt may begin meanwhile.
     private boolean connecting;
 
-    /** @param heard receives messages of the channel on a thread of the Redis client; must be quick */
-    RedisLink(RedisAddress address, String channel, BiConsumer<String, byte[]> heard) {
+    /** @param onMessage receives the channel's messages on a thread of the Redis client; must be quick */
+    RedisLink(RedisAddress address, String channel, BiConsumer<String, byte[]> onMessage) {
         this.address = address;
         this.uri = address.uri(HANDSHAKE);
         this.channel = channel;
-        this.heard = heard;
+        this.onMessage = onMessage;
         this.resources = DefaultClientResources.builder()
                 .ioThreadPoolSize(IO_THREADS)
                 .computationThreadPoolSize(IO_THREADS)
@@ -107,7 +107,7 @@ final class RedisLink implements AutoCloseable {
         thread.execute(this::connect);
     }
 
-    /** Empty if Redis is unavailable. */
+    /** Returns the command interface, or empty if Redis is unavailable. */
     Optional<RedisAsyncCommands<String, byte[]>> commands() {
         return commands.filter(StatefulConnection::isOpen).map(StatefulRedisConnection::async);
     }
@@ -131,45 +131,45 @@ final class RedisLink implements AutoCloseable {
         });
     }
 
-    // The client itself reconnects whenever an established connection breaks.
+    // Opens the missing connections. The Redis client itself reconnects if an established connection breaks.
     private void connect() {
-        connecting = commands.isEmpty() || hearing.isEmpty();
+        connecting = commands.isEmpty() || subscription.isEmpty();
         if (commands.isEmpty()) {
             client.connectAsync(CODEC, uri).whenCompleteAsync((made, error) -> connected(made, error), thread);
-        } else if (hearing.isEmpty()) {
-            client.connectPubSubAsync(CODEC, uri).whenCompleteAsync((made, error) -> hears(made, error), thread);
+        } else if (subscription.isEmpty()) {
+            client.connectPubSubAsync(CODEC, uri).whenCompleteAsync((made, error) -> subscriptionConnected(made, error), thread);
         }
     }
 
     private void connected(StatefulRedisConnection<String, byte[]> made, Throwable error) {
         if (error != null) {
-            again(error);
+            retryConnect(error);
             return;
         }
         commands = Optional.of(made);
         connect();
     }
 
-    private void hears(StatefulRedisPubSubConnection<String, byte[]> made, Throwable error) {
+    private void subscriptionConnected(StatefulRedisPubSubConnection<String, byte[]> made, Throwable error) {
         if (error != null) {
-            again(error);
+            retryConnect(error);
             return;
         }
         made.addListener(new RedisPubSubAdapter<>() {
             @Override
             public void message(String on, byte[] message) {
-                heard.accept(on, message);
+                onMessage.accept(on, message);
             }
         });
-        hearing = Optional.of(made);
+        subscription = Optional.of(made);
         connecting = false;
         reported = false;
         LOG.info("event=redis-connected redis={}", address);
         subscribe(made);
     }
 
-    // Subscribing repeatedly has no side effects in Redis. So it is done regularly, which corrects a refused or lost
-    // subscription whatever the cause.
+    // Subscribes to the channel, and repeats that periodically. Subscribing is idempotent, so this repairs a refused or
+    // lost subscription whatever the cause.
     private void subscribe(StatefulRedisPubSubConnection<String, byte[]> connection) {
         connection
                 .async()
@@ -180,17 +180,17 @@ final class RedisLink implements AutoCloseable {
     }
 
     private void subscribed(StatefulRedisPubSubConnection<String, byte[]> connection, Optional<Throwable> error) {
-        if (hearing.filter(connection::equals).isEmpty()) {
+        if (subscription.filter(connection::equals).isEmpty()) {
             return;
         }
-        if (error.isPresent() && !deaf) {
+        if (error.isPresent() && !subscribeFailed) {
             LOG.warn("event=redis-not-heard redis={} why={}", address, reason(error.get()));
         }
-        deaf = error.isPresent();
+        subscribeFailed = error.isPresent();
         thread.schedule(() -> subscribe(connection), SUBSCRIBE_AGAIN.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private void again(Throwable error) {
+    private void retryConnect(Throwable error) {
         if (!reported) {
             LOG.warn("event=redis-away redis={} why={}", address, reason(error));
             reported = true;
@@ -208,9 +208,9 @@ final class RedisLink implements AutoCloseable {
 
     private void drop() {
         commands.ifPresent(StatefulConnection::closeAsync);
-        hearing.ifPresent(StatefulConnection::closeAsync);
+        subscription.ifPresent(StatefulConnection::closeAsync);
         commands = Optional.empty();
-        hearing = Optional.empty();
+        subscription = Optional.empty();
     }
 
     @Override
@@ -218,7 +218,7 @@ final class RedisLink implements AutoCloseable {
         thread.shutdownNow();
         // The client closes its connections.
         client.shutdownAsync(0, HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS).join();
-        // Its threads are daemons, so nothing has to wait for their end.
+        // The client's threads are daemons, so there is no need to wait for them.
         resources.shutdown(0, HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

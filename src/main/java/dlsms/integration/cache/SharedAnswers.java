@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * The answers that nodes share through Redis, as objects instead of bytes. The key alone determines the right answer,
- * so no failure of Redis can cause a wrong one. Any thread except the loop's.
+ * so no failure of Redis can cause a wrong one. Thread-safe, but must not be used on the main loop.
  */
 final class SharedAnswers<T> implements AutoCloseable {
 
@@ -41,7 +41,7 @@ final class SharedAnswers<T> implements AutoCloseable {
         this.counters = counters;
         this.changed = changed;
         this.stableScopes = new StableScopes(place.settings().settle(), System::nanoTime);
-        this.link = new RedisLink(place.redis(), Invalidation.CHANNEL, (channel, message) -> heard(message));
+        this.link = new RedisLink(place.redis(), Invalidation.CHANNEL, (channel, message) -> onInvalidation(message));
         this.redis = new RedisAnswers(link, place.settings(), counters);
         this.invalidator = new Invalidator(link, () -> cluster.get().map(Cluster::id), counters);
     }
@@ -52,8 +52,8 @@ final class SharedAnswers<T> implements AutoCloseable {
     }
 
     /**
-     * Whether a look-up is worthwhile. If the scope has just changed, it may change again before anybody could use the
-     * stored answer.
+     * Returns whether a lookup in Redis is worthwhile. A scope that has just changed may change again before anybody
+     * could use the stored answer.
      */
     boolean isStable(CacheKey key) {
         boolean is = stableScopes.is(key);
@@ -120,7 +120,7 @@ final class SharedAnswers<T> implements AutoCloseable {
         invalidator.changed(scopes);
     }
 
-    private void heard(byte[] message) {
+    private void onInvalidation(byte[] message) {
         Invalidation.parse(message)
                 .filter(gone -> cluster.get()
                         .map(Cluster::id)

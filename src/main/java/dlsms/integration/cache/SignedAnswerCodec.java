@@ -28,7 +28,9 @@ final class SignedAnswerCodec {
 
     private final SecretKeySpec secret;
 
-    /** @param clusterSecret the MAC's secret is derived from it, so that it reveals nothing about tokens */
+    /**
+     * @param clusterSecret the MAC key is derived from this secret, so that MACs reveal nothing about the key of tokens
+     */
     SignedAnswerCodec(byte[] clusterSecret) {
         var from = new SecretKeySpec(clusterSecret, ALGORITHM);
         this.secret = new SecretKeySpec(mac(from).doFinal(PURPOSE.getBytes(StandardCharsets.UTF_8)), ALGORITHM);
@@ -58,7 +60,7 @@ final class SignedAnswerCodec {
             value.get(query);
             byte[] answer = new byte[value.remaining()];
             value.get(answer);
-            // The key contains only a hash of the query.
+            // Compare the full query, because the Redis key contains only its hash.
             return key.query().equals(new String(query, StandardCharsets.UTF_8))
                     ? Optional.of(new CachedAnswer<>(answer, key.version(), from, until))
                     : Optional.empty();

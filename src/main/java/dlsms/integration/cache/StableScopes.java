@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  */
 final class StableScopes {
 
-    /** When there are more scopes, all are forgotten and count as new. */
+    /** The maximum number of tracked scopes. At this limit the map is cleared. */
     static final int SCOPES_MAX = 10_000;
 
     private final long afterNanos;
@@ -25,7 +25,7 @@ final class StableScopes {
 
     private record Since(long version, long nanos) {}
 
-    /** Whether the key's version has been the newest one of its scope for long enough, as far as this process knows. */
+    /** Returns whether the key's version has been its scope's newest for long enough, as far as this process knows. */
     boolean is(CacheKey key) {
         long now = nanos.getAsLong();
         if (scopes.size() >= SCOPES_MAX) {

@@ -12,12 +12,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * One row of the audit log, for readers.
+ * One row of the audit log, as returned by a search.
  *
- * @param user the number of who did it; 0: no user
- * @param before as JSON
- * @param after as JSON
- * @param otherSeat the seat of the other row of a move, which has one row for each seat; 0 for other events
+ * @param user the actor's user number, or 0 if the actor has no account
+ * @param before the record before the event, as JSON
+ * @param after the record after the event, as JSON
+ * @param otherSeat a move has one row per seat, and this is the other row's seat; 0 for other events
  */
 public record AuditEntry(
         AuditQuery.LogPosition place,
@@ -30,7 +30,7 @@ public record AuditEntry(
         String reason,
         int otherSeat) {
 
-    /** The fields of an account that say who somebody is. */
+    /** The fields of an account that identify a person. */
     private static final List<String> PERSONAL = List.of("student_id", "name", "card", "email");
 
     /** Returns the number of the record that has changed. */
@@ -56,7 +56,7 @@ public record AuditEntry(
                 .or(() -> number(record, "seat_id"));
     }
 
-    /** Returns the place for loans that the event is about, or that an applicant had before it. */
+    /** Returns the loan place that the event is about, or that the applicant had before the event. */
     public Optional<Integer> loanPlace() {
         JsonObject record = latest();
         return number(record, record.has("out_of_order") ? "id" : "place_id")
@@ -81,7 +81,9 @@ public record AuditEntry(
         return before.isPresent() ? number(latest(), "seat_id") : Optional.of(otherSeat);
     }
 
-    /** Returns the entry as it is in PostgreSQL once the erasure of these users has arrived there. */
+    /**
+     * Returns the row without the personal data of erased users, as PostgreSQL has it once the erasure is projected.
+     */
     public AuditEntry without(Predicate<Integer> erased) {
         boolean isAboutErased = person().filter(erased).isPresent();
         UnaryOperator<String> cleaned = isAboutErased ? AuditEntry::impersonal : UnaryOperator.identity();
@@ -107,7 +109,7 @@ public record AuditEntry(
         return after.or(() -> before).map(AuditEntry::json).orElseGet(JsonObject::new);
     }
 
-    // An erased account has lost its student ID, but every account has this field.
+    // Recognizes an account by its "staff" field, because an erased account has no student ID.
     private static boolean isAccount(JsonObject record) {
         return record.has("staff");
     }
@@ -118,7 +120,7 @@ public record AuditEntry(
                 .map(JsonElement::getAsInt);
     }
 
-    /** The fields that have changed, or all fields of a new record. */
+    /** Returns a text that lists the changed fields, or all fields of a new record. */
     public String text() {
         JsonObject old = before.map(AuditEntry::json).orElseGet(JsonObject::new);
         JsonObject now = after.map(AuditEntry::json).orElseGet(JsonObject::new);

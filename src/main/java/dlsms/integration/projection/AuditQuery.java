@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What somebody wants to know of the audit log.
+ * A search in the audit log.
  *
- * @param until not this moment itself
- * @param user who did it, or whom it concerns; empty: anybody
- * @param seat the number of the seat that it is about; empty: any event
- * @param words all of them stand in the row, in any letter case
- * @param before only rows that are older than this one
- * @param rowsMax so many of the newest
+ * @param until the end of the time range, exclusive
+ * @param user matches rows that this user caused or is the subject of; empty matches all
+ * @param seat matches rows about the seat with this number; empty matches all
+ * @param words words that must all occur in the row, ignoring case
+ * @param before matches only rows older than this position
+ * @param rowsMax the maximum number of rows, newest first
  */
 public record AuditQuery(
         Instant from,
@@ -23,10 +23,10 @@ public record AuditQuery(
         Optional<LogPosition> before,
         int rowsMax) {
 
-    /** A row's place in the log. */
+    /** A row's position: the index of its log entry, and the event's ordinal within that entry. */
     public record LogPosition(long index, int ordinal) {
 
-        /** As a page's token has it. */
+        /** Parses a position from a page token. */
         public static Optional<LogPosition> parse(String text) {
             String[] parts = text.split("/", 2);
             try {

@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One row of the audit log.
+ * One row to be written to the audit log.
  *
- * @param ordinal of the event within its entry, from 0
+ * @param ordinal the event's position within its log entry, from 0
  */
 record AuditRow(LogPosition position, int ordinal, Instant at, Actor actor, EventText event) {
 
     private static final String GAP = "Gap";
 
-    /** One for each event. */
+    /** Returns one row for each event of the entries. */
     static List<AuditRow> of(List<OutboxEntry> entries) {
         var rows = new ArrayList<AuditRow>();
         for (OutboxEntry entry : entries) {
@@ -30,7 +30,7 @@ record AuditRow(LogPosition position, int ordinal, Instant at, Actor actor, Even
         return rows;
     }
 
-    /** Says that what the entries {@code from} to {@code to} did is not known here. */
+    /** Returns a row which records that the events of the log entries {@code from} to {@code to} are missing. */
     static AuditRow gap(long from, long to, Instant noticed) {
         var json = new JsonObject();
         json.addProperty("from", from);

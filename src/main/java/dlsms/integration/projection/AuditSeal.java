@@ -17,19 +17,16 @@ import java.util.TreeMap;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/**
- * Makes the seal that stands at each row of the audit log: a hash of all that the row says, which only who knows the
- * cluster's secret can make. Any thread.
- */
+/** Computes the seal of an audit log row: an HMAC of its content, keyed by the cluster's secret. Thread-safe. */
 final class AuditSeal {
 
-    /** The columns of which {@link #texts(ResultSet)} makes what is sealed. */
+    /** The columns that the seal covers; see {@link #texts(ResultSet)}. */
     static final String COLUMNS =
             "log_index, ordinal, term, at, actor_user_id, actor_staff, actor, event, before, after, reason\n";
 
     private static final String HASH = "HmacSHA256";
 
-    /** The cluster's secret has another use, too. */
+    /** The label from which the seal's key is derived, because the cluster's secret also has other uses. */
     private static final byte[] USE = "audit log".getBytes(StandardCharsets.US_ASCII);
 
     private final SecretKeySpec key;
@@ -48,7 +45,7 @@ final class AuditSeal {
         }
     }
 
-    /** @param number of the row: so none can be moved, or taken away */
+    /** @param number the row's sequence number, which is sealed too so that moved or deleted rows are detected */
     byte[] of(long number, List<String> texts) {
         Mac mac = mac(key);
         mac.update(Long.toString(number).getBytes(StandardCharsets.US_ASCII));
@@ -60,17 +57,17 @@ final class AuditSeal {
         return mac.doFinal();
     }
 
-    /** That of a row that PostgreSQL has, with its number. */
+    /** Computes the seal of a row read from PostgreSQL. */
     byte[] of(ResultSet row) throws SQLException {
         return of(row.getLong("number"), texts(row));
     }
 
-    /** Whether a row that PostgreSQL has is as it was written. */
+    /** Returns whether a row read from PostgreSQL still matches its seal. */
     boolean isSound(ResultSet row) throws SQLException {
         return Arrays.equals(row.getBytes("seal"), of(row));
     }
 
-    /** The texts of a row that is about to be written. */
+    /** Returns the values to seal for a row that is about to be written. */
     static List<String> texts(AuditRow row) {
         return List.of(
                 Long.toString(row.position().index()),
@@ -86,7 +83,7 @@ final class AuditSeal {
                 Cells.text(row.actor().reason()));
     }
 
-    /** The same of one that PostgreSQL has. */
+    /** Returns the values to seal for a row read from PostgreSQL. */
     private static List<String> texts(ResultSet row) throws SQLException {
         return List.of(
                 Long.toString(row.getLong("log_index")),
@@ -106,7 +103,7 @@ final class AuditSeal {
                 row.getString("reason"));
     }
 
-    // PostgreSQL has an order of its own for what stands in JSON.
+    // Sorts the keys of JSON objects, because PostgreSQL doesn't preserve their order.
     private static String sorted(String json) {
         return sorted(JsonParser.parseString(json)).toString();
     }

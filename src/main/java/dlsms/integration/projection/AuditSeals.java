@@ -8,7 +8,7 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 import org.jdbi.v3.core.statement.Query;
 
-/** Numbers and seals the rows of one cluster's audit log. One thread, within a transaction. */
+/** Numbers and seals the rows of one cluster's audit log. Confined to one thread and one transaction. */
 final class AuditSeals {
 
     private static final String PRESENT = """
@@ -18,7 +18,7 @@ final class AuditSeals {
     private static final String NEWEST =
             "SELECT coalesce(max(number), 0) FROM projection.audit_log WHERE cluster = :cluster";
 
-    /** All rows that speak of a user, or of what the same entry did. */
+    /** Selects all rows caused by the given users, and all rows of the log entries that concern them. */
     private static final String OF_USER = "SELECT number, seal, " + AuditSeal.COLUMNS + """
              FROM projection.audit_log WHERE cluster = :cluster AND number IS NOT NULL AND (
                 actor_user_id = ANY(:users) OR log_index IN (
@@ -48,7 +48,9 @@ final class AuditSeals {
 
     record Sealed(long number, byte[] seal) {}
 
-    /** These rows are written next. Some may be there: a database can be older than its histories. */
+    /**
+     * Prepares to write these rows. Some may already exist, because the other tables can be older than the audit log.
+     */
     void prepare(List<AuditRow> rows) {
         present = new HashSet<>(handle.createQuery(PRESENT)
                 .bind("cluster", cluster)
@@ -59,7 +61,7 @@ final class AuditSeals {
         number = newest(handle, cluster);
     }
 
-    /** The number of the newest row that has one; 0: none has. */
+    /** Returns the highest row number, or 0 if no row is numbered. */
     static long newest(Handle handle, int cluster) {
         return handle.createQuery(NEWEST)
                 .bind("cluster", cluster)
@@ -67,7 +69,7 @@ final class AuditSeals {
                 .one();
     }
 
-    /** Empty: it is there, and stays as it is. */
+    /** Returns the number and the seal for a new row, or empty if the row already exists. */
     Optional<Sealed> next(AuditRow row) {
         if (present.contains(new LogPosition(row.position().index(), row.ordinal()))) {
             return Optional.empty();
@@ -76,12 +78,12 @@ final class AuditSeals {
         return Optional.of(new Sealed(number, seal.of(number, AuditSeal.texts(row))));
     }
 
-    /** The numbers of the rows that speak of these users, but for those that somebody has changed. */
+    /** Returns the numbers of the rows about these users whose seals are intact. */
     List<Long> soundOf(List<Integer> users) {
         return sound(handle.createQuery(OF_USER).bind("cluster", cluster).bindArray("users", Integer.class, users));
     }
 
-    /** Returns the numbers of the query's rows that nobody has changed. */
+    /** Returns the numbers of the query's rows whose seals are intact. */
     List<Long> sound(Query rows) {
         return rows
                 .map((row, context) -> seal.isSound(row) ? Optional.of(row.getLong("number")) : Optional.<Long>empty())
@@ -90,7 +92,7 @@ final class AuditSeals {
                 .toList();
     }
 
-    /** They say less now, for somebody was erased or names were dropped. */
+    /** Recomputes the seals of these rows after personal data was removed from them. */
     void renew(List<Long> numbers) {
         if (numbers.isEmpty()) {
             return;

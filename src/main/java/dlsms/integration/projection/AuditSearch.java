@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** Finds rows of the audit log, the newest first. One thread, within a transaction. */
+/** Searches the audit log, newest rows first. Runs within the caller's transaction. */
 final class AuditSearch {
 
     private static final String ROWS = """
@@ -41,7 +41,7 @@ final class AuditSearch {
                 .bindArray(
                         "words",
                         String.class,
-                        query.words().stream().map(AuditSearch::anywhere).toList())
+                        query.words().stream().map(AuditSearch::containsPattern).toList())
                 .bind("rows", query.rowsMax())
                 .map((row, context) -> new AuditEntry(
                         new AuditQuery.LogPosition(row.getLong("log_index"), row.getInt("ordinal")),
@@ -56,8 +56,8 @@ final class AuditSearch {
                 .list();
     }
 
-    /** What stands for other letters elsewhere stands for itself here. */
-    private static String anywhere(String word) {
+    /** Returns a LIKE pattern that matches the word anywhere, with its wildcard characters escaped. */
+    private static String containsPattern(String word) {
         return "%" + Cells.text(word).replaceAll("[\\\\%_]", "\\\\$0") + "%";
     }
 }

@@ -6,10 +6,10 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Values as PostgreSQL takes them: whatever a record holds, none of it may stop the projector. */
+/** Converts values to a form that PostgreSQL accepts, so that no content of a record can stop the projector. */
 final class Cells {
 
-    /** Beyond these, tools that read the tables give up, and PostgreSQL not much later. */
+    /** The earliest storable time. Client tools fail outside the years 1 to 9999, and PostgreSQL not far beyond. */
     private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
 
     private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999Z");
@@ -18,7 +18,7 @@ final class Cells {
 
     private Cells() {}
 
-    /** PostgreSQL has no text with a NUL, nor with half a character: each of them becomes U+FFFD. */
+    /** Replaces NUL characters and unpaired surrogates, which PostgreSQL rejects, with U+FFFD. */
     static String text(String text) {
         return text.codePoints().allMatch(Cells::isStorable)
                 ? text
@@ -32,13 +32,13 @@ final class Cells {
         return point != 0 && (point < Character.MIN_SURROGATE || point > Character.MAX_SURROGATE);
     }
 
-    /** The nearest moment of the years 1 to 9999, to the microsecond. */
+    /** Clamps the moment to the years 1 to 9999 and truncates it to microseconds. */
     static Instant moment(Instant moment) {
         Instant within = moment.isBefore(FIRST) ? FIRST : moment.isAfter(LAST) ? LAST : moment;
         return within.truncatedTo(ChronoUnit.MICROS);
     }
 
-    /** The same, as the driver takes it. */
+    /** Clamps the moment and converts it to the JDBC driver's type. */
     static OffsetDateTime time(Instant moment) {
         return moment(moment).atOffset(ZoneOffset.UTC);
     }

@@ -5,7 +5,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A column of a {@link RecordTable}. @param value is an Integer, a String, a Boolean or an Instant */
+/**
+ * A column of a {@link RecordTable}.
+ *
+ * @param value extracts the column's value: an Integer, a String, a Boolean or an Instant
+ */
 record Column<R>(String name, boolean isTime, Function<R, Optional<?>> value) {
 
     Column(String name, Function<R, Optional<?>> value) {

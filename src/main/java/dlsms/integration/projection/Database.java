@@ -10,23 +10,23 @@ import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.transaction.TransactionIsolationLevel;
 
 /**
- * The way to PostgreSQL. Connects when it is first asked, not before; makes or updates the tables then. Any thread; a
- * call may take until {@link #SOCKET_TIMEOUT}.
+ * The connection pool for PostgreSQL. It connects on first use, and then creates or migrates the tables. Thread-safe; a
+ * call may block for up to {@link #SOCKET_TIMEOUT}.
  */
 final class Database implements AutoCloseable {
 
-    /** Projector, one who looks, and two for the making of tables. */
+    /** The pool size: one connection for the projector, one for queries and two for migrations. */
     private static final int CONNECTIONS_MAX = 4;
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
-    /** A connection that says nothing for so long is gone. */
+    /** A connection that is silent for this long is considered dead. */
     static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration IDLE_MAX = Duration.ofMinutes(1);
 
-    // A process that is stopped or cut off in the middle of a transaction must not hold others up with its locks: the
-    // server ends its session. Who waits for such a lock gives up, and comes again.
+    // Session timeouts, so that a process that hangs or is cut off in a transaction cannot block others with its locks.
+    // The server ends an idle session, and a session that waits for a lock gives up and retries.
     private static final String SESSION = "SET idle_in_transaction_session_timeout = '5s'; SET lock_timeout = '5s'; "
             + "SET timezone = 'UTC'; SET statement_timeout = ";
 
@@ -41,7 +41,7 @@ final class Database implements AutoCloseable {
         this(url, node, Tables.MIGRATIONS);
     }
 
-    /** @param migrations where the scripts lie that make the tables */
+    /** @param migrations the locations of the migration scripts */
     Database(PostgresUrl url, String node, List<String> migrations) {
         pool = pool(url, node, STATEMENT_MAX, SOCKET_TIMEOUT);
         jdbi = Jdbi.create(pool);
@@ -58,7 +58,7 @@ final class Database implements AutoCloseable {
         config.setMinimumIdle(0);
         config.setIdleTimeout(IDLE_MAX.toMillis());
         config.setConnectionTimeout(CONNECT_TIMEOUT.plusSeconds(1).toMillis());
-        config.setInitializationFailTimeout(-1); // it need not be there yet
+        config.setInitializationFailTimeout(-1); // PostgreSQL need not be reachable yet
         config.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         config.setConnectionInitSql(SESSION + statementMax.toMillis());
         parameters(config, url, node);
@@ -78,13 +78,13 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** Commits when {@code work} returns, and takes all back where it throws. */
+    /** Runs {@code work} in a transaction, which commits if it returns and rolls back if it throws. */
     <R> R inTransaction(Function<Handle, R> work) {
         migrate();
         return jdbi.inTransaction(work::apply);
     }
 
-    /** All that {@code work} reads is of one moment. */
+    /** Runs {@code work} in a transaction whose reads all see the same snapshot. */
     <R> R atOneMoment(Function<Handle, R> work) {
         migrate();
         return jdbi.inTransaction(TransactionIsolationLevel.REPEATABLE_READ, work::apply);
@@ -97,13 +97,13 @@ final class Database implements AutoCloseable {
         }
     }
 
-    /** After a failure: the server may be another one now, or the schema gone. */
+    /** Resets the connections and rechecks the schema after a failure, as the server or the schema may have changed. */
     void beginAnew() {
         migrated = false;
         pool.getHikariPoolMXBean().softEvictConnections();
     }
 
-    /** Cuts off who is in the middle of something. */
+    /** Closes the pool, aborting any work in progress. */
     @Override
     public void close() {
         tables.close();

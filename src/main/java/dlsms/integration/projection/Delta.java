@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What entries change in the tables, taken together: of a row that changes more than once only the last is written,
- * and rows are in the order of their ids. One thread.
+ * The net changes that a batch of log entries makes to the tables. Only the last version of each row is kept, and rows
+ * are ordered by id. Not thread-safe.
  */
 final class Delta {
 
@@ -38,7 +38,7 @@ final class Delta {
         return rows;
     }
 
-    /** The changes of the entries after {@code floor}. */
+    /** Collects the changes of the entries whose index is greater than {@code floor}. */
     static Delta of(List<OutboxEntry> entries, long floor) {
         var delta = new Delta();
         for (OutboxEntry entry : entries) {
@@ -92,12 +92,12 @@ final class Delta {
         }
     }
 
-    /** The rows as they are now, by number. */
+    /** Returns the table's new and updated rows, by number. */
     SortedMap<Integer, StateRecord> written(RecordTable table) {
         return written.get(table);
     }
 
-    /** Returns the numbers of the rows that are no more. They may never have been there. */
+    /** Returns the numbers of the deleted rows. Some may never have been written. */
     SortedSet<Integer> gone(RecordTable table) {
         return gone.computeIfAbsent(table, any -> new TreeSet<>());
     }
@@ -116,17 +116,17 @@ final class Delta {
         return found;
     }
 
-    /** Every reservation with a lower number is gone; 0: none. */
+    /** Returns the number below which all reservations are deleted, or 0 if there is no such deletion. */
     int reservationsFrom() {
         return reservationsFrom;
     }
 
-    /** Reservations that have another slot or seat than before. */
+    /** Returns the numbers of the reservations whose slot or seat changed. */
     SortedSet<Integer> moved() {
         return moved;
     }
 
-    /** Which are new, or whose time was given or taken, each with the newest entry that did so. */
+    /** Returns the seats that changed or whose reservations changed, each with the index of its last change. */
     SortedMap<Integer, Long> seatsTouched() {
         return seatsTouched;
     }

@@ -12,7 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** An event for the audit log: its name, and as JSON what there was before and what there is now. */
+/** An event in the form of the audit log: its name, and the data before and after as JSON. */
 record EventText(String name, Optional<String> before, Optional<String> after) {
 
     static EventText of(SeatEvent event) {
@@ -55,7 +55,7 @@ record EventText(String name, Optional<String> before, Optional<String> after) {
         return new EventText("NamesDropped", Optional.empty(), Optional.of(json.toString()));
     }
 
-    // The message stands in notifications.
+    // Omits the message to the user, which is stored in the notifications table.
     private static EventText notified(SeatEvent.WaiterNotified notified) {
         EventText change = of(notified.change());
         JsonObject after = RecordTable.json(notified.entry());

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /**
- * The rows that there should be: those of one moment of the state, and what has happened since. Of each only its
- * fingerprint is kept. One thread.
+ * The rows that PostgreSQL should contain: a snapshot of the state plus later changes. Only a fingerprint of each row
+ * is kept. Not thread-safe.
  */
 final class Expected {
 
@@ -30,12 +30,12 @@ final class Expected {
         return prints.get(table);
     }
 
-    /** By branch and area. */
+    /** Returns the expected areas, ordered by branch and area. */
     TreeSet<RowWriter.AreaKey> areas() {
         return areas;
     }
 
-    /** What these entries have changed, those after {@code floor}. */
+    /** Applies the changes of the entries whose index is greater than {@code floor}. */
     void add(List<OutboxEntry> entries, long floor) {
         Delta delta = Delta.of(entries, floor);
         if (delta.reservationsFrom() > 0) {

@@ -2,7 +2,7 @@ package dlsms.integration.projection;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counters of the projector since the process started. Any thread. */
+/** The projector's counters since the process started. Thread-safe. */
 final class Figures {
 
     final AtomicLong batches = new AtomicLong();

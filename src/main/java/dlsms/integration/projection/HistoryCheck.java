@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Whether audit_log and notifications say what the outbox says, as far as it goes back, each thing once. What lies in a
- * gap that the audit log admits is left out. One thread, within a transaction.
+ * Checks that the tables audit_log and notifications contain each event of the outbox exactly once. Gaps that the audit
+ * log records are skipped. Confined to one thread and one transaction.
  */
 final class HistoryCheck {
 
@@ -50,7 +50,7 @@ final class HistoryCheck {
                 .list();
     }
 
-    /** @return how many rows were looked at */
+    /** @return the number of rows checked */
     long run(Outbox outbox) {
         long at = OldNames.namelessIndex(handle, position.cluster());
         while (at < position.applied()) {

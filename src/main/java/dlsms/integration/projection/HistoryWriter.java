@@ -10,8 +10,8 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Writes audit_log and notifications. A row that is there stays: what an entry did never changes. Only who somebody was
- * goes, once they are erased. One thread, within a transaction.
+ * Writes the tables audit_log and notifications. Existing rows are never changed, except to remove the personal data of
+ * erased users. Confined to one thread and one transaction.
  */
 final class HistoryWriter {
 
@@ -29,7 +29,7 @@ final class HistoryWriter {
             VALUES (:cluster, :index, :ordinal, :at, :entry, :user, :seat, :message)
             ON CONFLICT (cluster, log_index, ordinal) DO NOTHING""";
 
-    /** Only records of users have a student id. */
+    /** Removes the personal fields from the users' account records, which are recognized by their student_id. */
     private static final String FORGET = """
             UPDATE projection.audit_log
             SET before = before - '{student_id,name,card,email,language,messages}'::text[],
@@ -39,7 +39,7 @@ final class HistoryWriter {
     private static final String FORGET_ACTOR =
             "UPDATE projection.audit_log SET actor = '' WHERE cluster = :cluster AND actor_user_id = ANY(:users)";
 
-    /** What staff wrote of somebody may say who it is. It stands at all that the same entry did. */
+    /** Clears the reasons that staff gave, which may identify the user. A reason is on every row of its log entry. */
     private static final String FORGET_REASONS = """
             UPDATE projection.audit_log SET reason = '' WHERE cluster = :cluster AND reason <> '' AND log_index IN (
                 SELECT log_index FROM projection.audit_log WHERE cluster = :cluster AND reason <> '' AND (
@@ -50,20 +50,20 @@ final class HistoryWriter {
     private final int cluster;
     private final Optional<AuditSeals> seals;
 
-    /** @param seal absent: an older release may write the next rows, and knows of none */
+    /** @param seal empty while an older release, which doesn't seal rows, may still write to the audit log */
     HistoryWriter(Handle handle, int cluster, Optional<AuditSeal> seal) {
         this.handle = handle;
         this.cluster = cluster;
         this.seals = seal.map(known -> new AuditSeals(handle, cluster, known));
     }
 
-    /** @return how many rows that was */
+    /** @return the number of audit log rows for these entries */
     int write(List<OutboxEntry> entries) {
         List<AuditRow> rows = AuditRow.of(entries);
         audit(rows);
         notifications(entries);
         OldNames.droppedBefore(entries).ifPresent(before -> OldNames.advance(handle, before));
-        forget(entries.stream()
+        erase(entries.stream()
                 .flatMap(entry -> entry.events().stream())
                 .flatMap(event -> event.changed().stream())
                 .filter(changed -> changed.cause() == Cause.USER_ERASED)
@@ -72,8 +72,10 @@ final class HistoryWriter {
         return rows.size();
     }
 
-    /** What happened stays; who it was goes. Each statement reads the whole log, so it takes all users at once. */
-    private void forget(List<Integer> users) {
+    /**
+     * Removes the users' personal data but keeps the events. Each statement scans the whole log, so users are batched.
+     */
+    private void erase(List<Integer> users) {
         if (users.isEmpty()) {
             return;
         }

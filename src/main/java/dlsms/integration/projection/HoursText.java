@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Opening hours as one text, for a column. */
+/** Formats opening hours as the text of one column. */
 final class HoursText {
 
     private HoursText() {}
 
-    /** Empty: nothing is set. */
+    /** Returns the hours as text, or empty if none are set. */
     static Optional<String> week(Hours hours) {
         return text(hours.week().entrySet().stream()
                 .map(day -> day.getKey() + " " + open(day.getValue()))
                 .collect(Collectors.joining(", ")));
     }
 
-    /** Empty: nothing is set. */
+    /** Returns the hours as text, or empty if none are set. */
     static Optional<String> special(Hours hours) {
         return text(hours.special().entrySet().stream()
                 .map(day -> day.getKey() + " " + open(day.getValue().open()))

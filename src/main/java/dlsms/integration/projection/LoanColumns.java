@@ -31,7 +31,9 @@ final class LoanColumns {
             new Column<>("seat_id", place -> place.seat().map(SeatId::value)),
             flag("out_of_order", LoanPlace::outOfOrder));
 
-    /** The entries are only counted, because each member of staff must look the number up. */
+    /**
+     * The columns of an allocation. Entered numbers are only counted, so that staff cannot copy a colleague's entry.
+     */
     static final List<Column<Allocation>> ALLOCATION = List.of(
             text("title", each -> each.terms().title()),
             text("branch", each -> each.terms().branch()),
@@ -86,7 +88,10 @@ final class LoanColumns {
         return allocation.changes().reversed().stream().findFirst().map(change -> change.kind() + " " + change.place());
     }
 
-    /** Staff read the audit log, and must not learn whose ticket it is while they could still stop the draw. */
+    /**
+     * Returns the ticket only after the draw. Staff read the audit log, and must not learn a ticket's owner while they
+     * could still cancel the draw.
+     */
     private static Optional<Ticket> drawn(Application application) {
         return Optional.of(application.ticket())
                 .filter(any -> application.status() != Application.Status.APPLIED

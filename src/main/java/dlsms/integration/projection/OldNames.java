@@ -11,29 +11,31 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Takes the people out of the audit log's rows that are older than {@code keep_names_days}, and deletes the
- * notifications of that time. What happened to a seat stays, and so does who of the staff changed seats, rules and
- * settings. Confined to one thread, within a transaction.
+ * Anonymizes the audit log rows that are older than {@code keep_names_days}, and deletes the notifications of that
+ * time. The events remain, as do the names of staff who changed seats, rules and settings. Confined to one thread and
+ * one transaction.
  */
 final class OldNames {
 
     private static final int ROWS_AT_ONCE = 2_000;
 
-    /** A restored cluster also ages the rows of the clusters before it. */
+    /** Updates all clusters, so that a restored cluster also anonymizes the rows of its predecessors. */
     private static final String ADVANCE =
             "UPDATE projection.clusters SET names_dropped_before = greatest(names_dropped_before, :before)";
 
     private static final String CLUSTERS = """
             SELECT number, nameless_index FROM projection.clusters WHERE names_dropped_before IS NOT NULL
             ORDER BY number FOR NO KEY UPDATE""";
-    /** A gap has the time at which it was noticed. */
+    /**
+     * Selects the next rows and whether they have expired. Gap rows are skipped: their time is when they were noticed.
+     */
     private static final String NEXT = """
             SELECT log_index, at < (SELECT names_dropped_before FROM projection.clusters WHERE number = :cluster)
             FROM projection.audit_log WHERE cluster = :cluster AND log_index > :after AND event <> 'Gap'
             ORDER BY log_index LIMIT :rows""";
 
     private static final String RANGE = " cluster = :cluster AND log_index > :after AND log_index <= :through ";
-    /** An entry is about people if it changed an account or what belongs to one. */
+    /** Matches the rows of log entries that changed an account, or a record that belongs to a user. */
     private static final String ABOUT_PEOPLE =
             RANGE + "AND log_index IN (SELECT log_index FROM projection.audit_log WHERE" + RANGE + """
             AND (jsonb_exists(coalesce(after, before), 'user_id')
@@ -41,7 +43,7 @@ final class OldNames {
 
     private static final String SEALED = "SELECT number, seal, " + AuditSeal.COLUMNS
             + " FROM projection.audit_log WHERE number IS NOT NULL AND" + ABOUT_PEOPLE;
-    /** Only accounts have the field "staff". */
+    /** Removes the personal data. Account records, recognized by their "staff" field, are emptied completely. */
     private static final String FORGET = """
             UPDATE projection.audit_log SET actor_user_id = 0, actor = '', reason = '',
                 before = CASE WHEN jsonb_exists(before, 'staff') THEN '{}' ELSE before - '{user_id,party}'::text[] END,
@@ -56,7 +58,7 @@ final class OldNames {
     private final int ownCluster;
     private final Optional<AuditSeal> seal;
 
-    /** @param seal of this cluster. Nobody checks the seals of the clusters before it */
+    /** @param seal this cluster's seal. The seals of earlier clusters are never checked */
     OldNames(Handle handle, int ownCluster, Optional<AuditSeal> seal) {
         this.handle = handle;
         this.ownCluster = ownCluster;
@@ -67,7 +69,7 @@ final class OldNames {
 
     private record Row(long index, boolean isOld) {}
 
-    /** Returns the moment before which these entries drop names, if they do. */
+    /** Returns the latest cutoff time of these entries' name deletions, if they have any. */
     static Optional<Instant> droppedBefore(List<OutboxEntry> entries) {
         return entries.stream()
                 .flatMap(entry -> entry.events().stream())
@@ -76,12 +78,12 @@ final class OldNames {
                 .max(Comparator.naturalOrder());
     }
 
-    /** Records that rows from before that moment have to lose their names. */
+    /** Records that rows from before that moment must be anonymized. */
     static void advance(Handle handle, Instant before) {
         handle.createUpdate(ADVANCE).bind("before", Cells.time(before)).execute();
     }
 
-    /** Returns the log index up to which a cluster's rows have lost their names. */
+    /** Returns the log index up to which a cluster's rows have been anonymized. */
     static long namelessIndex(Handle handle, int cluster) {
         return handle.createQuery("SELECT nameless_index FROM projection.clusters WHERE number = :cluster")
                 .bind("cluster", cluster)
@@ -89,7 +91,7 @@ final class OldNames {
                 .one();
     }
 
-    /** Takes the names out of the next rows, and returns whether there were any. */
+    /** Anonymizes the next batch of expired rows, and returns whether there were any. */
     boolean dropSome() {
         List<Progress> clusters = handle.createQuery(CLUSTERS)
                 .map((row, context) -> new Progress(row.getInt(1), row.getLong(2)))
@@ -118,7 +120,7 @@ final class OldNames {
                 .max(Comparator.naturalOrder());
     }
 
-    // A row that somebody has changed gets no new seal, so that the change is still noticed.
+    // Anonymizes a range of rows. A row that was tampered with gets no new seal, so the tampering stays detectable.
     private void drop(Progress progress, long through) {
         Map<String, Number> range =
                 Map.of("cluster", progress.cluster(), "after", progress.after(), "through", through);

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Searches the node's own outbox as if it were the audit log, where there is no PostgreSQL. It reads the disk. */
+/** Searches the node's outbox as a substitute for the audit log when PostgreSQL is not used. Reads the disk. */
 public final class OutboxSearch {
 
     /** The disk is read in pieces of this size. One entry of an import has hundreds of events. */
@@ -34,7 +34,7 @@ public final class OutboxSearch {
         this.outbox = outbox;
     }
 
-    /** Returns the time of the oldest event; empty if none was dropped. */
+    /** Returns the time of the oldest retained event, or empty if no event has been deleted yet. */
     public Optional<Instant> keptSince() {
         long dropped = outbox.completeAfter();
         return dropped == 0 ? Optional.empty() : first(dropped).map(OutboxEntry::stamp);
@@ -57,7 +57,7 @@ public final class OutboxSearch {
                 .toList();
     }
 
-    /** Returns what a person may read of the newest {@code entriesMax} entries. */
+    /** Returns the audit rows about a user, from the newest {@code entriesMax} log entries. */
     public PersonalAudit.Rows of(UserId user, long applied, int entriesMax, int rowsMax) {
         long dropped = outbox.completeAfter();
         long oldest = Math.max(dropped, applied - entriesMax);
@@ -101,7 +101,7 @@ public final class OutboxSearch {
     }
 
     private static List<AuditEntry> matches(OutboxEntry entry, AuditQuery query, Predicate<Integer> erased) {
-        // What staff wrote about an erased person stands at all events of the entry.
+        // The reason may identify an erased user, and it applies to all events of the entry.
         boolean isAboutErased =
                 entry.events().stream().flatMap(OutboxSearch::users).anyMatch(erased);
         String reason = isAboutErased ? "" : entry.actor().reason();

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds which rows it was that the tripwire caught.
+ * Identifies the overlapping reservations after PostgreSQL has reported a violation of its exclusion constraint.
  *
- * @param epoch of the rows that were there
- * @param building absent: no rebuild was under way
- * @param written what was to be added to them
+ * @param epoch the epoch of the existing rows
+ * @param building the epoch being rebuilt, or empty if no rebuild was running
+ * @param written the reservations that were being written
  */
 record Overlap(long epoch, Optional<Long> building, Collection<Reservation> written) {
 
@@ -24,7 +24,7 @@ record Overlap(long epoch, Optional<Long> building, Collection<Reservation> writ
 
     private static final int NAMED_MAX = 20;
 
-    /** The first of {@code written} that meets another one of them, or a row that is there, in words. */
+    /** Describes the first written reservation that overlaps another written one or an existing row. */
     String rows(Database database) {
         List<Reservation> blocking = written.stream()
                 .filter(reservation -> reservation.status().blocks())
@@ -41,7 +41,7 @@ record Overlap(long epoch, Optional<Long> building, Collection<Reservation> writ
         }
     }
 
-    // In the order of their starts, of those that overlap at all, two neighbours do.
+    // Finds an overlap within the list. Once it is sorted by seat and start, comparing neighbours is enough.
     private static Optional<String> among(List<Reservation> blocking) {
         List<Reservation> ordered = blocking.stream()
                 .sorted(Comparator.comparing(Reservation::seat)

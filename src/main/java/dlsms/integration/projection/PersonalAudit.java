@@ -21,14 +21,14 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
- * A row of the audit log as the person whom it concerns may read it: without what it says of other people.
+ * An audit log row as its subject may read it, without data about other people.
  *
  * @param text the change; empty if the record belongs to somebody else
- * @param reason empty if there was none, or if it may be about somebody else
+ * @param reason the reason given by staff; empty if there was none, or if it may be about somebody else
  */
 public record PersonalAudit(Instant at, String event, By by, String text, String reason) {
 
-    /** Only accounts have the field "staff". A party names its guests by their numbers. */
+    /** Selects a user's rows. Accounts are recognized by their "staff" field; "party" lists guests by user number. */
     private static final String ROWS = """
             SELECT at, actor_user_id, actor_staff, event, reason, before, after,
                 CASE WHEN event = :notified THEN (
@@ -43,8 +43,8 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
             ORDER BY log_index DESC, ordinal DESC LIMIT :rows""";
 
     /**
-     * A reason stands at all events of its log entry. Other events than these may be side effects of a command about
-     * somebody else, such as the offer of the seat that it has freed.
+     * The events whose reason the user may read. A reason is copied to all events of its log entry, and other events
+     * may be side effects of a command about somebody else, such as the offer of a freed seat.
      */
     private static final Set<String> WITH_OWN_REASON = Stream.of(
                     Cause.USER_CHANGED,
@@ -67,7 +67,7 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
             .map(Cause::label)
             .collect(Collectors.toUnmodifiableSet());
 
-    /** The one who caused an event. Nobody learns a name, so nobody learns who has reported their seat. */
+    /** The kind of actor that caused an event. Names are withheld, so users don't learn who reported their seat. */
     public enum By {
         SELF,
         LIBRARY,
@@ -127,7 +127,7 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
         return event instanceof SeatEvent.WaiterNotified notified ? Optional.of(notified.message()) : Optional.empty();
     }
 
-    /** @param message to a user who waited */
+    /** @param message the text sent to a user on the waitlist, if any */
     private static PersonalAudit of(UserId user, Instant at, Actor actor, EventText event, Optional<String> message) {
         By by = actor.user().equals(user) ? By.SELF : actor.staff() ? By.LIBRARY : By.OTHER;
         // A removed record is shown like a new one, with all its fields.
@@ -141,7 +141,7 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
         return new PersonalAudit(at, event.name(), by, change.text(), message.orElse(reason));
     }
 
-    /** The party has the account numbers of guests. */
+    /** Removes the "party" field, which contains the account numbers of guests. */
     private static String withoutParty(String record) {
         JsonObject json = JsonParser.parseString(record).getAsJsonObject();
         json.remove("party");

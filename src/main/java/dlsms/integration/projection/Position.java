@@ -4,15 +4,16 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The row that says how far the projection has come.
+ * The row that records the projection's progress.
  *
- * @param cluster the number of {@code clusterId} in the histories
- * @param applied the tables hold what all entries up to this one did
- * @param appliedAt the stamp of the newest of them that did anything
- * @param audited the histories go so far; ahead of {@code applied} in a rebuild only
- * @param epoch of the rows that readers see
- * @param rebuildWanted nothing but a rebuild may go on from here
- * @param rebuilding the epoch that is being written
+ * @param cluster the number that stands for {@code clusterId} in the history tables
+ * @param applied the log index up to which the tables are current
+ * @param appliedAt the time stamp of the newest projected entry that had events
+ * @param audited the log index up to which the history tables are current; ahead of {@code applied} only during a
+ *     rebuild
+ * @param epoch the epoch of the rows that readers see
+ * @param rebuildWanted true if only a rebuild may continue from this position
+ * @param rebuilding the epoch that a rebuild is writing
  */
 record Position(
         String clusterId,
@@ -24,7 +25,7 @@ record Position(
         boolean rebuildWanted,
         Optional<Long> rebuilding) {
 
-    /** After all entries up to {@code through}. */
+    /** Returns the position after all entries up to {@code through} have been projected. */
     Position at(long through, Optional<Instant> stamp) {
         return new Position(
                 clusterId, cluster, through, stamp.or(() -> appliedAt), through, epoch, rebuildWanted, rebuilding);

@@ -7,7 +7,9 @@ import java.time.OffsetDateTime;
 import java.util.Optional;
 import org.jdbi.v3.core.Handle;
 
-/** The row of {@link Position}. Whoever changes it says what he took it to be: of two only one succeeds. */
+/**
+ * Reads and updates the {@link Position} row. Progress is made by compare-and-set, so only one of two writers succeeds.
+ */
 final class Positions {
 
     private static final String READ = """
@@ -33,7 +35,7 @@ final class Positions {
     private static final String WANT_REBUILD_FROM = WANT_REBUILD
             + " WHERE cluster = :cluster AND epoch = :epoch AND applied_index = :applied AND NOT rebuild_wanted";
 
-    // What stands in the audit log of that cluster already is not missing.
+    // Switches the position to this cluster. Its existing audit log rows count as audited, so they cause no gap.
     private static final String ADOPT = """
             UPDATE projection.position
             SET cluster = c.number, applied_index = 0, rebuild_wanted = true, rebuilding = NULL, updated_at = now(),
@@ -61,7 +63,7 @@ final class Positions {
 
     private Positions() {}
 
-    /** Absent: nothing was ever projected here. */
+    /** Returns the position, or empty if nothing was ever projected to this database. */
     static Optional<Position> read(Handle handle) {
         return handle.createQuery(READ).map((row, context) -> position(row)).findOne();
     }
@@ -81,13 +83,13 @@ final class Positions {
                 rebuilding);
     }
 
-    /** Where there is none yet: before the first entry. */
+    /** Creates the position before the first entry, unless one exists. */
     static void begin(Handle handle, String clusterId) {
         handle.createUpdate(NAME).bind("id", clusterId).execute();
         handle.createUpdate(BEGIN).bind("id", clusterId).execute();
     }
 
-    /** @return false: somebody else has changed it */
+    /** @return false if another writer has changed the position */
     static boolean advance(Handle handle, Position from, Position to) {
         return 1
                 == handle.createUpdate(ADVANCE)
@@ -99,12 +101,16 @@ final class Positions {
                         .execute();
     }
 
-    /** From now on only a rebuild goes on; one that is under way ends. */
+    /** Requests a rebuild. This stops normal projection and any rebuild in progress. */
     static void wantRebuild(Handle handle) {
         handle.createUpdate(WANT_REBUILD).execute();
     }
 
-    /** The same, for one who has found it too far back. @return false: somebody else has changed it */
+    /**
+     * Requests a rebuild because the position is older than the outbox.
+     *
+     * @return false if another writer has changed the position
+     */
     static boolean wantRebuild(Handle handle, Position from) {
         return 1
                 == handle.createUpdate(WANT_REBUILD_FROM)
@@ -115,9 +121,9 @@ final class Positions {
     }
 
     /**
-     * The same, from the beginning, and for this cluster whichever it was. Readers see the old rows until then.
+     * Takes the database over for this cluster and requests a rebuild. Readers see the old rows until it finishes.
      *
-     * @param applied how far the state is: what lies beyond can't be
+     * @param applied the state's applied index; audit log rows beyond it are ignored
      */
     static void adopt(Handle handle, String clusterId, long applied) {
         handle.createUpdate(NAME).bind("id", clusterId).execute();
@@ -133,7 +139,7 @@ final class Positions {
                 .one();
     }
 
-    /** @return false: somebody else has changed it */
+    /** @return false if another writer has changed the position */
     static boolean beginRebuild(Handle handle, Position from, long building) {
         return 1
                 == handle.createUpdate(BEGIN_REBUILD)
@@ -145,7 +151,7 @@ final class Positions {
                         .execute();
     }
 
-    /** Whether the rebuild is still the one; it stays so until the transaction ends. */
+    /** Returns whether this rebuild is still the current one, and locks the position until the transaction ends. */
     static boolean holdRebuild(Handle handle, long building) {
         return 1
                 == handle.createQuery(HOLD_REBUILD)
@@ -154,7 +160,7 @@ final class Positions {
                         .one();
     }
 
-    /** @return false: somebody else rebuilds */
+    /** @return false if this rebuild has been superseded */
     static boolean advanceRebuild(Handle handle, long building, long from, long to) {
         return 1
                 == handle.createUpdate(ADVANCE_REBUILD)
@@ -164,7 +170,11 @@ final class Positions {
                         .execute();
     }
 
-    /** The one moment between the old rows and the new ones. @return false: somebody else rebuilds */
+    /**
+     * Switches readers atomically from the old rows to the new ones.
+     *
+     * @return false if this rebuild has been superseded
+     */
     static boolean finishRebuild(Handle handle, long building, long audited, Instant at) {
         return 1
                 == handle.createUpdate(FINISH_REBUILD)

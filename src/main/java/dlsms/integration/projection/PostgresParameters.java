@@ -7,9 +7,8 @@ import java.util.Map;
 import org.postgresql.PGProperty;
 
 /**
- * What stands after the question mark of a URL. PostgreSQL's own tools and its driver have different names for the same
- * thing, and the driver drops a name that it doesn't know without a word: a connection that was to be encrypted in one
- * way would be made in another.
+ * Translates and validates the query parameters of a PostgreSQL URL. libpq and the JDBC driver use different names, and
+ * the driver silently ignores unknown ones, which could weaken a connection's encryption.
  */
 final class PostgresParameters {
 
@@ -25,18 +24,18 @@ final class PostgresParameters {
 
     private PostgresParameters() {}
 
-    /** {@code name=value} as the driver takes it; one that only it knows stays as it is. */
+    /** Returns {@code name=value} for the JDBC driver. Names that need no translation are passed through. */
     static String ofDriver(String name, String value) {
         return switch (name) {
             case "keepalives" -> "tcpKeepAlive=" + !value.equals("0");
             case "load_balance_hosts" -> "loadBalanceHosts=" + value.equals("random");
-            // Rows are written: no other server would do, whatever the URL says.
+            // The projector writes, so it needs the primary whatever the URL says.
             case "target_session_attrs" -> "targetServerType=primary";
             default -> NAMES.getOrDefault(name, name) + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
         };
     }
 
-    /** @throws IllegalArgumentException with the first name that the driver would drop */
+    /** @throws IllegalArgumentException if the driver would ignore one of the parameters */
     static void requireKnown(Collection<String> names) {
         names.stream()
                 .filter(name -> PGProperty.forName(name) == null)

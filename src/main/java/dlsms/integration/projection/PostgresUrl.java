@@ -12,11 +12,11 @@ import java.util.regex.Pattern;
 import org.postgresql.Driver;
 
 /**
- * Where PostgreSQL is, as its driver takes it. Never shows a password.
+ * The connection settings for PostgreSQL. {@link #toString} never includes a password.
  *
- * @param jdbc begins with {@code jdbc:postgresql:}
- * @param user absent: as the URL says, or the process's own name
- * @param password absent: as the URL says, or none
+ * @param jdbc a URL that begins with {@code jdbc:postgresql:}
+ * @param user if empty, the user in the URL or else the process's user
+ * @param password if empty, the password in the URL, if any
  */
 public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> password) {
 
@@ -25,10 +25,10 @@ public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> p
             Pattern.compile("postgres(?:ql)?://(?:([^@/?]*)@)?([^/?@]*)(?:/([^?]*))?(?:\\?(.*))?", Pattern.DOTALL);
 
     /**
-     * Reads {@code jdbc:postgresql://…}, and {@code postgresql://user:password@host:port,host2:port2/database?…} as
-     * PostgreSQL's own tools take it.
+     * Parses {@code jdbc:postgresql://…}, or the libpq form {@code
+     * postgresql://user:password@host:port,host2:port2/database?…}.
      *
-     * @throws IllegalArgumentException with what is wrong; the text itself, which may hold a password, is not in it
+     * @throws IllegalArgumentException if the URL is invalid. The message omits the URL, which may contain a password
      */
     public static PostgresUrl parse(String text) {
         PostgresUrl url =
@@ -84,17 +84,16 @@ public record PostgresUrl(String jdbc, Optional<String> user, Optional<String> p
         }
     }
 
-    /** The same with that password. */
     public PostgresUrl withPassword(String other) {
         return new PostgresUrl(jdbc, user, Optional.of(other));
     }
 
-    /** Only one of them takes writes: the driver has to find out which. */
+    /** Returns whether the URL lists several hosts, in which case the driver must find the primary. */
     boolean namesSeveralHosts() {
         return Driver.parseURL(jdbc, new Properties()).getProperty("PGHOST", "").contains(",");
     }
 
-    /** Hosts and database. */
+    /** Returns the URL without its parameters, which may contain a password. */
     @Override
     public String toString() {
         int question = jdbc.indexOf('?');

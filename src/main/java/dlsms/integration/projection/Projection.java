@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 
 /**
- * Copies committed data to PostgreSQL. One thread writes the events while the node leads. PostgreSQL may be unreachable
- * for any time. Any thread.
+ * Copies committed data to PostgreSQL. A background thread writes the events while this node is the leader. PostgreSQL
+ * may be unreachable for any length of time. Thread-safe.
  */
 public final class Projection implements AutoCloseable {
 
@@ -22,10 +22,10 @@ public final class Projection implements AutoCloseable {
     private final Projector projector;
 
     /**
-     * Connects to nothing yet.
+     * Creates the projection without connecting.
      *
-     * @param afterCommit hears on the projector's thread which branches a committed transaction touches, each with the
-     *     newest entry that did so; not of one whose outcome was never known
+     * @param afterCommit called on the projector's thread after each known commit, with the changed branches and the
+     *     index of each one's last change
      */
     public Projection(
             PostgresUrl url, Source source, ProjectionLimits limits, Consumer<SortedMap<String, Long>> afterCommit) {
@@ -39,12 +39,16 @@ public final class Projection implements AutoCloseable {
         projector.start();
     }
 
-    /** Something has happened. Returns at once. */
+    /** Signals that there are new events. Doesn't block. */
     public void wake() {
         projector.wake();
     }
 
-    /** As the projector has seen it last: asks nobody. @param clock to measure how long entries have waited */
+    /**
+     * Returns the status that the projector last observed, without querying PostgreSQL.
+     *
+     * @param clock used to measure the lag
+     */
     public ProjectionStatus status(InstantSource clock) {
         Projector.Situation standing = projector.standing();
         Optional<Long> index = standing.position().map(Position::applied);
@@ -62,7 +66,7 @@ public final class Projection implements AutoCloseable {
                 standing.problem());
     }
 
-    // Where it is not known which entry waits, PostgreSQL has lacked it at least since the first failure.
+    // Returns the lag. If the oldest pending entry is unknown, the time since the first failure is a lower bound.
     private static Duration waited(Projector.Situation standing, Instant now) {
         Optional<Instant> since = standing.waitsSince();
         if (since.isEmpty() && standing.state() == ProjectionState.AWAY) {
@@ -83,9 +87,9 @@ public final class Projection implements AutoCloseable {
     }
 
     /**
-     * Makes the leader's projector write all rows again. A rebuild that is under way starts again.
+     * Makes the leader's projector rewrite all rows. A rebuild in progress is restarted.
      *
-     * @param adopt also if the database has another cluster's rows or an impossible position
+     * @param adopt true to rebuild even if the database has another cluster's rows or an impossible position
      */
     public void rebuild(boolean adopt) {
         String cluster = source.cluster().get().orElseThrow(() -> new IllegalStateException("no cluster yet"));
@@ -110,32 +114,32 @@ public final class Projection implements AutoCloseable {
     }
 
     /**
-     * Compares PostgreSQL with this node's state, row by row, while both go on. Takes seconds for each million rows.
+     * Compares PostgreSQL with this node's state, row by row, without pausing either. Takes seconds per million rows.
      *
-     * @param patience how long to wait until they are equally far
-     * @param wholeHistory whether nobody has changed the audit log is found out for all of it, not for its newest rows
-     * @throws IllegalStateException where there is nothing to compare, with the reason
+     * @param patience how long to wait for both to reach the same log index
+     * @param wholeHistory true to check the seals of the whole audit log, false for its newest rows only
+     * @throws IllegalStateException if no comparison is possible; the message says why
      */
     public VerificationReport verify(Duration patience, boolean wholeHistory) {
         return new Verification(source, database, patience, wholeHistory).run();
     }
 
-    /** The same, of the audit log's newest rows. */
+    /** Compares PostgreSQL with this node's state, checking the seals of only the newest audit log rows. */
     public VerificationReport verify(Duration patience) {
         return verify(patience, false);
     }
 
-    /** Entries of the audit log. */
+    /** Searches the audit log. */
     public List<AuditEntry> audit(AuditQuery query) {
         return database.inTransaction(handle -> AuditSearch.find(handle, query));
     }
 
-    /** The newest rows of the audit log about one person. It reads the whole log. */
+    /** Returns the newest audit log rows about one user. Scans the whole log. */
     public PersonalAudit.Rows auditOf(UserId user, int rowsMax) {
         return database.inTransaction(handle -> PersonalAudit.find(handle, user, rowsMax));
     }
 
-    /** What went wrong, in one line that shows no values of rows. */
+    /** Describes an error in one line that contains no row data. */
     public static String describe(Throwable error) {
         return SqlTrouble.of(error).map(SqlTrouble::toString).orElseGet(error::toString);
     }

@@ -1,12 +1,12 @@
 package dlsms.integration.projection;
 
 /**
- * Counters of the projector since the process started.
+ * The projector's counters since the process started.
  *
- * @param batches committed
- * @param events in them
- * @param failures transactions that came to nothing
- * @param rebuilds begun
- * @param rowsRebuilt written by the newest rebuild
+ * @param batches the number of committed batches
+ * @param events the number of events in those batches
+ * @param failures the number of failed transactions
+ * @param rebuilds the number of rebuilds started
+ * @param rowsRebuilt the number of rows written by the latest rebuild
  */
 public record ProjectionFigures(long batches, long events, long failures, long rebuilds, long rowsRebuilt) {}

@@ -3,19 +3,19 @@ package dlsms.integration.projection;
 import java.time.Duration;
 
 /**
- * How much the projector takes at once.
+ * The projector's batch sizes and intervals.
  *
- * @param entriesMax of the log in one transaction
- * @param bytesMax of them, as they stand in the outbox
- * @param rowsMax that a rebuild writes, or a sweep deletes, in one transaction
- * @param pace from one transaction to the next, where less than a full batch waits
- * @param poll how often it looks at PostgreSQL where nothing happens
- * @param backoffMax the longest rest after failures
+ * @param entriesMax the maximum number of log entries per transaction
+ * @param bytesMax the maximum size of those entries in the outbox
+ * @param rowsMax the maximum number of rows that a rebuild writes, or a cleanup deletes, per transaction
+ * @param pace the delay between transactions when less than a full batch is pending
+ * @param poll how often the position is reread while idle
+ * @param backoffMax the longest delay after failures
  */
 public record ProjectionLimits(
         int entriesMax, long bytesMax, int rowsMax, Duration pace, Duration poll, Duration backoffMax) {
 
-    /** As nodes run. */
+    /** The limits used in production. */
     public static final ProjectionLimits DEFAULT = new ProjectionLimits(
             2_000, 1 << 20, 5_000, Duration.ofMillis(50), Duration.ofSeconds(1), Duration.ofSeconds(5));
 }

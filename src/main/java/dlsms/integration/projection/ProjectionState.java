@@ -2,22 +2,22 @@ package dlsms.integration.projection;
 
 /** The state of a node's projector. */
 public enum ProjectionState {
-    /** Another node leads, and projects. */
+    /** This node is not the leader, so it doesn't write to PostgreSQL. */
     STANDBY,
     /** PostgreSQL is ahead of what this node has applied. */
     WAITING,
-    /** Writes what was committed. */
+    /** The projector is writing committed events. */
     PROJECTING,
-    /** Writes all rows anew. */
+    /** The projector is rewriting all rows. */
     REBUILDING,
-    /** PostgreSQL can't be reached or takes nothing; tried again and again. */
+    /** PostgreSQL is unreachable or rejects writes. The projector keeps retrying. */
     AWAY,
-    /** The database holds another cluster's rows. Alarm. */
+    /** The database holds another cluster's rows. This state raises an alarm. */
     REFUSED,
-    /** A seat is held twice in the database. Alarm; only a rebuild goes on. */
+    /** The database found overlapping reservations of one seat. This raises an alarm, and only a rebuild clears it. */
     STOPPED;
 
-    /** Whether a person is needed. */
+    /** Returns whether an operator must intervene. */
     public boolean isAlarm() {
         return this == REFUSED || this == STOPPED;
     }

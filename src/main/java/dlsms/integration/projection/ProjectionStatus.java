@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * How the projection stands, as this node sees it.
+ * The status of the projection, as this node sees it.
  *
- * @param index PostgreSQL holds what all entries up to this one did; absent: this node doesn't lead, or could not look
- * @param lagEntries that wait to be projected
- * @param lag how long the oldest of those that are known has waited
- * @param rowsRebuilt by the rebuild that is under way, or the newest one
- * @param problem empty: none
+ * @param index the log index up to which PostgreSQL is current; empty if this node is not the leader or could not read
+ *     it
+ * @param lagEntries the number of entries waiting to be projected
+ * @param lag how long the oldest known pending entry has waited
+ * @param rowsRebuilt the number of rows written by the current or the latest rebuild
+ * @param problem the current error; empty if there is none
  */
 public record ProjectionStatus(
         ProjectionState state,

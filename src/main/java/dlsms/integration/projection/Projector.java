@@ -28,14 +28,14 @@ final class Projector implements AutoCloseable {
     private static final long REPEAT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /** After this many transactions some rows of old epochs are deleted, even if more entries wait. */
-    private static final int BATCHES_A_SWEEP = 16;
+    private static final int BATCHES_PER_SWEEP = 16;
 
     private final Tools tools;
     private final Thread thread;
     private final Semaphore wake = new Semaphore(0);
     private final CountDownLatch closing = new CountDownLatch(1);
 
-    // Only the thread's own.
+    // This field and the non-volatile ones below are confined to the projector's thread.
     private Optional<Position> known = Optional.empty();
     private long knownSince;
     private long movedSince;
@@ -44,18 +44,18 @@ final class Projector implements AutoCloseable {
     private boolean swept;
     private int batches;
     private Duration backoff = BACKOFF_MIN;
-    private long saidSince = System.nanoTime() - REPEAT_NANOS;
+    private long lastLoggedNanos = System.nanoTime() - REPEAT_NANOS;
 
     private volatile Situation standing =
             new Situation(ProjectionState.STANDBY, Optional.empty(), Optional.empty(), Optional.empty(), "");
 
     /**
-     * The projector's situation, for other threads.
+     * A snapshot of the projector's status, for other threads.
      *
-     * @param position the last one that was read or written; empty if this node doesn't lead
-     * @param waitsSince the stamp of the oldest entry that is known to wait
-     * @param failingSince time of the first failure after the last success, by {@link System#nanoTime}
-     * @param problem empty: none
+     * @param position the position last read or written; empty if this node is not the leader
+     * @param waitsSince the time stamp of the oldest known pending entry
+     * @param failingSince the time of the first failure after the last success, by {@link System#nanoTime}
+     * @param problem the current error; empty if there is none
      */
     record Situation(
             ProjectionState state,
@@ -65,14 +65,14 @@ final class Projector implements AutoCloseable {
             String problem) {}
 
     /**
-     * PostgreSQL has refused rows because a seat would be held twice. Only a rebuild can go on.
+     * Records that PostgreSQL rejected overlapping reservations of one seat. Only a rebuild can continue.
      *
-     * @param epoch that readers see
+     * @param epoch the epoch that readers see
      * @param building the epoch that a rebuild was writing; a new request for a rebuild removes it from the position
      */
     private record Stop(long epoch, Optional<Long> building, String problem) {
 
-        /** Whether nobody has asked for a rebuild since. */
+        /** Returns whether the projector must stay stopped, because no rebuild has been requested since. */
         boolean holds(Position position) {
             return position.epoch() == epoch
                     && (building.isEmpty()
@@ -90,14 +90,14 @@ final class Projector implements AutoCloseable {
         thread.start();
     }
 
-    /** There may be something to do. Any thread; returns at once. */
+    /** Wakes the projector to check for work. Thread-safe and non-blocking. */
     void wake() {
         if (wake.availablePermits() == 0) {
             wake.release();
         }
     }
 
-    /** Any thread. */
+    /** Returns the latest status. Thread-safe. */
     Situation standing() {
         return standing;
     }
@@ -114,30 +114,30 @@ final class Projector implements AutoCloseable {
 
     private void attempt() throws InterruptedException {
         try {
-            if (!turn() && !isClosing()) {
+            if (!runOnce() && !isClosing()) {
                 wake.tryAcquire(tools.limits().poll().toMillis(), TimeUnit.MILLISECONDS);
             }
             wake.drainPermits();
         } catch (Superseded e) {
             LOG.info("event=projection-superseded why=\"{}\"", e.getMessage());
             known = Optional.empty();
-            rest(BACKOFF_MIN);
+            sleep(BACKOFF_MIN);
         } catch (RuntimeException | Error e) {
             if (!isClosing()) {
                 failed(e);
-                rest(backoff);
+                sleep(backoff);
                 backoff = min(backoff.multipliedBy(2), tools.limits().backoffMax());
             }
         }
     }
 
-    /** @return whether there may be more to do at once */
-    private boolean turn() throws InterruptedException {
+    /** @return whether more work may be available immediately */
+    private boolean runOnce() throws InterruptedException {
         Optional<String> cluster = tools.source().cluster().get();
         if (cluster.isEmpty() || !tools.source().leads().getAsBoolean()) {
             known = Optional.empty();
             failingSince = Optional.empty();
-            stand(ProjectionState.STANDBY, "");
+            setState(ProjectionState.STANDBY, "");
             return false;
         }
         Position position = position(cluster.get());
@@ -149,11 +149,11 @@ final class Projector implements AutoCloseable {
         }
         stop = stop.filter(found -> found.holds(position));
         if (stop.isPresent()) {
-            stand(ProjectionState.STOPPED, stop.get().problem());
+            setState(ProjectionState.STOPPED, stop.get().problem());
             return false;
         }
         if (tools.source().applied().getAsLong() < Math.max(position.applied(), position.audited())) {
-            stand(ProjectionState.WAITING, "");
+            setState(ProjectionState.WAITING, "");
             return false;
         }
         return position.rebuildWanted() ? rebuild(position) : project(position);
@@ -162,7 +162,7 @@ final class Projector implements AutoCloseable {
     private Position position(String clusterId) {
         if (known.isEmpty()
                 || System.nanoTime() - knownSince > tools.limits().poll().toNanos()) {
-            know(tools.database().inTransaction(handle -> {
+            rememberPosition(tools.database().inTransaction(handle -> {
                 Optional<Position> found = Positions.read(handle);
                 if (found.isEmpty()) {
                     Positions.begin(handle, clusterId);
@@ -173,7 +173,7 @@ final class Projector implements AutoCloseable {
         return known.orElseThrow();
     }
 
-    private void know(Position position) {
+    private void rememberPosition(Position position) {
         swept = swept && known.filter(old -> old.epoch() == position.epoch()).isPresent();
         known = Optional.of(position);
         knownSince = System.nanoTime();
@@ -182,14 +182,14 @@ final class Projector implements AutoCloseable {
     private void refuse(Position position, String ours) {
         String problem = "the database holds the rows of cluster " + position.clusterId() + ", this is cluster " + ours;
         if (standing.state() != ProjectionState.REFUSED || isTimeToRepeat()) {
-            saidSince = System.nanoTime();
+            lastLoggedNanos = System.nanoTime();
             LOG.error("event=projection-refused {}: see bin/dlsms projection rebuild --adopt", problem);
         }
-        stand(ProjectionState.REFUSED, problem);
+        setState(ProjectionState.REFUSED, problem);
     }
 
     private boolean rebuild(Position position) {
-        stand(ProjectionState.REBUILDING, "");
+        setState(ProjectionState.REBUILDING, "");
         known = Optional.empty();
         var rebuild = new Rebuild(tools, position);
         try {
@@ -206,7 +206,7 @@ final class Projector implements AutoCloseable {
         long applied = tools.source().applied().getAsLong();
         Outbox.Batch batch = tools.source().outbox().after(position.applied(), limits.entriesMax(), limits.bytesMax());
         if (batch.through() < position.applied()) {
-            stand(ProjectionState.WAITING, "");
+            setState(ProjectionState.WAITING, "");
             return false;
         }
         if (batch.after() > position.applied()) {
@@ -221,11 +221,11 @@ final class Projector implements AutoCloseable {
         // Entries without events move the position too, but only once in each poll interval.
         if (!batch.entries().isEmpty() || batch.through() > position.applied() && isTimeToMove()) {
             commit(position, batch);
-            if (++batches % BATCHES_A_SWEEP == 0) {
+            if (++batches % BATCHES_PER_SWEEP == 0) {
                 sweep(position);
             }
             boolean full = batch.through() < applied;
-            rest(full ? Duration.ZERO : limits.pace());
+            sleep(full ? Duration.ZERO : limits.pace());
             return true;
         }
         return sweep(position);
@@ -254,7 +254,7 @@ final class Projector implements AutoCloseable {
                 new HistoryWriter(handle, position.cluster(), tools.source().seal()).write(batch.entries());
                 return Tools.branches(handle, position.epoch(), delta);
             });
-            know(next);
+            rememberPosition(next);
             swept &= OldNames.droppedBefore(batch.entries()).isEmpty();
             movedSince = System.nanoTime();
             tools.figures().batches.incrementAndGet();
@@ -278,7 +278,7 @@ final class Projector implements AutoCloseable {
                     + trouble.detail().map(d -> "; " + d).orElse("");
             LOG.error("event=projection-stopped index={} {}", position.applied(), problem);
             stop = Optional.of(new Stop(position.epoch(), found.building(), problem));
-            stand(ProjectionState.STOPPED, problem);
+            setState(ProjectionState.STOPPED, problem);
         });
     }
 
@@ -308,19 +308,19 @@ final class Projector implements AutoCloseable {
         }
         String problem = SqlTrouble.of(error).map(SqlTrouble::toString).orElseGet(error::toString);
         if (standing.state() != ProjectionState.AWAY || isTimeToRepeat()) {
-            saidSince = System.nanoTime();
+            lastLoggedNanos = System.nanoTime();
             LOG.warn("event=projection-failed {}", problem);
             LOG.debug("event=projection-failed", error);
         }
-        stand(ProjectionState.AWAY, problem);
+        setState(ProjectionState.AWAY, problem);
         tools.database().beginAnew();
     }
 
     private boolean isTimeToRepeat() {
-        return System.nanoTime() - saidSince > REPEAT_NANOS;
+        return System.nanoTime() - lastLoggedNanos > REPEAT_NANOS;
     }
 
-    private void stand(ProjectionState state, String problem) {
+    private void setState(ProjectionState state, String problem) {
         boolean leads = state != ProjectionState.STANDBY;
         standing = new Situation(
                 state,
@@ -330,7 +330,7 @@ final class Projector implements AutoCloseable {
                 problem);
     }
 
-    private void rest(Duration length) throws InterruptedException {
+    private void sleep(Duration length) throws InterruptedException {
         if (closing.await(length.toMillis(), TimeUnit.MILLISECONDS)) {
             wake.drainPermits();
         }
@@ -344,7 +344,7 @@ final class Projector implements AutoCloseable {
         return a.compareTo(b) < 0 ? a : b;
     }
 
-    /** Waits a little for the current transaction, then breaks it off. Its events are projected later. */
+    /** Waits briefly for the current transaction, then aborts it. Its events are projected later. */
     @Override
     public void close() {
         closing.countDown();

@@ -20,14 +20,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes all rows anew, as a new epoch beside the one that is read. The rows come from one moment of the state, a
- * transaction for each chunk; between two chunks the events that have happened since are written too, so the outbox
- * need not hold more than one chunk takes. A row that an event has written, or taken away, is left out of the chunks:
- * what stands in the new epoch is at any time a part of the newest state, and in the end all of it. One update of the
- * position makes it the one that is read.
+ * Rewrites all rows as a new epoch, while readers still see the old one. The rows come from a snapshot of the state, in
+ * one transaction per chunk. New events are written between chunks, so the outbox only has to retain the events that
+ * occur during one chunk. Later chunks skip rows that an event has already written or deleted. So the new epoch is
+ * always a subset of the newest state, and finally all of it. One update of the position then switches readers to it.
  *
- * <p>Each transaction sees to it that this rebuild is still the one. What an interrupted one has left is deleted by
- * the next. The projector's thread.
+ * <p>Each transaction checks that this rebuild is still the current one. The next rebuild deletes the rows of an
+ * interrupted one. Runs on the projector's thread.
  */
 final class Rebuild {
 
@@ -36,7 +35,8 @@ final class Rebuild {
     private final Tools tools;
     private final Position from;
 
-    // Rows of the moment that are no longer right. Only what was there then, or was deleted since, is remembered.
+    // The snapshot's rows that later events have changed or deleted. Rows added after the snapshot are tracked only if
+    // deleted.
     private final Map<RecordTable, Set<Integer>> touched = new HashMap<>();
     private int reservationsFrom;
     private LastIds lastIds = new LastIds(0, 0, 0, 0);
@@ -47,7 +47,7 @@ final class Rebuild {
     private long audited;
     private Instant newest = Instant.EPOCH;
 
-    /** @param from as it was read: where somebody has changed it since, nothing comes of this */
+    /** @param from the position as last read; the rebuild is abandoned if it has changed since */
     Rebuild(Tools tools, Position from) {
         this.tools = tools;
         this.from = from;
@@ -55,7 +55,7 @@ final class Rebuild {
         RecordTable.ALL.forEach(table -> touched.put(table, new HashSet<>()));
     }
 
-    /** @throws Superseded where it can't be the one that goes on */
+    /** @throws Superseded if this rebuild cannot continue, such as after a change of leader */
     void run() {
         begin();
         try (ConsistentView moment = tools.source().moments().get()) {
@@ -181,7 +181,7 @@ final class Rebuild {
         LOG.info("event=projection-rebuilt epoch={} index={} rows={}", building, audited, tools.figures().rowsRebuilt);
     }
 
-    /** Where the tripwire caught it. */
+    /** Returns the data needed to diagnose a violation of the exclusion constraint. */
     Overlap overlap() {
         return new Overlap(building, Optional.of(building), writing);
     }

@@ -52,8 +52,8 @@ import java.util.stream.Stream;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Which columns each kind of record has in PostgreSQL. Projector, rebuild, verification and the audit log's JSON follow
- * from this.
+ * Defines the PostgreSQL columns of each kind of record. The projector, rebuilds, verification and the audit log's JSON
+ * all use these definitions.
  */
 final class RecordTable {
 
@@ -212,7 +212,7 @@ final class RecordTable {
     static final RecordTable ALLOCATIONS = new RecordTable("allocations", Allocation.class, LoanColumns.ALLOCATION);
     static final RecordTable APPLICATIONS = new RecordTable("applications", Application.class, LoanColumns.APPLICATION);
 
-    /** A table comes after those to which its rows refer. */
+    /** All tables, each listed after the tables to which its rows refer. */
     static final List<RecordTable> ALL = List.of(
             USERS,
             SEATS,
@@ -272,7 +272,7 @@ final class RecordTable {
         };
     }
 
-    /** As JSON; empty if the user is alone and needs no approval. */
+    /** Returns the party as JSON, or empty if the user is alone and needs no approval. */
     private static Optional<String> party(Party party) {
         if (party.equals(Party.NONE)) {
             return Optional.empty();
@@ -345,12 +345,12 @@ final class RecordTable {
         return value instanceof Instant moment ? moment.atOffset(ZoneOffset.UTC) : value;
     }
 
-    /** All rows of one epoch. */
+    /** Returns the SQL that selects all rows of one epoch. */
     String query() {
         return "SELECT " + names("", ", ") + " FROM projection." + title + " WHERE epoch = :epoch";
     }
 
-    /** For the audit log. */
+    /** Returns the record as JSON for the audit log. */
     static JsonObject json(StateRecord record) {
         var json = new JsonObject();
         for (Column<StateRecord> column : of(record).columns) {
@@ -368,7 +368,7 @@ final class RecordTable {
         };
     }
 
-    /** One line, the same whether it comes from the state or from PostgreSQL. */
+    /** Formats a record as one line, for comparison with its row in PostgreSQL. */
     static String text(StateRecord record) {
         return of(record).columns.stream()
                 .map(column ->
@@ -380,7 +380,7 @@ final class RecordTable {
         return value instanceof Boolean flag ? flag ? "t" : "f" : value.toString();
     }
 
-    /** As {@link #text(StateRecord)}. */
+    /** Formats a row from PostgreSQL in the same way as {@link #text(StateRecord)}. */
     String text(ResultSet row) throws SQLException {
         var text = new StringBuilder();
         for (Column<StateRecord> column : columns) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * For each number a fingerprint of 64 bits of a row's text: eight bytes a row, so that millions fit in a node's heap.
- * One thread.
+ * Maps row ids to 64-bit fingerprints of the rows' text. At eight bytes per row, millions fit in a node's heap. Not
+ * thread-safe.
  */
 final class RowFingerprints {
 
@@ -17,27 +17,27 @@ final class RowFingerprints {
     private final TreeMap<Integer, long[]> chunks = new TreeMap<>();
 
     void put(int id, String text) {
-        chunk(id)[place(id)] = print(text);
+        chunk(id)[place(id)] = fingerprint(text);
     }
 
     void remove(int id) {
         chunk(id)[place(id)] = ABSENT;
     }
 
-    /** All below {@code id}. */
+    /** Removes all rows whose id is less than {@code id}. */
     void removeBefore(int id) {
         chunks.headMap(id >> CHUNK_BITS).clear();
         Arrays.fill(chunk(id), 0, place(id), ABSENT);
     }
 
-    /** Whether the row has just this text; it is taken out. */
+    /** Removes the row, and returns whether its fingerprint matched the text. */
     boolean take(int id, String text) {
-        boolean same = chunk(id)[place(id)] == print(text);
+        boolean same = chunk(id)[place(id)] == fingerprint(text);
         remove(id);
         return same;
     }
 
-    /** The numbers that were put and not taken out, lowest first, at most {@code max}. */
+    /** Returns at most {@code max} ids of the remaining rows, lowest first. */
     List<Integer> left(int max) {
         var left = new ArrayList<Integer>();
         chunks.forEach((number, chunk) -> {
@@ -50,11 +50,11 @@ final class RowFingerprints {
         return left;
     }
 
-    /** How many that are. */
+    /** Returns the number of remaining rows. */
     long size() {
         return chunks.values().stream()
                 .flatMapToLong(Arrays::stream)
-                .filter(print -> print != ABSENT)
+                .filter(fingerprint -> fingerprint != ABSENT)
                 .count();
     }
 
@@ -66,8 +66,8 @@ final class RowFingerprints {
         return id & (1 << CHUNK_BITS) - 1;
     }
 
-    // FNV-1a, and a last mixing: rows differ in a digit here and there.
-    private static long print(String text) {
+    // Computes FNV-1a with a final mixing step, because rows often differ in only a few digits.
+    private static long fingerprint(String text) {
         long hash = 0xCBF29CE484222325L;
         for (int i = 0; i < text.length(); i++) {
             hash = (hash ^ text.charAt(i)) * 0x100000001B3L;

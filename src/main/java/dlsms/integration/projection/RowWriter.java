@@ -13,12 +13,12 @@ import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * Writes rows of one epoch, one batch a table. Rows that are there are overwritten, so nothing depends on what a
- * person may have done to them. One thread, within a transaction.
+ * Writes the rows of one epoch, in one batch per table. Existing rows are overwritten, so manual edits have no effect
+ * on the result. Confined to one thread and one transaction.
  */
 final class RowWriter {
 
-    /** In one round trip: what is bound takes memory. */
+    /** The maximum number of rows per round trip, which limits the memory for bound parameters. */
     static final int ROWS_AT_ONCE = 2_500;
 
     private static final String BRANCHES = """
@@ -39,7 +39,7 @@ final class RowWriter {
         this.epoch = epoch;
     }
 
-    /** @return how many rows that was */
+    /** @return the number of rows written or deleted */
     int write(Delta delta) {
         if (delta.reservationsFrom() > 0) {
             handle.createUpdate(RESERVATIONS_GONE)
@@ -62,8 +62,8 @@ final class RowWriter {
         return rows;
     }
 
-    // No two may hold a seat at once, not even for a moment within the transaction: so what no longer holds one comes
-    // first, and what has another slot than before is taken away before any is written.
+    // Reservations must not overlap even briefly within the transaction. So this first writes those that no longer
+    // occupy a seat, then deletes the moved ones, and only then writes the others.
     private void writeReservations(Collection<StateRecord> reservations, Collection<Integer> moved) {
         var byBlocking = reservations.stream().collect(Collectors.partitioningBy(RowWriter::blocks));
         write(byBlocking.get(false));
@@ -80,7 +80,7 @@ final class RowWriter {
         batch(sql, ids, (row, id) -> row.bind("id", id));
     }
 
-    /** @param records of one kind, in the order of their ids: see the constraint of the reservations' table */
+    /** @param records records of one kind, ordered by id because of the constraint on the reservations table */
     void write(Collection<StateRecord> records) {
         if (records.isEmpty()) {
             return;

@@ -4,13 +4,13 @@ import java.util.function.Consumer;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Whether the rows of the audit log are those that the cluster has written: all of them, each unchanged. One thread,
- * within a transaction.
+ * Checks that the audit log contains exactly the rows that the cluster wrote, unchanged. Confined to one thread and one
+ * transaction.
  */
 final class SealCheck {
 
-    /** Of the newest rows, where not all are asked for: it takes some seconds. */
-    private static final long ROWS_USUAL = 1_000_000;
+    /** The number of newest rows checked by default, which takes a few seconds. */
+    private static final long ROWS_DEFAULT = 1_000_000;
 
     private static final int ROWS_AT_ONCE = 1_000;
 
@@ -39,17 +39,17 @@ final class SealCheck {
 
     private record Row(long number, long index, int ordinal, boolean isSound) {}
 
-    /** @return how many rows were looked at */
+    /** @return the number of rows checked */
     long run(boolean whole) {
-        last = whole ? 0 : Math.max(0, AuditSeals.newest(handle, cluster) - ROWS_USUAL);
+        last = whole ? 0 : Math.max(0, AuditSeals.newest(handle, cluster) - ROWS_DEFAULT);
         handle.createQuery(SEALED)
                 .bind("cluster", cluster)
                 .bind("after", last)
                 .setFetchSize(ROWS_AT_ONCE)
                 .map((row, context) -> new Row(
                         row.getLong("number"), row.getLong("log_index"), row.getInt("ordinal"), seal.isSound(row)))
-                .useStream(found -> found.forEach(this::look));
-        // Since the first of them nobody else has written here.
+                .useStream(found -> found.forEach(this::checkRow));
+        // The cluster seals every row after the first sealed one, so a later unsealed row came from elsewhere.
         handle.createQuery(UNSEALED)
                 .bind("cluster", cluster)
                 .bind("after", firstIndex)
@@ -60,7 +60,7 @@ final class SealCheck {
         return rows;
     }
 
-    private void look(Row row) {
+    private void checkRow(Row row) {
         rows++;
         firstIndex = firstIndex == 0 ? row.index() : firstIndex;
         String place = "audit_log " + row.index() + "/" + row.ordinal();

@@ -8,14 +8,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The node, as far as the projection needs it. Any thread may ask any of it.
+ * The projection's view of its node. All suppliers are thread-safe.
  *
- * @param node its name
- * @param cluster absent: not founded yet
- * @param leads whether it leads, as far as it knows: the compare-and-set of the position bears one that errs
- * @param applied the newest entry in its state
- * @param moments opens the state as it is at that moment
- * @param auditSecret with it rows of the audit log are sealed; absent while an older release may write some
+ * @param node the node's name
+ * @param cluster the cluster's id, or empty before the cluster is initialized
+ * @param leads whether the node believes that it is the leader; the position's compare-and-set makes a wrong belief
+ *     harmless
+ * @param applied the index of the last applied entry
+ * @param moments opens a consistent snapshot of the state
+ * @param auditSecret the secret that seals audit log rows; empty while an older release may still write rows
  */
 public record Source(
         String node,

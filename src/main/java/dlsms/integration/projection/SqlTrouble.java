@@ -6,16 +6,16 @@ import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
 
 /**
- * What PostgreSQL, or the way to it, had to say: without the values of rows.
+ * An error from PostgreSQL or its driver, with a text that contains no row data.
  *
  * @param state the SQLSTATE
- * @param detail what the server says of rows: for alarms only
+ * @param detail the server's detail message, which may contain row data; used only for alarms
  */
 record SqlTrouble(String state, String text, Optional<String> detail) {
 
     private static final String EXCLUSION_VIOLATION = "23P01";
 
-    /** Absent: it has nothing to do with PostgreSQL. */
+    /** Returns the SQL error among the exception's causes, or empty if there is none. */
     static Optional<SqlTrouble> of(Throwable error) {
         for (Throwable each = error; each != null; each = each.getCause()) {
             if (each instanceof SQLException sql) {
@@ -25,7 +25,7 @@ record SqlTrouble(String state, String text, Optional<String> detail) {
         return Optional.empty();
     }
 
-    // A failed batch hides the server's own words behind its text, which has the values of its rows.
+    // Extracts the server's own message, because the message of a failed batch contains the values of its rows.
     private static SqlTrouble of(SQLException error) {
         for (Throwable each = error; each != null; each = each.getCause()) {
             if (each instanceof PSQLException server && server.getServerErrorMessage() != null) {
@@ -44,7 +44,7 @@ record SqlTrouble(String state, String text, Optional<String> detail) {
                         Optional.empty());
     }
 
-    /** The tripwire: a seat is held twice. */
+    /** Returns whether the exclusion constraint rejected overlapping reservations of one seat. */
     boolean isOverlap() {
         return state.equals(EXCLUSION_VIOLATION);
     }

@@ -1,6 +1,6 @@
 package dlsms.integration.projection;
 
-/** Somebody else goes on with the projection, or is to: this attempt ends, and nothing of its transaction stays. */
+/** Thrown if another node or a newer rebuild takes over the projection. The current transaction is rolled back. */
 final class Superseded extends RuntimeException {
 
     private static final long serialVersionUID = 1;

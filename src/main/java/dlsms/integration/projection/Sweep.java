@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
-/** Deletes rows of epochs that nobody reads or writes any more, some at a time. */
+/** Deletes the rows of obsolete epochs in batches. */
 final class Sweep {
 
     private static final List<String> TABLES = Stream.concat(
@@ -17,7 +17,11 @@ final class Sweep {
 
     private Sweep() {}
 
-    /** Of the epochs between those two. @return false: there is none left */
+    /**
+     * Deletes at most {@code max} rows of the epochs strictly between {@code after} and {@code before}.
+     *
+     * @return false if no such rows were left
+     */
     static boolean some(Handle handle, long after, long before, int max) {
         int left = max;
         for (String table : TABLES) {

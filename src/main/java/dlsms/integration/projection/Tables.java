@@ -11,40 +11,40 @@ import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the tables, and brings those of an earlier release up to date. */
+/** Creates the tables, or migrates those of an earlier release. */
 final class Tables implements AutoCloseable {
 
     static final List<String> MIGRATIONS = List.of("classpath:dlsms/projection");
 
-    /** Of one statement of a migration: an index over the history of years takes its time. */
+    /** The timeout of one migration statement. Indexing years of history can take a long time. */
     static final Duration MIGRATION_MAX = Duration.ofHours(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
 
     private final List<String> migrations;
-    private final DataSource usual;
-    private final Supplier<HikariDataSource> patient;
+    private final DataSource quickConnections;
+    private final Supplier<HikariDataSource> migrationPool;
     private volatile boolean closed;
     private volatile HikariDataSource working;
 
     /**
-     * @param usual connections that give up soon, as is right for looking what there is to do
-     * @param patient makes those that do it: they wait for {@link #MIGRATION_MAX}
+     * @param quickConnections connections with short timeouts, used to check for pending migrations
+     * @param migrationPool creates the connections that run migrations, with the timeout {@link #MIGRATION_MAX}
      */
-    Tables(List<String> migrations, DataSource usual, Supplier<HikariDataSource> patient) {
+    Tables(List<String> migrations, DataSource quickConnections, Supplier<HikariDataSource> migrationPool) {
         this.migrations = migrations;
-        this.usual = usual;
-        this.patient = patient;
+        this.quickConnections = quickConnections;
+        this.migrationPool = migrationPool;
     }
 
-    /** One thread at a time. Two nodes that do it at once wait for each other. */
+    /** Runs pending migrations. Not thread-safe. Nodes that migrate at the same time wait for each other. */
     void update() {
-        int pending = flyway(usual).info().pending().length;
+        int pending = flyway(quickConnections).info().pending().length;
         if (pending == 0) {
             return;
         }
         LOG.info("event=projection-tables-updating migrations={}", pending);
-        try (HikariDataSource connections = patient.get()) {
+        try (HikariDataSource connections = migrationPool.get()) {
             working = connections;
             if (!closed) {
                 flyway(connections).migrate();
@@ -59,15 +59,15 @@ final class Tables implements AutoCloseable {
                 .defaultSchema("projection")
                 .createSchemas(true)
                 .locations(migrations.toArray(String[]::new));
-        // Else the lock is held by a transaction that stands idle while the migrations run, and PostgreSQL ends such a
-        // session after five seconds: a longer migration would begin anew for ever.
+        // A transactional lock would be held by a transaction that is idle while the migrations run. PostgreSQL ends
+        // such a session after five seconds, so a longer migration would restart forever.
         configuration
                 .getConfigurationExtension(PostgreSQLConfigurationExtension.class)
                 .setTransactionalLock(false);
         return configuration.load();
     }
 
-    /** Cuts off a migration that runs. Any thread. */
+    /** Aborts a running migration. Thread-safe. */
     @Override
     public void close() {
         closed = true;

@@ -8,7 +8,7 @@ import org.jdbi.v3.core.Handle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What projecting and rebuilding both need. */
+/** The dependencies that {@link Projector} and {@link Rebuild} share. */
 record Tools(
         Source source,
         Database database,
@@ -21,7 +21,7 @@ record Tools(
     private static final String BRANCHES = """
             SELECT id, branch FROM projection.seats WHERE epoch = :epoch AND id IN (%s)""";
 
-    /** The branches that {@code delta} touches, each with the newest entry that did so. */
+    /** Returns the branches that {@code delta} changes, each with the index of its last change. */
     static SortedMap<String, Long> branches(Handle handle, long epoch, Delta delta) {
         SortedMap<String, Long> newest = new TreeMap<>();
         if (!delta.seatsTouched().isEmpty()) {
@@ -36,7 +36,7 @@ record Tools(
         return newest;
     }
 
-    /** Somebody else's trouble is none of the projector's: what was committed is committed. */
+    /** Calls the after-commit callback. Its failure is only logged, because the transaction is already committed. */
     void committed(SortedMap<String, Long> branches) {
         try {
             if (!branches.isEmpty()) {

@@ -11,13 +11,13 @@ import java.util.concurrent.locks.LockSupport;
 import org.jdbi.v3.core.Handle;
 
 /**
- * Compares PostgreSQL with this node's state, row by row, while both go on: the rows as PostgreSQL has them at one
- * moment, with the state of a moment a little earlier and the events that lie between. One thread, which waits.
+ * Compares PostgreSQL with this node's state, row by row, without pausing either. A snapshot of the database is
+ * compared with a slightly earlier snapshot of the state plus the events in between. Blocks the calling thread.
  */
 final class Verification {
 
-    private static final Duration LOOK_AGAIN = Duration.ofMillis(20);
-    /** The server ends a session that says nothing for 5 s within a transaction. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    /** The longest wait within a transaction. The server ends a session that is idle in a transaction for 5 s. */
     private static final Duration WITHIN_TRANSACTION_MAX = Duration.ofSeconds(3);
 
     private static final int ROWS_AT_ONCE = 1_000;
@@ -33,8 +33,8 @@ final class Verification {
     private long rows;
 
     /**
-     * @param patience for PostgreSQL to come as far as the state, and the state as far as PostgreSQL
-     * @param wholeHistory looks at the seals of all rows of the audit log, not only of the newest
+     * @param patience how long to wait for PostgreSQL and the state to catch up with each other
+     * @param wholeHistory true to check the seals of the whole audit log, false for its newest rows only
      */
     Verification(Source source, Database database, Duration patience, boolean wholeHistory) {
         this.wholeHistory = wholeHistory;
@@ -43,7 +43,7 @@ final class Verification {
         this.deadline = System.nanoTime() + patience.toNanos();
     }
 
-    /** @throws IllegalStateException where there is nothing to compare, with the reason */
+    /** @throws IllegalStateException if no comparison is possible; the message says why */
     VerificationReport run() {
         try (ConsistentView moment = source.moments().get()) {
             long from = moment.applied().position().index();
@@ -62,7 +62,7 @@ final class Verification {
                 throw new IllegalStateException("PostgreSQL is at " + position.applied() + ", the state at " + index
                         + (position.rebuildWanted() ? ", and a rebuild is to be done" : ""));
             }
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
             position = position(cluster);
         }
         return position.applied();
@@ -117,7 +117,7 @@ final class Verification {
                 throw new IllegalStateException("PostgreSQL is at " + index + ", this node only at "
                         + source.applied().getAsLong());
             }
-            LockSupport.parkNanos(LOOK_AGAIN.toNanos());
+            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 

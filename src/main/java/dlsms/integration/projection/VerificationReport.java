@@ -3,15 +3,15 @@ package dlsms.integration.projection;
 import java.util.List;
 
 /**
- * The result of a comparison of PostgreSQL with the state.
+ * The result of comparing PostgreSQL with the state.
  *
- * @param index both were looked at as of this entry
- * @param rows that were compared, the audit log's among them
- * @param differences in words, the first {@link #DIFFERENCES_MAX}
- * @param more further ones
+ * @param index the log index at which both were compared
+ * @param rows the number of rows compared, including those of the audit log
+ * @param differences descriptions of the first {@link #DIFFERENCES_MAX} differences
+ * @param more the number of further differences
  */
 public record VerificationReport(long index, long rows, List<String> differences, long more) {
 
-    /** That are named. */
+    /** The maximum number of differences that a report describes. */
     public static final int DIFFERENCES_MAX = 100;
 }

@@ -3,21 +3,23 @@ package dlsms.core.seat.command;
 import dlsms.core.seat.value.UserId;
 import java.util.List;
 
-/** A command about the end of accounts. */
+/** A command about the expiry of accounts. */
 public sealed interface AccountCommand extends SeatCommand.SinceTwo, SeatCommand.ForStaff {
 
-    /** The most accounts that one command names. */
+    /** The maximum number of accounts in one command. */
     int ACCOUNTS_MAX = 200;
 
-    /** Sets after how many months without use the end of an account is announced. With 0, unused accounts stay. */
+    /** Sets after how many months without use the end of an account is announced. 0 means unused accounts are kept. */
     record SetUnusedMonths(int months) implements AccountCommand {}
 
-    /** Notes that these accounts were used just now, which takes back their end. Staff keep accounts with it, too. */
+    /**
+     * Records a use of these accounts, which cancels an announced end. Staff also use this command to keep accounts.
+     */
     record NoteUse(List<UserId> users) implements AccountCommand {}
 
-    /** Announces that these accounts end in so many days. */
+    /** Announces that these accounts will end after the given number of days. */
     record EndAccounts(List<UserId> users, int days) implements AccountCommand {}
 
-    /** Does what is due for these accounts: it announces their end, takes it back, or erases and removes them. */
+    /** Takes the due step for each account: announces or cancels its end, or erases and removes it. */
     record ReviewAccounts(List<UserId> users) implements AccountCommand {}
 }

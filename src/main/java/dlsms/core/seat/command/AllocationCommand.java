@@ -7,16 +7,24 @@ import java.util.List;
 /** A command about an allocation. No command lets staff add a ticket, or remove one before the draw. */
 public sealed interface AllocationCommand extends LendingCommand {
 
-    /** Is about one allocation. */
+    /** A command about one existing allocation. */
     sealed interface OfAllocation extends AllocationCommand {
         int allocation();
     }
 
-    /** Opens an allocation. @param cancelReservations is false if its seats must have none in the period */
+    /**
+     * Opens an allocation.
+     *
+     * @param cancelReservations whether to cancel conflicting reservations; if false, a conflict causes a refusal
+     */
     record Announce(AllocationTerms terms, boolean cancelReservations)
             implements AllocationCommand, SeatCommand.ForStaff {}
 
-    /** The actor applies, or changes their wishes. @param code is random, and counts only for a new ticket */
+    /**
+     * Submits the actor's application, or changes its list of preferred places.
+     *
+     * @param code a random ticket code, used only for a new application
+     */
     record Apply(int allocation, String code, List<Integer> wishes, boolean anyOther) implements OfAllocation {
 
         public Apply {
@@ -24,18 +32,22 @@ public sealed interface AllocationCommand extends LendingCommand {
         }
     }
 
-    /** The actor no longer wants a place: they withdraw, leave the line or decline an offer. */
+    /** Withdraws the actor's application, which also declines an open offer. */
     record Withdraw(int allocation) implements OfAllocation {}
 
     /**
-     * A user accepts an offer, or settles on the place that they have accepted.
+     * Accepts an offer, or makes an accepted place final.
      *
-     * @param place is the one that the user has seen, or 0 for any
-     * @param keep is true if the user doesn't want to move to a better wish
+     * @param place the place that the user was shown, or 0 for any
+     * @param keep true if the user keeps this place even if a preferred one becomes free
      */
     record Accept(int allocation, UserId user, int place, boolean keep) implements OfAllocation {}
 
-    /** A member of staff enters the public number. @param substitute says which number they have looked up */
+    /**
+     * Enters the public number for a draw, on behalf of one member of staff.
+     *
+     * @param substitute true if the entered number is the substitute number
+     */
     record EnterNumber(int allocation, String pasted, boolean substitute)
             implements OfAllocation, SeatCommand.ForStaff {}
 
@@ -45,6 +57,5 @@ public sealed interface AllocationCommand extends LendingCommand {
     /** Removes a ticket after the draw. */
     record RemoveTicket(int allocation, String code) implements OfAllocation, SeatCommand.ForStaff {}
 
-    /** Stops an allocation. */
     record CancelAllocation(int allocation) implements OfAllocation, SeatCommand.ForStaff {}
 }

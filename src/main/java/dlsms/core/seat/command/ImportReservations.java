@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds reservations that are over, all or none. Rows that are there already are left out.
+ * Imports past reservations atomically. Rows that already exist are skipped.
  *
  * @param comparedUpTo the proposer has compared the rows with all reservations up to this number, and the rules compare
- *     them with the newer ones. The main loop can't search the whole history on the disk
+ *     them with the newer ones. The main loop can't search the whole history on disk
  */
 public record ImportReservations(List<Row> rows, int comparedUpTo)
         implements SeatCommand.SinceTwo, SeatCommand.ForStaff {
@@ -26,7 +26,11 @@ public record ImportReservations(List<Row> rows, int comparedUpTo)
         rows = List.copyOf(rows);
     }
 
-    /** A reservation without a number. @param checkedIn absent if nobody came, or if the table doesn't say when */
+    /**
+     * A reservation to import, which has no number yet.
+     *
+     * @param checkedIn the time of the check-in; empty if there was none or the spreadsheet doesn't give it
+     */
     public record Row(
             UserId user,
             SeatId seat,
@@ -53,7 +57,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo)
                     ReservationDetails.USUAL.withUncounted(true));
         }
 
-        /** Whether both describe the same reservation. */
+        /** Returns whether both rows describe the same reservation. */
         public boolean isSame(Row other) {
             return user.equals(other.user)
                     && seat.equals(other.seat)
@@ -61,7 +65,7 @@ public record ImportReservations(List<Row> rows, int comparedUpTo)
                     && status == other.status;
         }
 
-        /** Whether two people would have had the seat at once. */
+        /** Returns whether both rows occupy the same seat at the same time. */
         public boolean collides(Row other) {
             return status.blocks() && other.status.blocks() && seat.equals(other.seat) && slot.overlaps(other.slot);
         }

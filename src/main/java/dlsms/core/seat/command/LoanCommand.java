@@ -8,15 +8,15 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 
-/** A command about a place for loans, or about a loan. */
+/** A command about a loan, or about a place that can be lent. */
 public sealed interface LoanCommand extends LendingCommand {
 
-    /** Is about one place. */
+    /** A command about one loan place. */
     sealed interface OfPlace extends LoanCommand {
         int place();
     }
 
-    /** Is about one loan. */
+    /** A command about one loan. */
     sealed interface OfLoan extends LoanCommand {
         int loan();
     }
@@ -31,28 +31,44 @@ public sealed interface LoanCommand extends LendingCommand {
         }
     }
 
-    /** A place is broken, which ends its loans and takes it out of allocations, or it is repaired. */
+    /** Marks a place as out of order, which ends its loans and removes it from allocations, or as repaired. */
     record SetOutOfOrder(int place, boolean outOfOrder) implements OfPlace, SeatCommand.ForStaff {}
 
     /** Removes a place to which no loan or allocation refers. */
     record RemoveLoanPlace(int place) implements OfPlace, SeatCommand.ForStaff {}
 
-    /** Lends a place without a draw. @param cancelReservations is false if a seat must have none in that time */
+    /**
+     * Lends a place without a draw.
+     *
+     * @param cancelReservations whether to cancel conflicting reservations; if false, a conflict causes a refusal
+     */
     record Lend(int place, UserId user, RuleTerms.Days days, int extensionDays, boolean cancelReservations)
             implements OfPlace, SeatCommand.ForStaff {}
 
-    /** The holder gets the key, or is told the code. @param key is the number on the key */
+    /**
+     * Records that the holder received the key or the lock code.
+     *
+     * @param key the number on the key
+     */
     record HandOver(int loan, String key, boolean isCode) implements OfLoan, SeatCommand.ForStaff {}
 
-    /** The key is back or lost, or the code is changed. */
+    /** Records that the key was returned or lost, or that the lock code was changed. */
     record TakeBack(int loan, boolean lost) implements OfLoan, SeatCommand.ForStaff {}
 
     /** Reminds the holder of an overdue key. */
     record Remind(int loan) implements OfLoan, SeatCommand.ForStaff {}
 
-    /** Extends a loan, once. @param last is absent for the longest extension */
+    /**
+     * Extends a loan. A loan can be extended only once.
+     *
+     * @param last the new last day, or empty for the longest possible extension
+     */
     record ExtendLoan(int loan, Optional<LocalDate> last) implements OfLoan {}
 
-    /** Ends a loan early. @param atDesk is true if the holder gives the place back at the desk, with its key */
+    /**
+     * Ends a loan early.
+     *
+     * @param atDesk true if the holder returns the place and its key at the desk
+     */
     record EndLoan(int loan, boolean atDesk) implements OfLoan {}
 }

@@ -9,16 +9,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A command about messages to people. */
+/** A command about the queue of outgoing messages, or about webhooks. */
 public sealed interface MessagingCommand extends SeatCommand.SinceTwo, SeatCommand.ForOperators {
 
     /**
-     * Makes messages of what has happened since {@code after}.
+     * Queues the messages for the notices after the position {@code after}.
      *
-     * @param after how far messages had been made; absent if there were none. If it is another position now, another
-     *     leader has been faster, and nothing changes
-     * @param progress absent: the messages are repeated, whatever was made before
-     * @param affected whom steps of staff have affected, also people who get no message
+     * @param after the expected position of the queue; empty if no messages were ever created. If the actual position
+     *     differs, another leader was faster, and the command changes nothing
+     * @param progress the new position, or empty to resend the messages regardless of the position
+     * @param affected the users affected by staff actions, including users who get no message
      */
     record QueueMessages(
             Optional<NoticeId> after,
@@ -27,22 +27,30 @@ public sealed interface MessagingCommand extends SeatCommand.SinceTwo, SeatComma
             List<Announcement.Part> affected)
             implements MessagingCommand {
 
-        /** Adds messages, and leaves the position as it is. */
+        /** Creates a command that adds messages without changing the queue's position. */
         public QueueMessages(List<QueuedMessage> messages) {
             this(Optional.empty(), Optional.empty(), messages, List.of());
         }
     }
 
-    /** Says what became of messages, by their ids. @param dropped those that were refused or are useless */
+    /**
+     * Records the results of delivery attempts, by message id.
+     *
+     * @param dropped the messages that were rejected or are obsolete
+     */
     record SettleMessages(List<String> sent, List<String> dropped, List<Postponed> postponed)
             implements MessagingCommand {}
 
     /** Adds a webhook, or replaces the one with the same name. */
     record SetWebhook(Webhook webhook) implements MessagingCommand {}
 
-    /** Removes a webhook with the messages that wait for it. */
+    /** Removes a webhook and its queued messages. */
     record RemoveWebhook(String name) implements MessagingCommand {}
 
-    /** A message that is tried again. @param problem why the last attempt failed */
+    /**
+     * A message to retry later.
+     *
+     * @param problem why the last attempt failed
+     */
     record Postponed(String id, Instant until, String problem) {}
 }

@@ -7,18 +7,22 @@ import dlsms.core.seat.value.WaitlistId;
 import java.time.Instant;
 import java.util.List;
 
-/** A command about how long the cluster knows who sat where. */
+/** A command about the retention of names, that is, how long the cluster stores who sat where. */
 public sealed interface NamesCommand extends SeatCommand.SinceTwo {
 
-    /** Sets {@code keep_names_days}. @param days 0 means for ever */
+    /**
+     * Sets {@code keep_names_days}.
+     *
+     * @param days the retention period; 0 means forever
+     */
     record KeepNames(int days) implements NamesCommand, SeatCommand.ForOperators {}
 
     /**
-     * Adds old reservations to the totals, and deletes them and other old facts about people. The leader searches for
-     * them, because the main loop can't read the whole history. The rules leave out whatever is not old enough.
+     * Adds old reservations to the totals, then deletes them and other old personal data. The leader finds the
+     * candidates, because the main loop can't read the whole history. The rules skip any that are not old enough.
      *
-     * @param before log and outbox drop what is older. {@code waits} has all waits up to then that aren't counted yet
-     * @param users accounts that remember something old
+     * @param before the log and the outbox drop older data. {@code waits} lists all uncounted waits up to this time
+     * @param users the accounts that still hold expired data
      */
     record DropNames(
             Instant before,
@@ -36,6 +40,6 @@ public sealed interface NamesCommand extends SeatCommand.SinceTwo {
         }
     }
 
-    /** Somebody was told of a free seat after waiting for so many minutes. Only the outbox knows that. */
+    /** The time that a user spent on the waitlist until a seat was offered. Only the outbox records this. */
     record Wait(SeatId seat, Instant told, int minutes) {}
 }

@@ -10,13 +10,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** A command about who is in the library. The node that took the call has checked the code or the key. */
+/** A command about proof of presence. The node that received the request has already verified the code or key. */
 public sealed interface PresenceCommand extends SeatCommand.SinceTwo {
 
     /**
-     * The user has scanned the code of a screen.
+     * Reports that the user scanned the code of a screen.
      *
-     * @param time of the scan
+     * @param time the time of the scan
      * @param recent the user's newest reservations. Some may have been released since the scan
      */
     record Arrive(UserId user, Scope place, Instant time, List<ReservationId> recent) implements PresenceCommand {}
@@ -25,12 +25,12 @@ public sealed interface PresenceCommand extends SeatCommand.SinceTwo {
     record PassGate(UserId user, Passage passage, List<ReservationId> recent)
             implements PresenceCommand, SeatCommand.ForStaff {}
 
-    /** The actor reports that nobody sits at a seat whose user has checked in. */
+    /** Reports that a checked-in user's seat is empty. */
     record ReportEmpty(SeatId seat, Optional<Proof> proof) implements PresenceCommand, SeatCommand.OfSeat {}
 
-    /** A screen of a branch or an area works, so codes are needed there. */
+    /** Reports that a screen of a branch or an area is online, so check-in there requires a code. */
     record SeeScreen(Scope place) implements PresenceCommand, SeatCommand.ForStaff {}
 
-    /** No screen of an area works, so no code is needed there. */
+    /** Reports that all screens of an area are offline, so check-in there requires no code. */
     record SuspendPresence(Scope area) implements PresenceCommand, SeatCommand.ForStaff {}
 }

@@ -18,14 +18,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * A change of a seat. What is absent stays as it is.
+ * A change of a seat. Absent fields stay unchanged.
  *
- * @param features whether it has each of them
- * @param closing when nobody can have it; a time without length: it is open
- * @param position on the area's plan; {@link SeatDetails.Position#NONE}: on none
- * @param retired true: closes it, and lists no longer have it; false: lists have it again
- * @param area of the same branch
- * @param texts the new texts by field; an empty one removes the text before
+ * @param features the features to add (true) or remove (false)
+ * @param closing the new closure; a period of zero length reopens the seat
+ * @param position the position on the floor plan; {@link SeatDetails.Position#NONE} removes the seat from the plan
+ * @param retired true closes the seat and hides it from lists; false shows it in lists again
+ * @param area the new area, in the same branch
+ * @param texts the new texts by field; an empty text clears the field
  */
 public record SeatChange(
         Optional<String> label,
@@ -48,12 +48,11 @@ public record SeatChange(
         texts = Collections.unmodifiableSortedMap(new TreeMap<>(texts));
     }
 
-    /** For changes of few things. */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** The same, where areas have other names than the one that was typed. */
+    /** Returns a copy in which {@code names} has replaced the typed area name with the stored one. */
     public SeatChange at(UnaryOperator<String> names) {
         return new SeatChange(
                 label,
@@ -69,14 +68,14 @@ public record SeatChange(
                 texts);
     }
 
-    /** The oldest level at which a cluster can store all of it. */
+    /** Returns the lowest level at which a cluster can store the whole change. */
     public Level since() {
         return VersionedField.since(Stream.of(features.keySet(), quantities.keySet(), texts.keySet())
                 .<VersionedField>flatMap(Set::stream)
                 .toList());
     }
 
-    /** The part of the change that a cluster of this level can store. */
+    /** Returns the part of the change that a cluster at this level can store. */
     SeatChange storedAt(Level level) {
         return new SeatChange(
                 label,
@@ -108,7 +107,7 @@ public record SeatChange(
         return retired.orElse(before.retired());
     }
 
-    /** @param stays in its area, and so on its plan */
+    /** @param stays true if the seat stays in its area, and so keeps its position on the floor plan */
     private SeatDetails of(SeatDetails before, boolean stays) {
         return new SeatDetails(
                 Arrays.stream(SeatFeature.values())
@@ -140,7 +139,7 @@ public record SeatChange(
         return after;
     }
 
-    /** One thing after the other; the rest stays as it is. */
+    /** Builds a change field by field. Fields that are not set stay unchanged. */
     public static final class Builder {
 
         private Optional<String> label = Optional.empty();

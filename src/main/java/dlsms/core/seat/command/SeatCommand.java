@@ -28,23 +28,23 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 
-/** What can be asked of the seats. When, is not part of it: the leader's stamp says that. */
+/** A command in the replicated log. It doesn't contain the current time, which comes from the leader's time stamp. */
 public sealed interface SeatCommand {
 
     /**
-     * The level that a cluster must have before the command may be proposed: the first release knows none that has
-     * another one than {@link Level#ZERO}.
+     * Returns the level that the cluster must have before this command may be proposed. The oldest release supports
+     * only the commands of {@link Level#ZERO}.
      */
     default Level since() {
         return Level.ZERO;
     }
 
-    /** The command as a cluster of this level can store it. Leaves out only what nobody asked for by name. */
+    /** Returns the command reduced to what a cluster at this level can store. Explicit requests are never dropped. */
     default SeatCommand storedAt(Level level) {
         return this;
     }
 
-    /** What came with {@link Level#ONE}. */
+    /** A command that needs {@link Level#ONE}. */
     sealed interface SinceOne extends SeatCommand {
 
         @Override
@@ -53,7 +53,7 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** What came with {@link Level#TWO}. */
+    /** A command that needs {@link Level#TWO}. */
     sealed interface SinceTwo extends SinceOne
             permits OwnMessages,
                     MessagingCommand,
@@ -70,18 +70,18 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** Others may not ask for it. */
+    /** A command that only staff may issue. */
     interface ForStaff {}
 
-    /** Is about the cluster, not the library: those who run it may ask for it, too. */
+    /** A command that administers the cluster, which operators as well as staff may issue. */
     interface ForOperators {}
 
-    /** Is about one reservation. */
+    /** A command about one reservation. */
     interface OfReservation {
         ReservationId reservation();
     }
 
-    /** Is about one seat. */
+    /** A command about one seat. */
     interface OfSeat {
         SeatId seat();
     }
@@ -89,17 +89,26 @@ public sealed interface SeatCommand {
     /** The cluster's first command. */
     record InitializeCluster(Cluster cluster) implements SeatCommand, ForStaff {}
 
-    /** Makes an account. @param passwordHash bcrypt @param staff only staff may ask for that */
+    /**
+     * Creates an account.
+     *
+     * @param passwordHash the bcrypt hash of the password
+     * @param role the account's role; only staff may create staff accounts
+     */
     record Register(String studentId, String name, String passwordHash, Role role) implements SeatCommand {}
 
-    /** Adds a seat. @param maintenance nobody can have it */
+    /**
+     * Adds a seat.
+     *
+     * @param maintenance true if the seat is closed until further notice
+     */
     record AddSeat(String branch, String area, boolean power, boolean monitor, boolean maintenance)
             implements SeatCommand, ForStaff {}
 
     /**
-     * Makes a seat a user's for a slot.
+     * Reserves a seat for a user.
      *
-     * @param late also where the time to check in is over already: so the original system's clients know it
+     * @param late true to reserve even if the check-in deadline has passed, as clients of the original system expect
      */
     record Reserve(UserId user, SeatId seat, Slot slot, boolean late, PartyWish party) implements SeatCommand, OfSeat {
 
@@ -117,7 +126,7 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** The user has come. */
+    /** Checks the user in. */
     record CheckIn(ReservationId reservation, Optional<Proof> proof) implements SeatCommand, OfReservation {
 
         public CheckIn(ReservationId reservation) {
@@ -130,13 +139,17 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** The user gives the seat back. */
+    /** Cancels a reservation. */
     record Cancel(ReservationId reservation) implements SeatCommand, OfReservation {}
 
-    /** The user keeps the seat longer, or needs it for a shorter time. @param end the new one */
+    /**
+     * Extends or shortens a reservation.
+     *
+     * @param end the new end
+     */
     record ChangeEnd(ReservationId reservation, Instant end) implements SinceOne, OfReservation {}
 
-    /** The user has another seat for the rest of the time, or a seat at another {@code time}. */
+    /** Moves the rest of a reservation to another seat, or the reservation to another {@code time}. */
     record Move(ReservationId reservation, SeatId seat, Optional<Proof> proof, Optional<Slot> time)
             implements SinceOne, OfReservation {
 
@@ -150,10 +163,10 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** Makes several seats a user's, or one at several times: all of them or none. */
+    /** Makes several reservations for one user atomically. */
     record ReserveSeveral(UserId user, List<SeatTime> wanted, PartyWish party) implements SinceOne {
 
-        /** The most that can be asked for at once. */
+        /** The maximum number of reservations in one command. */
         public static final int MAX = 100;
 
         public ReserveSeveral {
@@ -170,15 +183,15 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** A seat for a slot. */
+    /** A seat and the time slot for which it is requested. */
     record SeatTime(SeatId seat, Slot slot) {}
 
     /**
-     * Waits for a seat or, where none is named, for any of a branch.
+     * Adds a user to the waitlist for a seat or, if no seat is given, for any seat of a branch.
      *
-     * @param desired absent: any time
-     * @param end until then the seat is wanted, from {@code desired} on
-     * @param area of the branch; empty: any
+     * @param desired the moment at which the seat is wanted, or empty for any time
+     * @param end the end of the requested period, which begins at {@code desired}
+     * @param area an area of the branch, or empty for any area
      */
     record JoinWaitlist(
             UserId user,
@@ -207,29 +220,37 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** Waits no longer. */
+    /** Removes an entry from the waitlist. */
     record LeaveWaitlist(WaitlistId entry) implements SeatCommand {}
 
-    /** Tells the oldest fitting waiter that a seat is free. @param message empty: the usual text */
+    /**
+     * Notifies the user with the oldest matching waitlist entry that a seat is free.
+     *
+     * @param message the text to send, or empty for the default text
+     */
     record Notify(SeatId seat, String message) implements SeatCommand, OfSeat, ForStaff {}
 
-    /** The operator's probe: changes nothing, is answered with its place in the log. */
+    /** An operator's test command. It changes nothing and returns its position in the log. */
     record Operation(String text, String sourceId) implements SeatCommand, ForOperators {}
 
-    /** Says how long what is over is kept. @param days 0: for ever */
+    /**
+     * Sets how long past reservations are kept.
+     *
+     * @param days the retention period; 0 means forever
+     */
     record SetRetention(int days) implements SeatCommand, ForOperators {}
 
-    /** Whatever has been over for longer than it is kept is dropped, some at a time. */
+    /** Deletes one batch of the reservations whose retention period has passed. */
     record DropHistory() implements SeatCommand, ForStaff {}
 
     /**
-     * All members know {@code level}: it is the cluster's from here on.
+     * Raises the cluster to {@code level}, which all members support.
      *
-     * @param asOf the entry up to which the leader knew that no operator holds the upgrade
+     * @param asOf the log index up to which the leader knew that no operator holds the upgrade
      */
     record RaiseLevel(Level level, long asOf) implements SeatCommand, ForStaff {}
 
-    /** The user has sat down on a free seat and stays until {@code end}. */
+    /** Reserves a free seat from now until {@code end}, and checks the user in. */
     record SitDown(UserId user, SeatId seat, Instant end, Optional<Proof> proof) implements SinceOne, OfSeat {
 
         public SitDown(UserId user, SeatId seat, Instant end) {
@@ -242,13 +263,17 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** The user leaves for a while and keeps the seat. They come back by {@link CheckIn}. */
+    /** Begins a break, during which the user keeps the seat. {@link CheckIn} ends the break. */
     record StepAway(ReservationId reservation) implements SinceOne, OfReservation {}
 
-    /** The user needs the seat no longer. */
+    /** Checks the user out and frees the seat. */
     record End(ReservationId reservation) implements SinceOne, OfReservation {}
 
-    /** Changes a seat. @param reserved what becomes of the reservations of a seat that is closed by it */
+    /**
+     * Changes a seat.
+     *
+     * @param reserved how to handle the seat's reservations if the change closes the seat
+     */
     record ChangeSeat(SeatId seat, SeatChange change, WhenReserved reserved) implements SinceOne, OfSeat, ForStaff {
 
         @Override
@@ -257,17 +282,21 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** What becomes of a seat's reservations when it is closed. */
+    /** How to handle a seat's reservations when the seat is closed. */
     enum WhenReserved {
-        /** It isn't closed. */
+        /** Refuse to close the seat. */
         REFUSE,
-        /** They are cancelled. */
+        /** Cancel the reservations. */
         CANCEL,
-        /** They move to seats alike in the same area. Where none is free they are cancelled. */
+        /** Move the reservations to equivalent seats in the same area, or cancel them if none is free. */
         MOVE
     }
 
-    /** Sets a user's password. @param passwordHash bcrypt */
+    /**
+     * Sets a user's password.
+     *
+     * @param passwordHash the bcrypt hash of the password
+     */
     record SetPassword(UserId user, String passwordHash) implements SinceOne {}
 
     /** Changes an account. */
@@ -280,12 +309,12 @@ public sealed interface SeatCommand {
     }
 
     /**
-     * The university has confirmed a person, who gets the account that is linked to them. If there is none, the one
-     * with their student ID is linked, or a new one is made.
+     * Finds the account of a person whom the university has authenticated. If no account is linked to the identity,
+     * links the account with the same student ID, or creates one.
      *
-     * @param name of a new account
-     * @param told what else the university says
-     * @param proof hash of the account's password or code, if the person has typed it; else empty
+     * @param name the name for a new account
+     * @param told the other attributes that the university supplied
+     * @param proof the hash of the account's password or code if the person entered it, otherwise empty
      */
     record LinkPerson(ExternalIdentity identity, String studentId, String name, UserChange told, String proof)
             implements SinceOne, ForStaff {
@@ -296,39 +325,48 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** Users do it for themselves, to hear of their seats. */
+    /** A command that changes a user's own message settings. */
     sealed interface OwnMessages extends SinceTwo {}
 
     /**
-     * Changes how the library writes to a user.
+     * Changes a user's email address, language or choice of message channels.
      *
-     * @param texts of {@link ProfileField#WRITING}. Choices of messages are added to those that the user has made
+     * @param texts values for the fields in {@link ProfileField#WRITING}. Choices of channels are merged with the
+     *     existing ones
      */
     record ChooseMessages(UserId user, SortedMap<ProfileField, String> texts) implements OwnMessages {}
 
-    /** A browser shows notifications for a user. @param keys absent: no longer */
+    /**
+     * Subscribes a browser to a user's push notifications.
+     *
+     * @param keys the browser's keys, or empty to unsubscribe
+     */
     record Subscribe(UserId user, String endpoint, Optional<PushSubscription.Keys> keys) implements OwnMessages {}
 
-    /** Stops or resumes the mails to a user. Nothing changes if the user has another address by now. */
+    /** Stops or resumes email to a user. Does nothing if the user's address has changed in the meantime. */
     record MarkAddress(UserId user, String email, boolean bounces) implements OwnMessages {}
 
-    /** Nobody can tell any more who the user was; what they reserved stays in the reports. */
+    /** Erases a user's personal data. The user's reservations still count in reports. */
     record EraseUser(UserId user) implements SinceOne, ForStaff {}
 
-    /** The user's tokens are no longer good. */
+    /** Invalidates all tokens of the user. */
     record SignOut(UserId user) implements SinceOne {}
 
-    /** The user can set a password with a code for so many days. */
+    /** Issues a one-time code with which the user can set a password, valid for the given number of days. */
     record SetCode(UserId user, String codeHash, int days) implements SinceOne, ForStaff {}
 
-    /** Makes accounts and changes others, all or none. @param codeDays for which codes of new accounts are good */
+    /**
+     * Creates and updates accounts atomically.
+     *
+     * @param codeDays how many days the one-time codes of new accounts are valid
+     */
     record ImportUsers(List<UserRow> users, int codeDays) implements SinceOne, ForStaff {
 
         public ImportUsers {
             users = List.copyOf(users);
         }
 
-        /** A list may have columns that the cluster can store only after an upgrade. The rest is imported. */
+        /** Drops the columns that the cluster can store only after an upgrade. The other columns are imported. */
         @Override
         public ImportUsers storedAt(Level level) {
             return new ImportUsers(
@@ -340,17 +378,21 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** Somebody as a list has them. @param codeHash with which a new account's user can set a password */
+    /**
+     * One account in an import.
+     *
+     * @param codeHash the hash of the one-time code with which the user of a new account can set a password
+     */
     record UserRow(String studentId, UserChange change, String codeHash) {}
 
-    /** Adds seats and changes others, all or none. */
+    /** Adds and updates seats atomically. */
     record ImportSeats(List<SeatRow> seats) implements SinceOne, ForStaff {
 
         public ImportSeats {
             seats = List.copyOf(seats);
         }
 
-        /** As for {@link ImportUsers}. */
+        /** Drops the columns that the cluster can store only after an upgrade. */
         @Override
         public ImportSeats storedAt(Level level) {
             return new ImportSeats(seats.stream()
@@ -360,10 +402,18 @@ public sealed interface SeatCommand {
         }
     }
 
-    /** A seat as a list has it. @param seat absent: the one of the area that has the label, or a new one */
+    /**
+     * One seat in an import.
+     *
+     * @param seat the seat to update; if empty, the area's seat with the same label is updated, or a new seat is added
+     */
     record SeatRow(Optional<SeatId> seat, String branch, String area, SeatChange change) {}
 
-    /** Sets the rules for booking at a place, all of them at once. @param values empty: as in the wider place */
+    /**
+     * Replaces all booking rules of a scope.
+     *
+     * @param values the rules to set; the others are inherited from the enclosing scope
+     */
     record SetBookingRules(Scope scope, SortedMap<BookingRule, Integer> values, RuleTerms terms)
             implements SinceOne, ForStaff {
 
@@ -378,12 +428,12 @@ public sealed interface SeatCommand {
     }
 
     /**
-     * Sets when a place is open.
+     * Sets the opening hours of a scope.
      *
-     * @param usual absent: it stays
-     * @param special these days are not like others; those that were set before stay
-     * @param usualAgain these days are like others again
-     * @param cancelReservations of times that are closed by it; else there must be none
+     * @param usual the regular hours, or empty to leave them unchanged
+     * @param special days with special hours, added to the existing ones
+     * @param usualAgain days that return to the regular hours
+     * @param cancelReservations whether to cancel reservations in newly closed times; if false, they cause a refusal
      */
     record SetOpeningHours(
             Scope scope,
@@ -393,25 +443,30 @@ public sealed interface SeatCommand {
             boolean cancelReservations)
             implements SinceOne, ForStaff {}
 
-    /** Both are as in the wider place where they are not set. @param zone absent: not set @param week empty: not set */
+    /**
+     * The regular opening hours and the time zone of a scope.
+     *
+     * @param zone the time zone, or empty to inherit it from the enclosing scope
+     * @param week the hours for each weekday, or empty to inherit them
+     */
     record UsualHours(Optional<ZoneOffsets> zone, SortedMap<DayOfWeek, List<OpenSpan>> week) {}
 
-    /** Changes what is said of a branch or an area. */
+    /** Changes the details of a branch, an area or the library. */
     record ChangePlace(Scope scope, PlaceDetails.Change change) implements SinceOne, ForStaff {
 
-        /** Level 1 knows neither details of the whole library nor names in other languages. */
+        /** Library-wide details and translated names need level 2. */
         @Override
         public Level since() {
             return scope.branch().isEmpty() || !change.localNames().isEmpty() ? Level.TWO : Level.ONE;
         }
     }
 
-    /** A node knows more of a time zone than the state. */
+    /** Updates the stored offsets of a time zone from a node's more recent time zone data. */
     record RenewTimeZone(ZoneOffsets zone) implements SinceOne, ForStaff {}
 
-    /** The state's time lies in the future, for a clock was wrong: it is {@code now} again. */
+    /** Resets the state's time to {@code now}, after a wrong clock has moved it into the future. */
     record SetTimeBack(Instant now) implements SinceOne, ForOperators {}
 
-    /** Time has passed: whatever has fallen due by the stamp is done. */
+    /** Processes all deadlines that have passed by the entry's time stamp. */
     record Tick() implements SeatCommand, ForStaff {}
 }

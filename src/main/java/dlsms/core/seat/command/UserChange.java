@@ -15,14 +15,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A change of an account. What is absent stays as it is.
+ * A change of an account. Absent fields stay unchanged.
  *
- * @param texts the new texts by field; an empty one removes the text before
- * @param flags those to set and those to clear
- * @param forgive whether no-shows and a pause that they caused are forgotten
- * @param branches where the user has the rights of staff
- * @param studentId with which the user signs in
- * @param unlink whether the links to people at the university are removed, and the user is signed out
+ * @param texts the new texts by field; an empty text clears the field
+ * @param flags the flags to set (true) or clear (false)
+ * @param forgive whether to clear the user's no-shows and any resulting suspension
+ * @param branches the branches in which the user has staff rights
+ * @param studentId the ID with which the user signs in
+ * @param unlink whether to remove the links to identities at the university, which also signs the user out
  */
 public record UserChange(
         Optional<String> name,
@@ -49,24 +49,24 @@ public record UserChange(
         flags = Collections.unmodifiableSortedMap(new TreeMap<>(flags));
     }
 
-    /** A change of who somebody is. */
+    /** Returns a change of the user's name, role and group. */
     public static UserChange described(Optional<String> name, Optional<Role> role, Optional<String> group) {
         return NONE.name(name).role(role).with(ProfileField.GROUP, group);
     }
 
-    /** @param text absent: the change stays as it is */
+    /** Returns a copy that also sets the field, if {@code text} is present. */
     public UserChange with(ProfileField field, Optional<String> text) {
         var next = new TreeMap<>(texts);
         text.ifPresent(given -> next.put(field, given));
         return with(next);
     }
 
-    /** The same change with other texts. */
+    /** Returns a copy with different text fields. */
     public UserChange with(SortedMap<ProfileField, String> next) {
         return new UserChange(name, role, next, flags, forgive, branches, studentId, unlink);
     }
 
-    /** @param value absent: the change stays as it is */
+    /** Returns a copy that also sets or clears the flag, if {@code value} is present. */
     public UserChange with(AccountFlag flag, Optional<Boolean> value) {
         var next = new TreeMap<>(flags);
         value.ifPresent(given -> next.put(flag, given));
@@ -97,22 +97,22 @@ public record UserChange(
         return new UserChange(name, role, texts, flags, forgive, branches, next, unlink);
     }
 
-    /** The same change with other branches. */
+    /** Returns a copy that sets the branches in which the user has staff rights. */
     public UserChange at(Optional<List<String>> names) {
         return new UserChange(name, role, texts, flags, forgive, names, studentId, unlink);
     }
 
-    /** The same change, which also removes the links to people at the university. */
+    /** Returns a copy that also removes the links to identities at the university. */
     public UserChange unlinked() {
         return new UserChange(name, role, texts, flags, forgive, branches, studentId, true);
     }
 
-    /** The part of the change that a cluster of this level can store. */
+    /** Returns the part of the change that a cluster at this level can store. */
     UserChange storedAt(Level level) {
         return with(VersionedField.storedAt(level, texts)).withFlags(VersionedField.storedAt(level, flags));
     }
 
-    /** Returns the oldest level at which a cluster can store the whole change. */
+    /** Returns the lowest level at which a cluster can store the whole change. */
     Level since() {
         return unlink
                 ? Level.TWO
@@ -137,7 +137,7 @@ public record UserChange(
                         forgive ? List.of() : before.noShows(),
                         forgive ? Optional.empty() : before.pausedUntil(),
                         studentId.filter(next -> !next.equals(user.studentId())).isPresent()
-                                ? Optional.empty() // it was made for the old ID
+                                ? Optional.empty() // the code was issued for the old ID
                                 : before.code(),
                         before.signedOut(),
                         branches.orElse(before.branches()),
@@ -146,7 +146,7 @@ public record UserChange(
                         before.subscriptions()));
     }
 
-    /** Whether it takes rights away. */
+    /** Returns whether the change blocks the user or sets a role other than staff. */
     public boolean isHarsh() {
         return role.filter(next -> next != Role.STAFF).isPresent() || blocked().orElse(false);
     }

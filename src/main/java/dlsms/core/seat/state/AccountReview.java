@@ -6,17 +6,21 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Optional;
 
-/** Says what is due for an account. The leader asks in order to propose a review, and all nodes ask to decide it. */
+/**
+ * Determines the next expiry step for an account. The leader uses it to propose a review, and all nodes to apply it.
+ */
 public final class AccountReview {
 
-    /** People have this long to keep an unused account. */
+    /** The notice period before an unused account ends. */
     public static final Duration WARNING = Duration.ofDays(30);
 
-    /** A use is noted if the last one is this old. It isn't longer than the warning, so no account ends too early. */
-    private static final Duration BETWEEN_NOTES = WARNING;
+    /**
+     * The minimum interval between recorded uses. It doesn't exceed the notice period, so no account ends too early.
+     */
+    private static final Duration USE_RECORDING_INTERVAL = WARNING;
 
     /** Staff still find an account for this long after they have erased it. */
-    private static final Duration ERASED_STAYS = Duration.ofDays(1);
+    private static final Duration ERASED_RETENTION = Duration.ofDays(1);
 
     private final SeatState state;
     private final Optional<UnusedAccounts> unused;
@@ -41,10 +45,10 @@ public final class AccountReview {
         return step(user).isPresent();
     }
 
-    /** Whether a use of the account at this moment has to go to the log. */
+    /** Returns whether a use of the account at this moment must be recorded in the log. */
     public boolean isUseNew(User user) {
         return user.life().ends().isPresent()
-                || unused.filter(setting -> !now.isBefore(lastUse(user, setting).plus(BETWEEN_NOTES)))
+                || unused.filter(setting -> !now.isBefore(lastUse(user, setting).plus(USE_RECORDING_INTERVAL)))
                                 .isPresent()
                         && user.canEnd();
     }
@@ -52,9 +56,9 @@ public final class AccountReview {
     public Optional<Step> step(User user) {
         if (user.isNobody()) {
             Instant erased = user.standing().signedOut().orElse(user.created());
-            return when(!now.isBefore(erased.plus(ERASED_STAYS)) && !isBusy(user), Step.REMOVE);
+            return when(!now.isBefore(erased.plus(ERASED_RETENTION)) && !isBusy(user), Step.REMOVE);
         }
-        // Somebody who reserves at the desk or at a screen never signs in.
+        // A reservation counts as a use, because users who reserve at the desk or at a screen never sign in.
         if (!user.life().endedByStaff() && isUseNew(user) && hasReservation(user)) {
             return Optional.of(Step.NOTE_USE);
         }
@@ -93,7 +97,7 @@ public final class AccountReview {
                 .anyMatch(each -> each.status().isOpen());
     }
 
-    /** Whether the user has a reservation, a loan, a key, a ticket, an invitation or an offer. */
+    /** Returns whether the user has a reservation, a loan, a key, a ticket, an invitation or an offer. */
     private boolean isBusy(User user) {
         return hasReservation(user)
                 || state.loans().isBusy(user.id(), now)

@@ -11,17 +11,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The applications of one allocation. Callers outside this package only read them. One thread. */
+/** The applications of one allocation. Read-only outside this package. Not thread-safe. */
 public final class Applications {
 
     private final SortedMap<String, Cell> byCode = new TreeMap<>();
     private final SortedMap<UserId, Cell> byUser = new TreeMap<>();
     private final Map<Application.Status, SortedMap<Integer, Cell>> byStatus = new EnumMap<>(Application.Status.class);
 
-    // Sorting thousands of hashes takes milliseconds, so the order is kept until a ticket comes or goes.
+    // The cached draw order. Sorting thousands of hashes takes milliseconds, so it is kept until the tickets change.
     private Optional<DrawOrder<Cell>> order = Optional.empty();
 
-    /** All indexes share this, so a change of an application doesn't change the order. */
+    /** A mutable holder shared by all indexes, so that updating an application doesn't invalidate the draw order. */
     private static final class Cell {
         private Application application;
 
@@ -61,7 +61,7 @@ public final class Applications {
         return byCode.size();
     }
 
-    /** Returns them in the order of their codes, which says nothing about the time of applying. */
+    /** Returns all applications ordered by ticket code, which reveals nothing about when they were submitted. */
     public Stream<Application> all() {
         return of(byCode.values());
     }
@@ -74,7 +74,7 @@ public final class Applications {
         return Optional.ofNullable(byUser.get(user)).map(cell -> cell.application);
     }
 
-    /** Returns those that still say whose they are. */
+    /** Returns the applications that have not been anonymized. */
     public Stream<Application> named() {
         return of(byUser.values());
     }
@@ -89,12 +89,12 @@ public final class Applications {
                 .sum();
     }
 
-    /** Returns them in the order that the public number gives. */
+    /** Returns the applications in the draw order that the public number determines. */
     public Stream<Application> inOrder(String number) {
         return of(order(number).all());
     }
 
-    /** Computes a part of the order in advance. Returns whether it is complete. */
+    /** Precomputes part of the draw order. Returns whether the order is complete. */
     boolean prepareOrder(String number, int hashesMax) {
         return order(number).advance(hashesMax);
     }

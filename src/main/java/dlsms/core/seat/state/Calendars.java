@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The opening hours that staff have set, for each place. Immutable: any thread. */
+/** The opening hours of all scopes. Immutable and thread-safe. */
 public final class Calendars {
 
     public static final Calendars NONE = new Calendars(PlaceTable.none());
 
     private final PlaceTable<OpeningHours> set;
-    private final Map<Scope, Calendar> calendars = new TreeMap<>(); // of each place for which something is set
-    private final Optional<Calendar> everywhere; // absent: it depends on the place
+    private final Map<Scope, Calendar> calendars = new TreeMap<>(); // only scopes with their own settings
+    private final Optional<Calendar> everywhere; // present if all scopes share one calendar
 
     private Calendars(PlaceTable<OpeningHours> set) {
         this.set = set;
@@ -41,17 +41,17 @@ public final class Calendars {
         return new Calendars(set.without(number));
     }
 
-    /** By number. */
+    /** Returns all opening hours, ordered by record number. */
     public Collection<OpeningHours> all() {
         return set.all();
     }
 
-    /** Empty: nothing is set for exactly this place. */
+    /** Returns the opening hours set for exactly this scope, ignoring inherited ones. */
     public Optional<OpeningHours> get(Scope scope) {
         return set.get(scope);
     }
 
-    /** What counts there, wherever it was set. */
+    /** Returns the effective calendar of the scope, including inherited settings. */
     public Calendar at(Scope scope) {
         for (Scope place : calendars.isEmpty() ? List.<Scope>of() : scope.nearestFirst()) {
             Calendar nearest = calendars.get(place);
@@ -62,7 +62,7 @@ public final class Calendars {
         return Calendar.ALWAYS;
     }
 
-    /** What counts for a seat. */
+    /** Returns the effective calendar of the seat. */
     public Calendar at(Seat seat) {
         return everywhere.isPresent() ? everywhere.get() : at(Scope.of(seat));
     }

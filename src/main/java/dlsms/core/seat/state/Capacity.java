@@ -9,21 +9,21 @@ import java.time.Instant;
 import java.util.Collection;
 
 /**
- * How full a cluster is.
+ * The numbers of accounts and seats, and their limits.
  *
- * @param usersExpected the new accounts to expect within {@link #AHEAD}
+ * @param usersExpected the number of new accounts expected within {@link #AHEAD}
  */
 public record Capacity(int users, int usersExpected, int usersMax, int seats, int seatsMax) {
 
     private static final Duration AHEAD = Duration.ofDays(60);
     private static final Duration YEAR = Duration.ofDays(365);
 
-    /** The accounts of a library's first weeks are those that it began with, and say nothing about its growth. */
+    /** Accounts created in the library's first weeks are its initial import, and say nothing about growth. */
     private static final Duration BEGINNING = Duration.ofDays(30);
 
     private static final int NEARLY_FULL_PERCENT = 90;
 
-    /** Looks at all accounts and seats. */
+    /** Computes the capacity figures by scanning all accounts and seats. */
     public static Capacity of(SeatState state, Policy policy, Instant now) {
         return new Capacity(
                 users(state), expected(state.users(), now), policy.usersMax(), seats(state), policy.seatsMax());
@@ -51,7 +51,10 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
         return state.level().compareTo(Level.TWO) < 0;
     }
 
-    /** Most students come when a term begins, so the same days of last year count as well as the latest ones. */
+    /**
+     * Estimates the number of new accounts. Most students arrive when a term begins, so this takes the larger count of
+     * the last weeks and of the coming weeks one year ago.
+     */
     private static int expected(Collection<User> users, Instant now) {
         Instant begun =
                 users.isEmpty() ? now : users.iterator().next().created().plus(BEGINNING);

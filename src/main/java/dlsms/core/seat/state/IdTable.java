@@ -8,22 +8,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Things with numbers from 1 on, given one after the other and never twice: found in one step. One thread.
+ * A table of values numbered consecutively from 1, with constant-time lookup. Not thread-safe.
  *
- * <p>After a gap, as a removal or a restored backup leaves one, they are found too, but by a search.
+ * <p>A removal or a restored backup can leave a gap. Values after the first gap are found by a tree search.
  */
 final class IdTable<T> {
 
     private final TreeMap<Integer, T> all = new TreeMap<>();
     private List<T> beforeFirstGap = new ArrayList<>();
 
-    /** Adds it, or replaces the one with its number. */
-    void put(int number, T thing) {
-        all.put(number, thing);
+    /** Adds the value, or replaces the value with the same number. */
+    void put(int number, T value) {
+        all.put(number, value);
         if (isBeforeFirstGap(number)) {
-            beforeFirstGap.set(number - 1, thing);
+            beforeFirstGap.set(number - 1, value);
         } else if (number == beforeFirstGap.size() + 1) {
-            beforeFirstGap.add(thing);
+            beforeFirstGap.add(value);
         }
     }
 
@@ -34,7 +34,7 @@ final class IdTable<T> {
         }
     }
 
-    /** Returns at most {@code max} things with higher numbers, by number. */
+    /** Returns at most {@code max} values whose numbers are greater than {@code number}, in order. */
     List<T> after(int number, int max) {
         var found = new ArrayList<T>();
         for (var each = all.tailMap(number, false).values().iterator(); each.hasNext() && found.size() < max; ) {
@@ -43,14 +43,13 @@ final class IdTable<T> {
         return found;
     }
 
-    /** Absent: nothing has this number. */
     Optional<T> get(int number) {
         return isBeforeFirstGap(number)
                 ? Optional.of(beforeFirstGap.get(number - 1))
                 : Optional.ofNullable(all.get(number));
     }
 
-    /** By number. */
+    /** Returns all values, ordered by number. */
     Collection<T> all() {
         return Collections.unmodifiableCollection(all.values());
     }

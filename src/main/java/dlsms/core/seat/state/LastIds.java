@@ -8,18 +8,18 @@ import dlsms.core.seat.StateRecord;
 import dlsms.core.seat.User;
 import dlsms.core.seat.WaitlistEntry;
 
-/** The highest number given of each kind; 0: none yet. */
+/** The highest number assigned to each kind of record, or 0 if none has been assigned. */
 public record LastIds(int user, int seat, int reservation, int waitlist) {
 
-    /** Of the same kind as {@code record}. */
+    /** Returns the highest number assigned to records of the same kind as {@code record}. */
     public int of(StateRecord record) {
         return switch (record) {
             case User any -> user;
             case Seat any -> seat;
             case Reservation any -> reservation;
             case WaitlistEntry any -> waitlist;
-            case PlaceRecord any -> PlaceRecord.NUMBERS_MAX; // these are given again
-            case LoanRecord any -> Integer.MAX_VALUE; // the book gives the one after its highest
+            case PlaceRecord any -> PlaceRecord.NUMBERS_MAX; // these numbers are reused
+            case LoanRecord any -> Integer.MAX_VALUE; // LoanBook assigns these numbers itself
         };
     }
 

@@ -228,7 +228,7 @@ final class LevelTwoTexts {
         return name + "[" + String.join(", ", fields) + "]";
     }
 
-    /** @param text returns a string, a number or an instant, whose text the JDK specifies */
+    /** @param text returns a string, a number or an instant; the JDK specifies how these are formatted */
     private static <T> String optional(Optional<T> value, Function<T, Object> text) {
         return value.map(present -> "Optional[" + text.apply(present) + "]").orElse("Optional.empty");
     }

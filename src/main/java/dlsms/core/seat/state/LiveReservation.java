@@ -13,12 +13,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A live {@link Reservation} in memory, less than half the size of the record; its times are microseconds. Immutable,
- * for other threads read it in a {@link Timetable}.
+ * The compact in-memory form of a {@link Reservation}, less than half its size. Times are in microseconds. Immutable,
+ * because other threads read it through a {@link Timetable}.
  */
 public final class LiveReservation {
 
-    /** Stands for a moment that is absent. */
+    /** The placeholder for an absent time. */
     private static final long NEVER = Long.MIN_VALUE;
 
     final int id;
@@ -32,7 +32,7 @@ public final class LiveReservation {
     private final Reservation.Status status;
     private final ReservationDetails details;
 
-    /** The ids of user and seat are given apart, so that reservations can share these objects. */
+    /** The user and seat ids are passed separately, so that reservations can share these objects. */
     LiveReservation(Reservation reservation, UserId user, SeatId seat) {
         this.id = reservation.id().value();
         this.user = user;
@@ -48,7 +48,7 @@ public final class LiveReservation {
         this.checkInDeadline = reservation.checkInDeadline().map(Micros::of).orElse(NEVER);
     }
 
-    /** A reservation that the state doesn't have yet, in the same form. */
+    /** Converts a reservation that is not in the state yet to the compact form. */
     public static LiveReservation of(Reservation reservation) {
         return new LiveReservation(reservation, reservation.user(), reservation.seat());
     }
@@ -69,7 +69,7 @@ public final class LiveReservation {
         return end;
     }
 
-    /** Whether the limits for a day, a week, a month and a term leave it out. */
+    /** Returns whether the daily, weekly, monthly and term limits ignore this reservation. */
     public boolean isUncounted() {
         return details.uncounted();
     }
@@ -82,7 +82,6 @@ public final class LiveReservation {
         return details.party();
     }
 
-    /** Whether it shares a moment with that time. */
     public boolean overlaps(long otherStart, long otherEnd) {
         return start < otherEnd && otherStart < end;
     }
@@ -105,7 +104,7 @@ public final class LiveReservation {
         return moment == NEVER ? Optional.empty() : Optional.of(Micros.toInstant(moment));
     }
 
-    /** When time alone changes it. */
+    /** Returns the reservation's next deadline, in microseconds. */
     long due(long graceMicros) {
         if (status == Reservation.Status.CHECKED_IN) {
             return checkInDeadline == NEVER ? end : Math.min(checkInDeadline, end);
@@ -124,7 +123,7 @@ public final class LiveReservation {
                 .add(created)
                 .add(checkedIn);
         hash.add(status.name());
-        // The first release has none and must come to the same hash.
+        // The oldest release has no check-in deadline and must compute the same hash.
         if (checkInDeadline != NEVER) {
             hash.add(checkInDeadline);
         }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The live reservations: CONFIRMED, CHECKED_IN, and COMPLETED ones that a new reservation could still overlap. All
- * of them block.
+ * The reservations held in memory: all CONFIRMED and CHECKED_IN ones, and the COMPLETED ones that a new reservation
+ * could still overlap. Each of them occupies its seat.
  */
 final class LiveReservations {
 
@@ -35,14 +35,14 @@ final class LiveReservations {
         if (!live.status().blocks() || byId.get(live.id, live.id).isPresent()) {
             throw new IllegalStateException("reservation " + live.id + " of seat " + live.seat + " is over or known");
         }
-        bySeat.add(live); // comes first, because it refuses a reservation that overlaps another
+        bySeat.add(live); // must come first, because it rejects an overlapping reservation
         byId.add(live.id, live.id, live);
         byUser.add(live.user.value(), live.id, live);
         queueOf(live).add(queuedUntil(live), live.id, live);
         parties.add(live);
     }
 
-    /** Puts it in the place of the one with its id; forgets the reservation if it blocks no longer. */
+    /** Replaces the reservation with the same id, or removes it if it no longer occupies its seat. */
     void update(Reservation reservation) {
         LiveReservation live = get(reservation.id())
                 .orElseThrow(() -> new IllegalStateException("reservation " + reservation.id() + " is not live"));
@@ -53,7 +53,7 @@ final class LiveReservations {
         }
     }
 
-    /** Lets go of one that is COMPLETED, where it is live. */
+    /** Removes a completed reservation from memory, if it is there. */
     void drop(ReservationId id) {
         get(id).ifPresent(this::remove);
     }
@@ -62,7 +62,7 @@ final class LiveReservations {
         return byId.get(id.value(), id.value());
     }
 
-    /** By id. */
+    /** Returns all reservations in memory, ordered by id. */
     List<LiveReservation> all() {
         return byId.values();
     }
@@ -75,7 +75,7 @@ final class LiveReservations {
         return byId.size();
     }
 
-    /** The earliest one of the seat that shares a moment with the slot. */
+    /** Returns the seat's earliest reservation that overlaps the slot. */
     Optional<LiveReservation> overlapping(SeatId seat, Slot slot) {
         return bySeat.of(seat).overlapping(Micros.of(slot.start()), Micros.of(slot.end()));
     }
@@ -97,11 +97,11 @@ final class LiveReservations {
         return openByDue.first().map(live -> Micros.toInstant(queuedUntil(live)));
     }
 
-    /** Removes completed ones that no reservation made from {@code now} on can overlap. */
+    /** Removes and returns the completed reservations that no reservation made from {@code now} on can overlap. */
     List<Reservation> forget(Instant now, int max) {
         List<LiveReservation> old = completedByEnd.values(Long.MIN_VALUE, Micros.of(now) - keptMicros, max);
         if (old.isEmpty()) {
-            return List.of(); // each command asks, and nearly always there is nothing
+            return List.of(); // fast path: this runs for every command
         }
         old.forEach(this::remove);
         return old.stream().map(LiveReservation::reservation).toList();

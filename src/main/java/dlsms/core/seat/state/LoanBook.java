@@ -24,25 +24,27 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Holds places for loans, loans, allocations and applications. Callers outside this package only read. One thread. */
+/** Holds loan places, loans, allocations and applications. Read-only outside this package. Not thread-safe. */
 public final class LoanBook {
 
-    /** These take about a millisecond in a JVM that has not compiled the code yet. */
+    /** This many hashes take about a millisecond before the JIT compiler has warmed up. */
     private static final int HASHES_PER_TURN = 100;
 
     private final NavigableMap<Integer, LoanPlace> places = new TreeMap<>();
     private final NavigableMap<Integer, Loan> loans = new TreeMap<>();
     private final NavigableMap<Integer, Allocation> allocations = new TreeMap<>();
     private final NavigableMap<Integer, Application> applications = new TreeMap<>();
-    private final SortedMap<Integer, Applications> byAllocation = new TreeMap<>(); // until all are deleted
+    // Applications by allocation. An entry is removed once an archived allocation has no applications left.
+    private final SortedMap<Integer, Applications> byAllocation = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByPlace = new TreeMap<>();
     private final SortedMap<Integer, SortedSet<Integer>> loansByUser = new TreeMap<>();
     private final SortedMap<Integer, Long> versions = new TreeMap<>();
-    private final NavigableMap<Integer, String> unordered = new TreeMap<>(); // has the likely number of allocations
+    // The likely public number of each allocation whose draw order has not been precomputed yet.
+    private final NavigableMap<Integer, String> unordered = new TreeMap<>();
 
     private final NavigableSet<LoanChore> chores = new TreeSet<>();
     private final SortedMap<Integer, LoanChore> allocationChores = new TreeMap<>();
-    private final SortedSet<Integer> changedAllocations = new TreeSet<>(); // their chores must be found again
+    private final SortedSet<Integer> changedAllocations = new TreeSet<>(); // their chores must be recomputed
     private KeptNames names = KeptNames.FOR_EVER;
 
     void apply(SeatEvent.Changed changed) {
@@ -118,8 +120,8 @@ public final class LoanBook {
     }
 
     /**
-     * Computes a small part of the order of tickets, as soon as one member of staff has entered the number. A busy node
-     * has it ready for the draw, so reservations don't wait for it. No answer depends on whether this was called.
+     * Precomputes a small part of a draw order, as soon as one member of staff has entered the public number. A busy
+     * node then has the order ready for the draw, which doesn't delay reservations. No result depends on this call.
      */
     public void prepareOrders() {
         Map.Entry<Integer, String> next = unordered.firstEntry();
@@ -128,12 +130,12 @@ public final class LoanBook {
         }
     }
 
-    /** Returns a number that grows with each change of the allocation or its applications in this book. */
+    /** Returns a counter that increases whenever the allocation or one of its applications changes. */
     public long version(int allocation) {
         return versions.getOrDefault(allocation, 0L);
     }
 
-    /** Returns the steps that time will ask for, the earliest first: one for each loan and allocation at most. */
+    /** Returns the scheduled steps, earliest first. Each loan and each allocation has at most one. */
     SortedSet<LoanChore> chores(KeptNames kept) {
         if (kept.days() != names.days()) {
             names = kept;
@@ -157,12 +159,14 @@ public final class LoanBook {
         return Optional.ofNullable(places.get(number));
     }
 
-    /** Returns the places by number. */
+    /** Returns the places, ordered by number. */
     public SequencedCollection<LoanPlace> places() {
         return places.sequencedValues();
     }
 
-    /** Returns the places of an allocation by number. Those of an archived one may be gone, so it has none. */
+    /**
+     * Returns an allocation's places, ordered by number. Empty for an archived allocation, whose places may be gone.
+     */
     public List<LoanPlace> placesOf(Allocation allocation) {
         return allocation.archived()
                 ? List.of()
@@ -173,12 +177,14 @@ public final class LoanBook {
         return Optional.ofNullable(loans.get(number));
     }
 
-    /** Returns the loans by number. */
+    /** Returns the loans, ordered by number. */
     public SequencedCollection<Loan> loans() {
         return loans.sequencedValues();
     }
 
-    /** Returns the next loans after that number. A stream of the tail would first walk all of it to count it. */
+    /**
+     * Returns up to {@code max} loans after that number. Avoids streaming a tail map, which would first count it all.
+     */
     public List<Loan> loansAfter(int number, int max) {
         return Stream.iterate(loans.higherEntry(number), Objects::nonNull, last -> loans.higherEntry(last.getKey()))
                 .limit(max)
@@ -202,7 +208,7 @@ public final class LoanBook {
         return Optional.ofNullable(allocations.get(number));
     }
 
-    /** Returns the allocations by number. */
+    /** Returns the allocations, ordered by number. */
     public SequencedCollection<Allocation> allocations() {
         return allocations.sequencedValues();
     }
@@ -212,7 +218,7 @@ public final class LoanBook {
         return byAllocation.keySet().stream().map(allocations::get).filter(each -> !each.archived());
     }
 
-    /** Returns the applications of all allocations by number. */
+    /** Returns the applications of all allocations, ordered by number. */
     public SequencedCollection<Application> applications() {
         return applications.sequencedValues();
     }
@@ -225,7 +231,7 @@ public final class LoanBook {
         return byAllocation.values().stream().flatMap(each -> each.of(user).stream());
     }
 
-    /** Whether the user has a loan, a key, or a ticket that can still win. */
+    /** Returns whether the user has a loan, a key, or a ticket that can still win. */
     public boolean isBusy(UserId user, Instant now) {
         return loansOf(user).anyMatch(loan -> loan.isOpen(now))
                 || applicationsOf(user)
@@ -238,7 +244,11 @@ public final class LoanBook {
         return Stream.of(places(), allocations(), loans(), applications()).flatMap(Collection::stream);
     }
 
-    /** Returns the number for the next record of a kind. @param records are in the order of their numbers */
+    /**
+     * Returns the number for the next record of a kind.
+     *
+     * @param records the existing records, ordered by number
+     */
     public static int nextNumber(SequencedCollection<? extends LoanRecord> records) {
         return records.isEmpty() ? 1 : records.getLast().number() + 1;
     }

@@ -14,7 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Time makes the cluster take this step for a loan or an allocation. A {@code SeatCommand.Tick} takes it. */
+/** A scheduled step for a loan or an allocation. A {@code SeatCommand.Tick} performs it when it is due. */
 public record LoanChore(Instant due, Kind kind, int number) implements Comparable<LoanChore> {
 
     private static final Comparator<LoanChore> ORDER =
@@ -23,7 +23,7 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
     private static final Duration FIRST_REMINDER = Duration.ofDays(1);
     private static final Duration NEXT_REMINDER = Duration.ofDays(7);
 
-    /** The first four are about a loan, the others about an allocation. */
+    /** The kind of step. The first four apply to a loan, the others to an allocation. */
     public enum Kind {
         TELL_END,
         REMIND,
@@ -42,7 +42,7 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
         }
     }
 
-    /** Returns the next step for a loan. It is absent while only staff can do something about its key. */
+    /** Returns the next step for a loan, or empty if its key is still out and no more reminders are due. */
     static Optional<LoanChore> of(Loan loan, KeptNames names) {
         if (!loan.toldOfEnd() && loan.term().ended().isEmpty()) {
             return Optional.of(new LoanChore(loan.end().minus(LoanLimits.ENDS_SOON), Kind.TELL_END, loan.number()));
@@ -56,7 +56,7 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
                     .filter(any -> key.isToBring() && key.reminded().size() < LoanLimits.KEY_REMINDERS_MAX);
         }
         Instant settled = Collections.max(List.of(loan.end(), key.since()));
-        return Optional.of(forgotten(settled, names)
+        return Optional.of(anonymizeAt(settled, names)
                 .filter(any -> loan.owner().isPresent())
                 .map(due -> new LoanChore(due, Kind.FORGET_HOLDER, loan.number()))
                 .orElseGet(() -> new LoanChore(settled.plus(LoanLimits.KEPT), Kind.DELETE_LOAN, loan.number())));
@@ -66,7 +66,7 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
     static LoanChore of(Allocation allocation, Applications applications, KeptNames names) {
         int number = allocation.number();
         return beforeEnd(allocation, applications)
-                .or(() -> forgotten(allocation.end(), names)
+                .or(() -> anonymizeAt(allocation.end(), names)
                         .filter(any -> applications.named().findAny().isPresent())
                         .map(due -> new LoanChore(due, Kind.FORGET_APPLICANTS, number)))
                 .orElseGet(() -> new LoanChore(allocation.end().plus(LoanLimits.KEPT), Kind.ARCHIVE, number));
@@ -96,8 +96,8 @@ public record LoanChore(Instant due, Kind kind, int number) implements Comparabl
                 .map(due -> new LoanChore(due, Kind.END_OFFERS, number));
     }
 
-    /** Returns when the name goes. It is absent if the whole record is deleted by then. */
-    private static Optional<Instant> forgotten(Instant end, KeptNames names) {
+    /** Returns when the record must be anonymized, or empty if it is deleted before then. */
+    private static Optional<Instant> anonymizeAt(Instant end, KeptNames names) {
         return names.days() == 0 || names.days() >= LoanLimits.KEPT.toDays()
                 ? Optional.empty()
                 : Optional.of(end.plus(Duration.ofDays(names.days())));

@@ -20,14 +20,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** The messages that have to be sent, and how far they were made. Not thread-safe. */
+/** The queue of outgoing messages, with the position up to which notices have been processed. Not thread-safe. */
 public final class MessageQueue {
 
     private static final Comparator<QueuedMessage> BY_TIME =
             Comparator.comparing(QueuedMessage::nextAttempt).thenComparing(QueuedMessage::id);
 
     private final SortedMap<String, QueuedMessage> byId = new TreeMap<>();
-    // Each lane is ordered by time. Thousands of messages don't hold up one of a higher priority.
+    // One time-ordered lane per channel and priority, so that bulk messages don't delay more urgent ones.
     private final Map<MessageChannel, Map<MessagePriority, NavigableSet<QueuedMessage>>> lanes =
             new EnumMap<>(MessageChannel.class);
     private final SortedMap<String, Integer> sizeByWebhook = new TreeMap<>();
@@ -72,14 +72,14 @@ public final class MessageQueue {
         announcements.put(announcement.key(), announcement);
     }
 
-    /** The newest comes first. */
+    /** Returns the announcements, newest first. */
     public List<Announcement> announcements() {
         return announcements.values().stream()
                 .sorted(Comparator.comparing(Announcement::number).reversed())
                 .toList();
     }
 
-    /** Ordered by name, also those that are switched off. */
+    /** Returns all webhooks, including disabled ones, ordered by name. */
     public List<Webhook> webhooks() {
         return webhooks;
     }
@@ -105,7 +105,7 @@ public final class MessageQueue {
         return sizeByWebhook.getOrDefault(webhook.name(), 0);
     }
 
-    /** Absent if no message was ever made. */
+    /** Returns the queue's progress, or empty if no message was ever created. */
     public Optional<MessageProgress> progress() {
         return progress;
     }
@@ -124,10 +124,10 @@ public final class MessageQueue {
     }
 
     /**
-     * How far messages were made.
+     * The progress and the size of the queue.
      *
-     * @param progress absent if no message was ever made
-     * @param forPeople number of messages that wait, without those to webhooks
+     * @param progress empty if no message was ever created
+     * @param forPeople the number of queued messages, excluding those to webhooks
      */
     public record Fill(Optional<MessageProgress> progress, int forPeople) {}
 
@@ -142,9 +142,8 @@ public final class MessageQueue {
     }
 
     /**
-     * At most {@code max} messages of a channel whose next attempt is due: by priority, and then those that wait
-     * longest. No pause is longer than {@link QueuedMessage#PAUSE_MAX}, so attempts that are planned for later
-     * were planned by a clock that was wrong.
+     * Returns at most {@code max} due messages of a channel, by priority and then oldest first. Attempts scheduled more
+     * than {@link QueuedMessage#PAUSE_MAX} ahead count as due, because only a wrong clock can have scheduled them.
      */
     public List<QueuedMessage> due(MessageChannel channel, Instant now, int max) {
         return Stream.of(MessagePriority.values())

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A map that is sorted by a number, and by an id where numbers are equal. It consists of runs of arrays: a search reads
- * a few places that lie side by side, and the garbage collector has no object for each key. Not thread-safe.
+ * A map sorted by a long key, with an int id as tie-breaker. Entries are stored in runs (small sorted arrays), so a
+ * search reads adjacent memory and keys need no objects. Not thread-safe.
  */
 final class NumberMap<V> {
 
-    /** Moving half of so many keys costs less than a search. */
+    /** The maximum size of a run. Shifting half this many keys costs less than a search. */
     private static final int RUN_MAX = 128;
 
-    // The key of a run is the one at which it begins, or once began. No run is empty.
+    // The runs, each keyed by its first key or a former first key. No run is empty.
     private final SortedArray<SortedArray<V>> runs = new SortedArray<>();
     private int size;
 
@@ -39,7 +39,7 @@ final class NumberMap<V> {
         return isEmpty() ? Optional.empty() : Optional.of(runs.value(0).value(0));
     }
 
-    /** @throws IllegalStateException if the key is taken */
+    /** @throws IllegalStateException if the key is already present */
     void add(long number, int id, V value) {
         if (isEmpty()) {
             runs.insert(0, number, id, new SortedArray<>());
@@ -62,7 +62,7 @@ final class NumberMap<V> {
         }
     }
 
-    /** Does nothing if the key is absent. */
+    /** Removes the entry with this key, if there is one. */
     void remove(long number, int id) {
         int at = runs.floor(number, id);
         if (at < 0) {

@@ -6,7 +6,7 @@ import dlsms.core.seat.value.UserId;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the open reservations that have guests or wait for approval. One thread. */
+/** An index of the open reservations that have guests or await approval. Not thread-safe. */
 public final class Parties {
 
     private final NumberMap<LiveReservation> byGuest = new NumberMap<>();
@@ -26,14 +26,14 @@ public final class Parties {
         live.party().approveBy().ifPresent(by -> byApprovalDeadline.remove(Micros.of(by), live.id));
     }
 
-    /** The reservations to which the user is invited, whatever they have answered, by id. */
+    /** Returns the reservations to which the user is invited, whatever the answer, ordered by id. */
     public List<Reservation> invitationsOf(UserId guest) {
         return byGuest.values(guest.value(), guest.value(), Integer.MAX_VALUE).stream()
                 .map(LiveReservation::reservation)
                 .toList();
     }
 
-    /** The reservations that wait for approval, by their deadline. */
+    /** Returns the reservations that await approval, ordered by deadline. */
     public Stream<Reservation> awaitingApproval() {
         return byApprovalDeadline.values().stream().map(LiveReservation::reservation);
     }

@@ -13,29 +13,29 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Branches and areas by name, so that each has one spelling. The first release took every spelling for another place:
- * what was added then keeps its own.
+ * Resolves typed branch and area names to one stored spelling. The oldest release treated each spelling as a different
+ * branch or area, so names added by that release keep their own spelling.
  */
 public final class PlaceNames {
 
     private final SpelledNames branches = new SpelledNames();
-    private final SpelledNames areas = new SpelledNames(); // of all branches
+    private final SpelledNames areas = new SpelledNames(); // the areas of all branches
 
     private final Supplier<Stream<? extends PlaceRecord>> set;
 
     private PlaceTable<PlaceDetails> details = PlaceTable.none();
 
-    /** @param set what staff have set for places: it goes on to count for an area that has no seats for a while */
+    /** @param set supplies the settings of all scopes, which still apply to an area that temporarily has no seats */
     PlaceNames(Supplier<Stream<? extends PlaceRecord>> set) {
         this.set = set;
     }
 
-    /** What staff say of them. */
+    /** Returns the details that staff have set for the library, its branches and its areas. */
     public PlaceTable<PlaceDetails> details() {
         return details;
     }
 
-    /** The areas that need no code now, because their screens are off. */
+    /** Returns the areas that currently need no check-in code because their screens are offline. */
     public List<Scope> suspended() {
         return details.all().stream()
                 .filter(place -> place.suspendedSince().isPresent())
@@ -51,28 +51,30 @@ public final class PlaceNames {
         details = details.without(gone.number());
     }
 
-    /** @param before the seat as it was; absent: it is new */
+    /** @param before the seat before the change, or empty if it is new */
     void put(Optional<Seat> before, Seat seat) {
         branches.put(before.map(Seat::branch), seat.branch(), seat.id());
         areas.put(before.map(Seat::area), seat.area(), seat.id());
     }
 
-    /** Whether any seat is there. */
+    /** Returns whether a branch with this name has any seats. */
     public boolean hasBranch(String typed) {
         return branches.find(typed).isPresent();
     }
 
-    /** Returns the details of a place, which are empty if staff have set none. They know the place's names. */
+    /**
+     * Returns the details of a branch or an area, including its display names. They are empty if staff have set none.
+     */
     public PlaceDetails detailsOf(Scope place) {
         return details.get(place).orElseGet(() -> PlaceDetails.none(0, place));
     }
 
-    /** The branch that is meant, in its own spelling. Empty: there is none, or it has no name. */
+    /** Returns the stored spelling of a branch name, or empty if the branch doesn't exist or its name is empty. */
     public Optional<String> namedBranch(String typed) {
         return Optional.of(typed).filter(this::hasBranch).map(this::branch).filter(name -> !name.isEmpty());
     }
 
-    /** The place that is meant, in its own spelling. Empty: there is no such branch. */
+    /** Returns the scope with its names in their stored spelling, or empty if the branch doesn't exist. */
     public Optional<Scope> find(Scope typed) {
         String group = ProfileField.GROUP.clean(typed.group());
         if (typed.branch().isEmpty()) {
@@ -84,33 +86,37 @@ public final class PlaceNames {
                 : Optional.empty();
     }
 
-    /** The same, where others are to be added beside it. @param added by their keys: one more is put in */
+    /**
+     * Resolves a branch name in a batch that may add new branches.
+     *
+     * @param added the spellings of the batch's new names, by key; a new name is added to this map
+     */
     public String branch(String typed, Map<String, String> added) {
         return hasBranch(typed)
                 ? branch(typed)
                 : added.computeIfAbsent("b" + TypedText.key(typed), key -> branch(typed));
     }
 
-    /** The same of an area. */
+    /** Resolves an area name in the same way as a branch name. */
     public String area(String typed, Map<String, String> added) {
         return areas.find(typed).isPresent()
                 ? area(typed)
                 : added.computeIfAbsent("a" + TypedText.key(typed), key -> area(typed));
     }
 
-    /** The branch that is meant; one that isn't there as it is typed, without what can't be seen. */
+    /** Returns the stored spelling of a branch name or, for an unknown branch, the normalized input. */
     public String branch(String typed) {
         return branches.find(typed).orElseGet(() -> TypedText.clean(typed));
     }
 
-    /** The same of an area. */
+    /** Resolves an area name in the same way as a branch name. */
     public String area(String typed) {
         return areas.find(typed)
                 .or(() -> typed.isEmpty() ? Optional.empty() : areaWithoutSeats(typed))
                 .orElseGet(() -> TypedText.clean(typed));
     }
 
-    /** Whether staff have set anything for an area, which may have no seats for a while. */
+    /** Returns whether staff have made any settings for the area, even if it currently has no seats. */
     public boolean isSet(Scope area) {
         return allSet().anyMatch(each -> each.scope().branch().equals(area.branch())
                 && each.scope().area().equals(area.area()));

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** What staff have set, for each place. Immutable: any thread. */
+/** One kind of settings, indexed by scope and by record number. Immutable and thread-safe. */
 public final class PlaceTable<R extends PlaceRecord> {
 
     private final TreeMap<Integer, R> byNumber;
@@ -36,27 +36,31 @@ public final class PlaceTable<R extends PlaceRecord> {
         return new PlaceTable<>(next);
     }
 
-    /** By number. */
+    /** Returns all records, ordered by number. */
     public Collection<R> all() {
         return Collections.unmodifiableCollection(byNumber.values());
     }
 
-    /** Empty: nothing is set for exactly this place. */
+    /** Returns the record for exactly this scope, ignoring enclosing scopes. */
     public Optional<R> get(Scope scope) {
         return Optional.ofNullable(byScope.get(scope));
     }
 
-    /** What counts there: set for the place itself, then for the wider ones. */
+    /** Returns the records that apply to the scope: its own first, then those of the enclosing scopes. */
     List<R> nearestFirst(Scope scope) {
         return scope.nearestFirst().stream().flatMap(each -> get(each).stream()).toList();
     }
 
-    /** The one that the place has, or one for a place that has none yet; empty: there are as many as there can be. */
+    /** Returns the scope's record number, or an unused one if it has no record. Empty if the table is full. */
     public Optional<Integer> numberFor(Scope scope) {
         return get(scope).map(PlaceRecord::number).or(() -> freeNumber(byNumber.keySet()));
     }
 
-    /** @param given in order */
+    /**
+     * Returns the lowest unused record number, if any.
+     *
+     * @param given the numbers in use, in ascending order
+     */
     static Optional<Integer> freeNumber(Collection<Integer> given) {
         int number = 1;
         for (int taken : given) {

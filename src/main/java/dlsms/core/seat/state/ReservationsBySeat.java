@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** The live reservations of each seat, and which seats have changed since the last {@link Timetable}. One thread. */
+/** The live reservations of each seat. Tracks which seats changed since the last {@link Timetable}. Not thread-safe. */
 final class ReservationsBySeat {
 
     private final NumberMap<OfSeat> seats = new NumberMap<>();
@@ -15,7 +15,7 @@ final class ReservationsBySeat {
 
     private static final class OfSeat {
         private SeatReservations reservations = SeatReservations.NONE;
-        private boolean isChanged; // saves the search in the set of changed seats
+        private boolean isChanged; // avoids a lookup in the set of changed seats
     }
 
     SeatReservations of(SeatId seat) {
@@ -23,7 +23,7 @@ final class ReservationsBySeat {
         return found.isPresent() ? found.get().reservations : SeatReservations.NONE;
     }
 
-    /** @throws IllegalStateException if it overlaps another reservation */
+    /** @throws IllegalStateException if the reservation overlaps another one */
     void add(LiveReservation live) {
         OfSeat seat = changing(live.seat);
         seat.reservations = seat.reservations.with(live);
@@ -56,7 +56,11 @@ final class ReservationsBySeat {
         return seats.get(id.value(), id.value());
     }
 
-    /** As it is now. Costs as much as has changed since the last time. @param known absent: there is no such seat */
+    /**
+     * Returns the current timetable. The cost is proportional to the changes since the last call.
+     *
+     * @param known returns a seat's schedule, or empty if the seat doesn't exist
+     */
     Timetable timetable(Function<SeatId, Optional<SeatSchedule>> known) {
         if (!changed.isEmpty()) {
             List<SeatSchedule> news =

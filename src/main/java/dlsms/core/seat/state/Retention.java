@@ -8,27 +8,26 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * How long history is kept. Reservations are dropped in the order of their numbers.
+ * The retention settings for past reservations, which are deleted in the order of their numbers.
  *
- * @param days from a reservation's end until it may be dropped; 0: kept for ever
- * @param next the number of the oldest reservation that was not dropped, from 1; one more than the last one given where
- *     all were
+ * @param days the days from a reservation's end until it may be deleted; 0 means forever
+ * @param next the number of the oldest reservation that is still kept, from 1; if all were deleted, the next number to
+ *     be assigned
  */
 public record Retention(int days, int next, KeptNames names) {
 
-    /** As long as nobody has asked for anything else. */
+    /** The default: nothing is ever deleted. */
     public static final Retention FOR_EVER = new Retention(0, 1);
 
     public Retention(int days, int next) {
         this(days, next, KeptNames.FOR_EVER);
     }
 
-    /** Whether nothing is dropped. */
     public boolean isForEver() {
         return days == 0;
     }
 
-    /** From when on {@code reservation} may be dropped, where it is over and nothing is kept for ever. */
+    /** Returns when a finished reservation may be deleted. Not meaningful if history is kept forever. */
     public Instant dropsAt(Reservation reservation) {
         return reservation.slot().end().plus(Duration.ofDays(days));
     }
@@ -37,13 +36,13 @@ public record Retention(int days, int next, KeptNames names) {
         return new Retention(otherDays, next, names);
     }
 
-    /** Removes the dropped reservations that are still live, and returns the retention after the event. */
+    /** Removes the deleted reservations from memory, and returns the retention state after the event. */
     Retention after(SeatEvent.HistoryDropped event, LiveReservations live) {
         event.reservations().forEach(reservation -> live.drop(reservation.id()));
         return new Retention(days, event.next(), names);
     }
 
-    /** Removes what the event deletes, and returns the retention after it. */
+    /** Removes the records that the event deletes from memory, and returns the retention state after the event. */
     Retention after(NamesEvent event, LiveReservations live, WaitlistIndex waitlist) {
         return switch (event) {
             case NamesEvent.NamesKept kept -> with(new KeptNames(kept.days(), names.droppedBefore()));

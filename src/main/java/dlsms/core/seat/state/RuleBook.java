@@ -21,8 +21,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * The rules for booking that staff have set, for each place. Of each rule the nearest value counts. At the same place,
- * rules with days come before those without, and of two periods the one that began later. One thread.
+ * The booking rules of all scopes. For each rule, the value of the narrowest scope applies. Within one scope, rules for
+ * a date range override undated rules, and a range that begins later overrides an earlier one. Not thread-safe.
  */
 public final class RuleBook {
 
@@ -38,19 +38,19 @@ public final class RuleBook {
     private final Set<BookingRule> anywhere = EnumSet.noneOf(BookingRule.class);
     private final Set<BookingRule> local = EnumSet.noneOf(BookingRule.class);
 
-    // Worked out once for each place and each period between two changes. A decision asks for the same one many times.
-    private final TreeMap<LocalDate, TreeMap<Scope, InEffect>> known = new TreeMap<>();
+    // Caches the effective rules by period and scope, because one command looks up the same rules many times.
+    private final TreeMap<LocalDate, TreeMap<Scope, InEffect>> cache = new TreeMap<>();
     private Optional<InEffect> latest = Optional.empty();
 
     /**
-     * The rules that count at a place.
+     * The effective rules of a scope.
      *
-     * @param from first day of the period in which they are the same
-     * @param sources for each rule, the record from which its value comes
+     * @param from the first day of the period in which these rules don't change
+     * @param sources for each rule, the record that supplies its value
      */
     public record InEffect(LocalDate from, BookingRules rules, Map<BookingRule, BookingRules> sources) {}
 
-    /** @param calendars give the local days of places */
+    /** @param calendars supplies the time zones, which determine local days */
     RuleBook(Supplier<Calendars> calendars) {
         this.calendars = calendars;
     }
@@ -70,7 +70,7 @@ public final class RuleBook {
         changes.clear();
         anywhere.clear();
         local.clear();
-        known.clear();
+        cache.clear();
         latest = Optional.empty();
         for (BookingRules each : byNumber.values().stream().sorted(PRECEDENCE).toList()) {
             byScope.computeIfAbsent(each.scope(), scope -> new ArrayList<>()).add(each);
@@ -85,42 +85,42 @@ public final class RuleBook {
         }
     }
 
-    /** By number. */
+    /** Returns all rule records, ordered by number. */
     public Collection<BookingRules> all() {
         return Collections.unmodifiableCollection(byNumber.values());
     }
 
-    /** Empty: nothing is set for exactly this place and these days. */
+    /** Returns the rules set for exactly this scope and date range, if any. */
     public Optional<BookingRules> get(Scope scope, Optional<RuleTerms.Days> days) {
         return byScope.getOrDefault(scope, List.of()).stream()
                 .filter(each -> each.terms().days().equals(days))
                 .findFirst();
     }
 
-    /** The rules for a reservation that starts at the moment where a seat stands. They are kept until one changes. */
+    /** Returns the effective rules for a reservation that starts at this moment. The result is cached. */
     public BookingRules at(Scope scope, Instant moment) {
-        return byNumber.isEmpty() ? BookingRules.NONE : kept(scope, moment).rules();
+        return byNumber.isEmpty() ? BookingRules.NONE : cached(scope, moment).rules();
     }
 
-    /** The place and group for which the value that counts there is set. Empty: none is. */
+    /** Returns the scope that supplies the rule's effective value, or empty if the rule is not set. */
     public Optional<Scope> setFor(BookingRule rule, Scope scope, Instant moment) {
         return byNumber.isEmpty()
                 ? Optional.empty()
-                : Optional.ofNullable(kept(scope, moment).sources().get(rule)).map(BookingRules::scope);
+                : Optional.ofNullable(cached(scope, moment).sources().get(rule)).map(BookingRules::scope);
     }
 
-    private InEffect kept(Scope scope, Instant moment) {
+    private InEffect cached(Scope scope, Instant moment) {
         LocalDate from = changes.isEmpty() ? LocalDate.MIN : periodOf(day(scope, moment));
         if (latest.isEmpty()
                 || !latest.get().from().equals(from)
                 || !latest.get().rules().scope().equals(scope)) {
-            latest = Optional.of(known.computeIfAbsent(from, any -> new TreeMap<>())
+            latest = Optional.of(cache.computeIfAbsent(from, any -> new TreeMap<>())
                     .computeIfAbsent(scope, any -> asked(scope, from)));
         }
         return latest.get();
     }
 
-    /** The local day of a moment at a place. */
+    /** Returns the day of the moment in the scope's time zone. */
     public LocalDate day(Scope scope, Instant moment) {
         return calendars.get().at(scope.of("")).day(moment);
     }
@@ -129,27 +129,27 @@ public final class RuleBook {
         return Optional.ofNullable(changes.floor(day)).orElse(LocalDate.MIN);
     }
 
-    /** Whether any rules apply only on certain days. */
+    /** Returns whether any rules apply only on certain days. */
     public boolean hasDays() {
         return !changes.isEmpty();
     }
 
-    /** Whether there is a value for any place. */
+    /** Returns whether the rule is set in any scope. */
     public boolean isSet(BookingRule rule) {
         return anywhere.contains(rule);
     }
 
-    /** Whether a branch or an area has a value of its own. */
+    /** Returns whether any branch or area has its own value for the rule. */
     public boolean dependsOnPlace(BookingRule rule) {
         return local.contains(rule);
     }
 
-    /** Returns the same as {@link #at} without keeping it, because callers may ask for any place. */
+    /** Like {@link #at}, but doesn't cache the result, because callers may pass arbitrary scopes. */
     public BookingRules asked(Scope scope, Instant moment) {
         return asked(scope, day(scope, moment)).rules();
     }
 
-    /** Returns the rules of a day with their sources, without keeping them. */
+    /** Returns the effective rules of a day with their sources, without caching them. */
     public InEffect asked(Scope scope, LocalDate day) {
         var merged = new BookingRules(0, scope, new TreeMap<>());
         var sources = new EnumMap<BookingRule, BookingRules>(BookingRule.class);
@@ -164,7 +164,7 @@ public final class RuleBook {
         return new InEffect(periodOf(day), merged, sources);
     }
 
-    /** The number of these rules, or one for new rules; empty: there are as many as there can be. */
+    /** Returns the record number of these rules, or an unused one for new rules. Empty if no number is left. */
     public Optional<Integer> numberFor(Scope scope, Optional<RuleTerms.Days> days) {
         return get(scope, days).map(BookingRules::number).or(() -> PlaceTable.freeNumber(byNumber.keySet()));
     }

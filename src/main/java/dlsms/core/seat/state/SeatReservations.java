@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The live reservations of one seat, by start. They never overlap one another, so their order by start is their order
- * by end, and a look-up needs one neighbour.
+ * The live reservations of one seat, sorted by start. They never overlap, so they are also sorted by end, and a lookup
+ * needs to check only one neighbour.
  *
- * <p>They are stored in runs: small sorted arrays. A change returns a new instance that shares all runs except one or
- * two with the old one.
+ * <p>They are stored in runs, which are small sorted arrays. A change returns a new instance that shares all but one or
+ * two runs with the old instance.
  */
 final class SeatReservations {
 
     static final SeatReservations NONE = new SeatReservations(new Run[0], new long[0]);
 
-    /** The most reservations in a run. Copying so few costs less than a look-up. */
+    /** The maximum size of a run. Copying this many reservations costs less than a lookup. */
     private static final int RUN_MAX = 32;
 
     /** Each run holds at least one reservation. */
@@ -33,14 +33,14 @@ final class SeatReservations {
         this.firstStarts = firstStarts;
     }
 
-    /** The starts lie side by side: a search reads these, and not each reservation. */
+    /** A sorted array of reservations. The starts have their own array, so that a search reads adjacent memory. */
     private record Run(long[] starts, LiveReservation[] reservations) {
 
         int size() {
             return starts.length;
         }
 
-        /** The place of the last one that begins at that moment or before; -1: none does. */
+        /** Returns the index of the last reservation that starts at or before the moment, or -1 if there is none. */
         int floor(long micros) {
             int found = Arrays.binarySearch(starts, micros);
             return found >= 0 ? found : -found - 2;
@@ -91,12 +91,16 @@ final class SeatReservations {
         if (run.size() <= RUN_MAX) {
             return replaced(at, run);
         }
-        // Most new reservations begin after all others. Then the full run stays as it is.
+        // Most new reservations start after all others. In that case keep the full run and begin a new one.
         int half = at == runs.length - 1 && live.start == run.starts()[RUN_MAX] ? RUN_MAX : RUN_MAX / 2;
         return replaced(at, run.part(0, half), run.part(half, run.size()));
     }
 
-    /** Returns a copy without this reservation. @throws IllegalStateException if it is not here */
+    /**
+     * Returns a copy without this reservation.
+     *
+     * @throws IllegalStateException if the seat doesn't have the reservation
+     */
     SeatReservations without(LiveReservation live) {
         int at = isEmpty() ? 0 : runOf(live.start);
         int place = isEmpty() ? -1 : runs[at].floor(live.start);
@@ -124,12 +128,12 @@ final class SeatReservations {
         return new SeatReservations(all, firsts);
     }
 
-    /** The earliest one that shares a moment with the interval. */
+    /** Returns the earliest reservation that overlaps the interval. */
     Optional<LiveReservation> overlapping(long start, long end) {
         return firstAfter(start).filter(first -> first.start < end);
     }
 
-    /** The holder of the seat at that moment, and the time around it in which that is the same. */
+    /** Returns the seat's holder at that moment, and the interval in which the holder doesn't change. */
     Holding held(long micros) {
         Optional<LiveReservation> before = floor(micros);
         Optional<LiveReservation> holder = before.filter(live -> live.end > micros);
@@ -142,7 +146,7 @@ final class SeatReservations {
                 higher(micros).map(live -> Micros.toInstant(live.start)));
     }
 
-    /** Those that end after that moment, by start, at most {@code max}. */
+    /** Returns at most {@code max} reservations that end after that moment, ordered by start. */
     List<Reservation> after(long micros, int max) {
         var found = new ArrayList<Reservation>();
         Optional<LiveReservation> next = firstAfter(micros);
@@ -153,7 +157,7 @@ final class SeatReservations {
         return found;
     }
 
-    /** The first moment from that one on after which nobody has the seat for so long. */
+    /** Returns the earliest time, from {@code micros} on, at which the seat is free for {@code length} microseconds. */
     long nextFree(long micros, long length) {
         long from = micros;
         Optional<LiveReservation> next = firstAfter(micros);
@@ -172,12 +176,16 @@ final class SeatReservations {
         return firstAfter(at, runs[at].floor(micros), micros);
     }
 
-    /** Returns the first reservation that ends after that moment. {@code place} is the moment's floor in the run. */
+    /**
+     * Returns the first reservation that ends after that moment.
+     *
+     * @param place the result of {@link Run#floor} for that moment in the run {@code at}
+     */
     private Optional<LiveReservation> firstAfter(int at, int place, long micros) {
         return from(at, place >= 0 && runs[at].reservations()[place].end > micros ? place : place + 1);
     }
 
-    /** The last one that begins at that moment or before. */
+    /** Returns the last reservation that starts at or before the moment. */
     private Optional<LiveReservation> floor(long micros) {
         if (isEmpty()) {
             return Optional.empty();
@@ -187,7 +195,7 @@ final class SeatReservations {
         return place < 0 ? Optional.empty() : Optional.of(run.reservations()[place]);
     }
 
-    /** The first one that begins after that moment. */
+    /** Returns the first reservation that starts after the moment. */
     private Optional<LiveReservation> higher(long micros) {
         if (isEmpty()) {
             return Optional.empty();
@@ -196,7 +204,7 @@ final class SeatReservations {
         return from(at, runs[at].floor(micros) + 1);
     }
 
-    /** Returns the reservation at that place of a run, or the first one of the next run if the place is its end. */
+    /** Returns the reservation at an index of a run or, if the index is past the end, the first one of the next run. */
     private Optional<LiveReservation> from(int at, int place) {
         if (place < runs[at].size()) {
             return Optional.of(runs[at].reservations()[place]);
@@ -206,7 +214,7 @@ final class SeatReservations {
                 : Optional.of(runs[at + 1].reservations()[0]);
     }
 
-    /** The last run that begins at that moment or before, or the first one. */
+    /** Returns the index of the last run that starts at or before the moment, or 0 if there is none. */
     private int runOf(long micros) {
         int found = Arrays.binarySearch(firstStarts, micros);
         return found >= 0 ? found : Math.max(0, -found - 2);

@@ -9,13 +9,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A seat, its live reservations and for whom it is held, as they were at one moment. Immutable: any thread. */
+/** A snapshot of one seat with its live reservations and waitlist holds. Immutable and thread-safe. */
 public final class SeatSchedule {
 
     private final Seat seat;
     private final SeatReservations reservations;
     private final List<Slot> offered;
-    private final List<Slot> blocked; // though nobody has reserved it
+    private final List<Slot> blocked; // times in which the seat is held, closed or lent
 
     SeatSchedule(Seat seat, SeatReservations reservations, List<Slot> offered) {
         this.seat = seat;
@@ -31,7 +31,7 @@ public final class SeatSchedule {
         return seat;
     }
 
-    /** Whether nobody can have it for the whole slot: it is reserved, closed, or offered to somebody who waits. */
+    /** Returns whether the seat is reserved, closed, lent or held during any part of the slot. */
     public boolean isTaken(Slot slot) {
         return blocked.stream().anyMatch(slot::overlaps)
                 || reservations
@@ -39,22 +39,22 @@ public final class SeatSchedule {
                         .isPresent();
     }
 
-    /** When nobody has reserved it, but it is held for somebody who waits. */
+    /** Returns the times for which the seat is held for users on the waitlist. */
     public List<Slot> offered() {
         return offered;
     }
 
-    /** Whether it is closed at that moment, or offered to somebody who waits. */
+    /** Returns whether the seat is closed, lent or held for the waitlist at that moment. */
     public boolean isBlocked(Instant moment) {
         return blocked.stream().anyMatch(slot -> slot.contains(moment));
     }
 
-    /** Reservations that end after {@code moment}, by start, at most {@code max}. */
+    /** Returns at most {@code max} reservations that end after {@code moment}, ordered by start. */
     public List<Reservation> after(Instant moment, int max) {
         return reservations.after(Micros.of(moment), max);
     }
 
-    /** The first moment from the slot's start on at which the seat is free for as long as the slot lasts. */
+    /** Returns the earliest time, from the slot's start on, at which the seat is free for the slot's length. */
     public Instant nextFree(Slot wanted) {
         long length = Micros.of(wanted.end()) - Micros.of(wanted.start());
         Instant free = Micros.toInstant(reservations.nextFree(Micros.of(wanted.start()), length));
@@ -66,7 +66,9 @@ public final class SeatSchedule {
                 .orElse(free);
     }
 
-    /** The holder of the seat at {@code moment}, and the time around it in which that is the same as of now. */
+    /**
+     * Returns the seat's holder at {@code moment}, and the interval in which the seat's availability doesn't change.
+     */
     public Holding held(Instant moment) {
         Holding holding = reservations.held(Micros.of(moment));
         Slot unchanged = holding.unchanged();

@@ -32,10 +32,11 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * The state in memory: users, seats, reservations that still matter to decisions, and the waitlist. One thread.
+ * The state in memory: users, seats, the waitlist, and the reservations that can still affect decisions ("live" ones).
+ * Not thread-safe.
  *
- * <p>A reservation that is CANCELLED or NO_SHOW leaves at once. A COMPLETED one stays until {@link
- * Policy#reservationMax} after its end: until then a new one could still overlap it.
+ * <p>A CANCELLED or NO_SHOW reservation is removed at once. A COMPLETED one stays until {@link Policy#reservationMax}
+ * after its end, because until then a new reservation could still overlap it.
  */
 public final class SeatState {
 
@@ -55,13 +56,21 @@ public final class SeatState {
     private Level level = Level.ZERO;
     private UpgradeHold upgradeHold = UpgradeHold.NONE;
 
-    /** Empty. @param policy how long reservations stay and when they fall due */
+    /**
+     * Creates an empty state.
+     *
+     * @param policy determines the deadlines of reservations and how long they stay in memory
+     */
     public SeatState(Policy policy) {
         this.policy = policy;
         this.reservations = new LiveReservations(policy);
     }
 
-    /** Makes {@code event} so. @throws IllegalStateException if it contradicts the state, as no decision does */
+    /**
+     * Applies an event to the state.
+     *
+     * @throws IllegalStateException if the event contradicts the state, which indicates a bug in the rules
+     */
     public void apply(SeatEvent event) {
         switch (event) {
             case SeatEvent.ClusterInitialized(Cluster initialized) -> restore(initialized);
@@ -71,7 +80,7 @@ public final class SeatState {
             case SeatEvent.HistoryDropped dropped -> retention = retention.after(dropped, reservations);
             case NamesEvent names -> retention = retention.after(names, reservations, waitlist);
             case SeatEvent.LevelRaised(Level before, Level raised) -> level = raised;
-            case SeatEvent.TimeSetBack back -> {} // the time is not the state's to know
+            case SeatEvent.TimeSetBack back -> {} // this class doesn't store the time
             case SeatEvent.OperationExecuted executed -> {}
             case SeatEvent.MessagesChanged changed -> messages.apply(changed);
         }
@@ -100,7 +109,7 @@ public final class SeatState {
         }
     }
 
-    /** A record as the disk remembers it, after a restart: users and seats first. */
+    /** Loads a record from disk. Users and seats must be loaded first. */
     public void restore(StateRecord remembered) {
         switch (remembered) {
             case User user -> restore(user);
@@ -115,50 +124,49 @@ public final class SeatState {
     }
 
     /**
-     * Drops COMPLETED reservations that no decision from {@code now} on can depend on, those that ended first first, at
-     * most {@link Policy#forgottenPerEntryMax}. To be called once for each command, with its stamp, before the command
-     * is decided: so all nodes forget the same at the same entry.
+     * Evicts COMPLETED reservations that can no longer affect a decision, oldest first and at most {@link
+     * Policy#forgottenPerEntryMax}. Must be called once before each command is decided, with the command's time stamp,
+     * so that all nodes evict the same reservations at the same entry.
      *
-     * @return what was dropped: history now
+     * @return the evicted reservations, which now belong to the history on disk
      */
     public List<Reservation> forget(Instant now) {
         return reservations.forget(now, policy.forgottenPerEntryMax());
     }
 
-    /** Absent until the cluster's first command. */
+    /** Returns the cluster's identity, or empty before its first command. */
     public Optional<Cluster> cluster() {
         return cluster;
     }
 
-    /** Absent: no user has this number. */
     public Optional<User> user(UserId id) {
         return users.get(id);
     }
 
     /**
-     * Finds the user with a student ID: exactly as written, else {@linkplain TypedText as people type it}. The first
-     * release gave several accounts IDs that look the same to people; then only the exact one counts.
+     * Finds the user with a student ID: by exact match, or else by {@linkplain TypedText normalized match}. The oldest
+     * release allowed several IDs that normalize to the same text; for those, only an exact match counts.
      */
     public Optional<User> userByStudentId(String studentId) {
         return users.byStudentId(studentId);
     }
 
-    /** Finds the user who is linked to a person at the university. */
+    /** Finds the user who is linked to an identity at the university. */
     public Optional<User> userByIdentity(ExternalIdentity identity) {
         return users.byIdentity(identity);
     }
 
-    /** Finds the user with a card or a mail address, as people type it. Absent if none has it, or several do. */
+    /** Finds the user with a card number or an email address, by normalized match. Empty unless exactly one matches. */
     public Optional<User> userWith(ProfileField field, String text) {
         return users.with(field, text);
     }
 
-    /** Whether another account than {@code own} has that student id, or one that people take for the same. */
+    /** Returns whether an account other than {@code own} has this student ID or an equivalent spelling of it. */
     public boolean isTaken(String studentId, UserId own) {
         return users.isTaken(studentId, own, level);
     }
 
-    /** Whether no other user could give rights back. Programs don't count. */
+    /** Returns whether no other staff account exists that could restore this user's rights. Programs don't count. */
     public boolean isLastAdministrator(User user) {
         return users.isLastAdministrator(user);
     }
@@ -167,17 +175,16 @@ public final class SeatState {
         return users;
     }
 
-    /** By id. */
+    /** Returns all records of this kind, ordered by id. */
     public Collection<User> users() {
         return users.all();
     }
 
-    /** Absent: no seat has this number. */
     public Optional<Seat> seat(SeatId id) {
         return seats.get(id.value());
     }
 
-    /** By id. */
+    /** Returns all records of this kind, ordered by id. */
     public Collection<Seat> seats() {
         return seats.all();
     }
@@ -190,37 +197,37 @@ public final class SeatState {
         return loans;
     }
 
-    /** Returns the steps that time will take for loans and allocations, the earliest first. Callers only read them. */
+    /** Returns the scheduled steps for loans and allocations, earliest first. Callers must not modify the set. */
     public SortedSet<LoanChore> loanChores() {
         return loans.chores(retention.names());
     }
 
-    /** What staff have set for booking. */
+    /** Returns the booking rules. */
     public RuleBook rules() {
         return rules;
     }
 
-    /** When each place is open. */
+    /** Returns the opening hours of all branches and areas. */
     public Calendars calendars() {
         return calendars;
     }
 
-    /** How branches and areas are called. */
+    /** Returns the names and details of branches and areas. */
     public PlaceNames places() {
         return places;
     }
 
-    /** Absent: it was never given, or is history and no longer live. */
+    /** Returns the reservation, or empty if it doesn't exist or is no longer in memory. */
     public Optional<Reservation> reservation(ReservationId id) {
         return reservations.get(id).map(LiveReservation::reservation);
     }
 
-    /** The earliest blocking reservation of the seat that overlaps the slot. */
+    /** Returns the seat's earliest live reservation that overlaps the slot. */
     public Optional<Reservation> overlapping(SeatId seat, Slot slot) {
         return reservations.overlapping(seat, slot).map(LiveReservation::reservation);
     }
 
-    /** A seat with its live reservations, to be given away. Absent: no seat has this number. */
+    /** Returns an immutable snapshot of a seat and its live reservations, or empty if the seat doesn't exist. */
     public Optional<SeatSchedule> schedule(SeatId id) {
         return seat(id).map(seat -> new SeatSchedule(
                 seat,
@@ -232,67 +239,76 @@ public final class SeatState {
                         .toList()));
     }
 
-    /** The same of all seats. Costs as much as has changed since it was asked for last. */
+    /** Returns an immutable snapshot of all seats. The cost is proportional to the changes since the last call. */
     public Timetable timetable() {
         return reservations.bySeat().timetable(this::schedule);
     }
 
-    /** Live ones, by id. */
+    /** Returns the user's live reservations, ordered by id. */
     public List<Reservation> reservationsOf(UserId user) {
         return reservations(reservations.of(user));
     }
 
-    /** The same in the form in which they are kept, which makes no objects. The caller may change the list. */
+    /**
+     * Returns the user's live reservations in their compact form, without converting them. The caller owns the list.
+     */
     public List<LiveReservation> liveOf(UserId user) {
         return reservations.of(user);
     }
 
-    /** The reservations with guests or approval. Callers must only read them. */
+    /** Returns the index of reservations that have guests or await approval. */
     public Parties parties() {
         return reservations.parties();
     }
 
-    /** Live ones whose no-show or completion has fallen due by {@code now}, earliest first, at most {@code max}. */
+    /** Returns at most {@code max} live reservations whose deadline has passed by {@code now}, earliest first. */
     public List<Reservation> due(Instant now, int max) {
         return reservations(reservations.due(now, max));
     }
 
-    /** Absent: it was never given, or its user has left. */
+    /** Returns the waitlist entry, or empty if it never existed or has been removed. */
     public Optional<WaitlistEntry> waitlistEntry(WaitlistId id) {
         return waitlist.get(id);
     }
 
-    /** By id, notified ones too. */
+    /** Returns the user's waitlist entries, including notified ones, ordered by id. */
     public List<WaitlistEntry> waitlistOf(UserId user) {
         return waitlist.of(user);
     }
 
-    /** Of all users, notified ones too. */
+    /** Returns the total number of waitlist entries, including notified ones. */
     public int waitlistEntries() {
         return waitlist.size();
     }
 
-    /** Those who wait in a branch or have an offer there, by id. @param after only entries with higher ids */
+    /**
+     * Returns the branch's waitlist entries that are waiting or have an offer, ordered by id.
+     *
+     * @param after only entries with higher ids are returned
+     */
     public List<WaitlistEntry> waitlistIn(String branch, WaitlistId after, int max) {
         return waitlist.in(branch, after, max);
     }
 
-    /** The waitlist. Callers must only read it. */
     public WaitlistIndex waitlist() {
         return waitlist;
     }
 
-    /** How many have waited longer for the same, and one more. @param max more are not counted */
+    /**
+     * Returns the entry's position in its queue, from 1, or 0 if the user has been notified.
+     *
+     * @param max the position at which counting stops
+     */
     public int placeInQueue(WaitlistEntry entry, int max) {
         return entry.notified().isPresent() ? 0 : waitlist.place(entry, max);
     }
 
-    /** The waiters whose offer of the seat still holds, by id. */
+    /** Returns the waitlist entries that have an open offer of the seat, ordered by id. */
     public List<WaitlistEntry> offersOf(SeatId seat) {
         return waitlist.offersOf(seat);
     }
 
-    /** For whom the seat is held in a part of the slot. */
+    /** Returns the waitlist entries for which the seat is held during any part of the slot. */
     public Stream<WaitlistEntry> heldOffers(SeatId seat, Slot slot) {
         return offersOf(seat).stream()
                 .filter(entry -> entry.offer()
@@ -300,7 +316,7 @@ public final class SeatState {
                         .isPresent());
     }
 
-    /** When time does something next. Forgetting waits for the next command, whichever that is. */
+    /** Returns the next deadline. Eviction from memory has no deadline: it happens with the next command. */
     public Optional<Instant> nextDue() {
         Optional<Instant> due = earlier(reservations.nextDue(), waitlist.nextOfferOver());
         return loanChores().isEmpty()
@@ -312,52 +328,52 @@ public final class SeatState {
         return other.isEmpty() || one.isPresent() && one.get().isBefore(other.get()) ? one : other;
     }
 
-    /** How many are in memory. */
+    /** Returns the number of reservations in memory. */
     public int liveReservations() {
         return reservations.size();
     }
 
-    /** How long what is over is kept, and how far it was dropped. */
+    /** Returns the retention settings and the progress of deletion. */
     public Retention retention() {
         return retention;
     }
 
-    /** As the disk remembers it, after a restart. */
+    /** Loads the stored value after a restart. */
     public void restore(Retention remembered) {
         retention = remembered;
     }
 
-    /** What all nodes know: a rule that is newer than this must not decide yet. */
+    /** Returns the cluster's level. Rules of a higher level must not be applied yet. */
     public Level level() {
         return level;
     }
 
-    /** As the disk remembers it, after a restart. */
+    /** Loads the stored value after a restart. */
     public void restore(Level remembered) {
         level = remembered;
     }
 
-    /** The newest that this node knows of. */
+    /** Returns the most recent upgrade hold known to this node. */
     public UpgradeHold upgradeHold() {
         return upgradeHold;
     }
 
-    /** An operator has said so, or another node knows it; of several the newest counts. */
+    /** Records an upgrade hold from the log or from another node, unless a newer one is known. */
     public void restore(UpgradeHold known) {
         upgradeHold = upgradeHold.newer(known);
     }
 
-    /** The last numbers given; the next one is one more. They never go back, so no number is given twice. */
+    /** Returns the last assigned record numbers. They never decrease, so no number is assigned twice. */
     public LastIds lastIds() {
         return lastIds;
     }
 
-    /** As the disk remembers them, after a restart. */
+    /** Raises the last assigned record numbers to at least the given ones. */
     public void restore(LastIds remembered) {
         lastIds = lastIds.atLeast(remembered);
     }
 
-    /** A user as the disk remembers it, after a restart. */
+    /** Adds or replaces a user, such as one loaded from disk. */
     public void restore(User user) {
         users.put(user);
         lastIds = lastIds.atLeast(new LastIds(user.id().value(), 0, 0, 0));
@@ -367,7 +383,7 @@ public final class SeatState {
         return Stream.concat(rules.all().stream(), calendars.all().stream());
     }
 
-    /** A seat as the disk remembers it, after a restart. */
+    /** Adds or replaces a seat, such as one loaded from disk. */
     public void restore(Seat seat) {
         places.put(seat(seat.id()), seat);
         seats.put(seat.id().value(), seat);
@@ -376,10 +392,10 @@ public final class SeatState {
     }
 
     /**
-     * A reservation as the disk remembers it, after a restart. Users and seats first: then all reservations share
-     * their ids' objects.
+     * Adds a live reservation, such as one loaded from disk. Load users and seats first, so that all reservations share
+     * their id objects.
      *
-     * @throws IllegalStateException if it does not block its seat (CANCELLED, NO_SHOW), or overlaps another
+     * @throws IllegalStateException if the reservation is CANCELLED or NO_SHOW, or overlaps another one
      */
     public void restore(Reservation live) {
         UserId user = user(live.user()).map(User::id).orElse(live.user());
@@ -388,7 +404,7 @@ public final class SeatState {
         lastIds = lastIds.atLeast(new LastIds(0, 0, live.id().value(), 0));
     }
 
-    /** A waitlist entry as the disk remembers it, after a restart. */
+    /** Adds or replaces a waitlist entry, such as one loaded from disk. */
     public void restore(WaitlistEntry entry) {
         waitlist.put(entry);
         offerChanged(entry);
@@ -399,12 +415,12 @@ public final class SeatState {
         entry.offer().map(Offer::seat).ifPresent(reservations.bySeat()::changed);
     }
 
-    /** As the disk remembers it, after a restart. */
+    /** Loads the stored value after a restart. */
     public void restore(Cluster founded) {
         cluster = Optional.of(founded);
     }
 
-    /** Over all that is live; equal states have equal hashes. Walks everything: for operators and tests. */
+    /** Returns a hash of the whole state; equal states have equal hashes. Slow, so meant for operators and tests. */
     public long hash() {
         return StateHash.of(this, reservations.all(), waitlist.all());
     }

@@ -7,17 +7,17 @@ import java.util.List;
 /** Holds values in the order of their keys, in arrays. A key is a number and an id. Not thread-safe. */
 final class SortedArray<V> {
 
-    private static final int ROOM_MIN = 4;
+    private static final int CAPACITY_MIN = 4;
 
-    private long[] numbers = new long[ROOM_MIN];
-    private int[] ids = new int[ROOM_MIN];
-    private final ArrayList<V> values = new ArrayList<>(ROOM_MIN);
+    private long[] numbers = new long[CAPACITY_MIN];
+    private int[] ids = new int[CAPACITY_MIN];
+    private final ArrayList<V> values = new ArrayList<>(CAPACITY_MIN);
 
     int size() {
         return values.size();
     }
 
-    /** Returns the place of the last key that is at most this one, or -1 if there is none. */
+    /** Returns the index of the greatest key that is less than or equal to the given key, or -1 if there is none. */
     int floor(long number, int id) {
         int low = -1;
         int high = size() - 1;
@@ -32,52 +32,52 @@ final class SortedArray<V> {
         return low;
     }
 
-    int id(int place) {
-        return ids[place];
+    int id(int index) {
+        return ids[index];
     }
 
-    boolean has(int place, long number, int id) {
-        return place >= 0 && numbers[place] == number && ids[place] == id;
+    boolean has(int index, long number, int id) {
+        return index >= 0 && numbers[index] == number && ids[index] == id;
     }
 
-    long number(int place) {
-        return numbers[place];
+    long number(int index) {
+        return numbers[index];
     }
 
-    /** Gives the value at that place another key, which must leave the order as it is. */
-    void setKey(int place, long number, int id) {
-        numbers[place] = number;
-        ids[place] = id;
+    /** Replaces the key at an index. The new key must preserve the order. */
+    void setKey(int index, long number, int id) {
+        numbers[index] = number;
+        ids[index] = id;
     }
 
-    V value(int place) {
-        return values.get(place);
+    V value(int index) {
+        return values.get(index);
     }
 
-    /** Moves the values from that place on up by one. */
-    void insert(int place, long number, int id, V value) {
+    /** Inserts an entry at an index, shifting the later entries up by one. */
+    void insert(int index, long number, int id, V value) {
         if (size() == numbers.length) {
             resize(2 * numbers.length);
         }
-        for (int at = size(); at > place; at--) {
+        for (int at = size(); at > index; at--) {
             setKey(at, numbers[at - 1], ids[at - 1]);
         }
-        setKey(place, number, id);
-        values.add(place, value);
+        setKey(index, number, id);
+        values.add(index, value);
     }
 
-    void remove(int place) {
-        for (int at = place + 1; at < size(); at++) {
+    void remove(int index) {
+        for (int at = index + 1; at < size(); at++) {
             setKey(at - 1, numbers[at], ids[at]);
         }
-        values.remove(place);
-        if (numbers.length > ROOM_MIN && size() <= numbers.length / 4) {
+        values.remove(index);
+        if (numbers.length > CAPACITY_MIN && size() <= numbers.length / 4) {
             resize(numbers.length / 2);
             values.trimToSize();
         }
     }
 
-    /** Takes the upper half away. */
+    /** Removes the upper half of the entries and returns it. */
     SortedArray<V> split() {
         int from = size() / 2;
         var upper = new SortedArray<V>();
@@ -91,8 +91,8 @@ final class SortedArray<V> {
         return upper;
     }
 
-    private void resize(int room) {
-        numbers = Arrays.copyOf(numbers, room);
-        ids = Arrays.copyOf(ids, room);
+    private void resize(int capacity) {
+        numbers = Arrays.copyOf(numbers, capacity);
+        ids = Arrays.copyOf(ids, capacity);
     }
 }

@@ -8,16 +8,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The names that seats have for where they stand, found by whatever spelling. What is found depends on the seats alone,
- * not on what they were called before: so a node that starts anew finds the same.
+ * An index of the seats' branch or area names that finds a name by any equivalent spelling. Results depend only on the
+ * current seats, not on their earlier names, so a restarted node gives the same results.
  */
 final class SpelledNames {
 
-    private final TreeMap<String, TreeMap<String, TreeSet<SeatId>>> byKey = new TreeMap<>(); // then by spelling
+    // Seats by normalized name, and then by exact spelling.
+    private final TreeMap<String, TreeMap<String, TreeSet<SeatId>>> byKey = new TreeMap<>();
     private final TreeMap<String, String> keys =
-            new TreeMap<>(); // of names that were in use: working one out takes long
+            new TreeMap<>(); // caches normalized names, which are slow to compute
 
-    /** @param before the seat's name until now; absent: it is new */
+    /** @param before the name that the seat had so far, or empty if the seat is new */
     void put(Optional<String> before, String name, SeatId seat) {
         if (before.equals(Optional.of(name))) {
             return;
@@ -39,7 +40,7 @@ final class SpelledNames {
         return known == null ? TypedText.key(name) : known;
     }
 
-    /** As it is typed, where any seat has that; else the spelling of the first seat that has one like it. */
+    /** Returns the typed spelling if a seat uses it, or else the equivalent spelling of the seat with the lowest id. */
     Optional<String> find(String typed) {
         return Optional.ofNullable(byKey.get(key(typed))).map(names -> names.containsKey(typed) ? typed : first(names));
     }

@@ -30,8 +30,8 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * The hash of a whole state, field by field: what the JVM gives as hash code of an enum or an object differs between
- * processes. The hash of a released level never changes, and no name of a class or a field may reach it.
+ * Hashes the whole state field by field, because the JVM's hash codes of enums and objects differ between processes.
+ * The hash of a released level must never change, so it must not depend on class or field names.
  */
 final class StateHash {
 
@@ -52,7 +52,7 @@ final class StateHash {
         whole.count(state.seats()).forEach(whole::add);
         whole.count(reservations).forEach(live -> live.hashInto(whole.hash));
         whole.count(waitlist).forEach(whole::add);
-        // The first release has none and must come to the same hash.
+        // Hashed only if set: the oldest release lacks this data and must compute the same hash.
         if (!state.rules().all().isEmpty()) {
             whole.count(state.rules().all()).forEach(whole::add);
         }
@@ -121,13 +121,13 @@ final class StateHash {
 
     private void add(Retention retention) {
         hash.add(retention.days()).add(retention.next());
-        // Older releases have no such setting and must come to the same hash.
+        // Hashed only if set: older releases lack this setting and must compute the same hash.
         if (!retention.names().equals(KeptNames.FOR_EVER)) {
             hash.add(retention.names().days()).add(Micros.of(retention.names().droppedBefore()));
         }
     }
 
-    // The first release has none and must come to the same hash.
+    // Hashed only if set: the oldest release lacks this data and must compute the same hash.
     private void add(Level level) {
         if (level != Level.ZERO) {
             hash.add(level.number());
@@ -137,7 +137,7 @@ final class StateHash {
     private void add(User user) {
         hash.add(user.id().value()).add(user.studentId()).add(user.name()).add(user.passwordHash());
         hash.add(user.staff()).add(Micros.of(user.created()));
-        // The first release has none of these and must come to the same hash.
+        // Hashed only if set: the oldest release lacks these fields and must compute the same hash.
         if (user.role() == Role.OPERATOR) {
             hash.add("operator");
         }
@@ -172,7 +172,7 @@ final class StateHash {
     private void add(Seat seat) {
         hash.add(seat.id().value()).add(seat.branch()).add(seat.area());
         hash.add(seat.power()).add(seat.monitor()).add(seat.maintenance());
-        // The first release has none and must come to the same hash.
+        // Hashed only if set: the oldest release lacks this data and must compute the same hash.
         if (!seat.label().isEmpty()) {
             hash.add(seat.label());
         }
@@ -184,7 +184,7 @@ final class StateHash {
         hash.add(entry.seat().map(SeatId::value).orElse(0)).add(Micros.of(entry.created()));
         add(entry.desired());
         add(entry.notified());
-        // Older releases have none of these and must come to the same hash.
+        // Hashed only if set: older releases lack these fields and must compute the same hash.
         entry.end().ifPresent(end -> hash.add("until").add(Micros.of(end)));
         if (!entry.area().isEmpty()) {
             hash.add("area").add(entry.area());

@@ -9,10 +9,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All seats and their live reservations, as they were at one moment. Immutable, so any thread may read it while the
- * state goes on.
+ * A snapshot of all seats and their live reservations. Immutable, so any thread may read it while the state changes.
  *
- * <p>The next one shares with it all pages of seats to which nothing has happened.
+ * <p>Consecutive snapshots share all pages of seats that have not changed.
  */
 public final class Timetable {
 
@@ -21,7 +20,9 @@ public final class Timetable {
     /** The number of seats that are copied when one of them has changed. */
     private static final int PAGE_SEATS = 64;
 
-    /** By the number of their seats, divided by {@link #PAGE_SEATS}; null where there is no seat. */
+    /**
+     * The pages, keyed by seat number divided by {@link #PAGE_SEATS}. An element is null if that seat doesn't exist.
+     */
     private final SortedMap<Integer, SeatSchedule[]> pages;
 
     private final int size;
@@ -31,17 +32,16 @@ public final class Timetable {
         this.size = size;
     }
 
-    /** How many seats there are. */
+    /** Returns the number of seats. */
     public int size() {
         return size;
     }
 
-    /** Absent: no seat has this number. */
     public Optional<SeatSchedule> seat(SeatId id) {
         return Optional.ofNullable(pages.get(id.value() / PAGE_SEATS)).map(page -> page[id.value() % PAGE_SEATS]);
     }
 
-    /** By id. */
+    /** Returns all seats, ordered by id. */
     public List<SeatSchedule> seats() {
         var all = new ArrayList<SeatSchedule>(size);
         for (SeatSchedule[] page : pages.values()) {
@@ -55,8 +55,8 @@ public final class Timetable {
     }
 
     /**
-     * Seats that are new or others than in {@code before}, by id. Costs little where that is an earlier one of the same
-     * state.
+     * Returns the seats that were added or changed since {@code before}, ordered by id. Cheap if {@code before} is an
+     * earlier snapshot of the same state.
      */
     public List<SeatSchedule> changedSince(Timetable before) {
         var changed = new ArrayList<SeatSchedule>();
@@ -74,11 +74,15 @@ public final class Timetable {
         return changed;
     }
 
-    /** The next one. @param changed by id: new, or others than before */
+    /**
+     * Returns the next snapshot.
+     *
+     * @param changed the added and changed seats, ordered by id
+     */
     Timetable with(List<SeatSchedule> changed) {
         var next = new TreeMap<>(pages);
         int added = 0;
-        int copied = -1; // the page that is the next one's own already
+        int copied = -1; // the page that was copied last
         for (SeatSchedule seat : changed) {
             int number = seat.seat().id().value();
             int page = number / PAGE_SEATS;

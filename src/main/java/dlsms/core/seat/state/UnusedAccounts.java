@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The setting that ends unused accounts. It is stored with the details of the library.
+ * The setting that makes unused accounts expire. It is stored with the details of the library.
  *
- * @param months without use, after which the end of an account is announced
- * @param since when uses are noted. Nobody knows of earlier ones, so every account counts as used then
+ * @param months the months without use after which the end of an account is announced
+ * @param since when the recording of uses began. Every account counts as used at that time
  */
 public record UnusedAccounts(int months, Instant since) {
 
@@ -21,7 +21,7 @@ public record UnusedAccounts(int months, Instant since) {
 
     public static final int MONTHS_MAX = 120;
 
-    /** Returns the setting, or nothing if unused accounts stay. */
+    /** Returns the setting, or empty if unused accounts don't expire. */
     public static Optional<UnusedAccounts> of(SeatState state) {
         return state.places()
                 .details()
@@ -33,7 +33,7 @@ public record UnusedAccounts(int months, Instant since) {
                         Micros.toInstant(Long.parseLong(details.get(LibraryDetail.USE_NOTED_SINCE)))));
     }
 
-    /** Returns the change that stores this setting, or that removes it if it has no months. */
+    /** Returns the change that stores this setting, or removes it if {@code months} is 0. */
     public PlaceDetails.Change change() {
         var details = new TreeMap<LibraryDetail, String>();
         details.put(LibraryDetail.UNUSED_MONTHS, months == 0 ? "" : Integer.toString(months));

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** All accounts, found by number, by student ID and by the person at the university. One thread. */
+/** All accounts, indexed by number, student ID, university identity, card and email address. Not thread-safe. */
 public final class UserTable {
 
     private final IdTable<User> users = new IdTable<>();
-    private final TreeMap<String, List<User>> byStudentId = new TreeMap<>(); // by its key
+    private final TreeMap<String, List<User>> byStudentId = new TreeMap<>(); // keyed by the normalized ID
     private final Map<ExternalIdentity, UserId> byIdentity = new LinkedHashMap<>();
 
-    // By the hash of the text's key. That takes a fifth of the memory of a map of texts.
+    // Keyed by the hash of the normalized text, which takes a fifth of the memory of a map of strings.
     private final NumberMap<UserId> byCard = new NumberMap<>();
     private final NumberMap<UserId> byEmail = new NumberMap<>();
 
@@ -35,7 +35,7 @@ public final class UserTable {
 
     /** Adds a user, or replaces the one with the same number. */
     void put(User user) {
-        get(user.id()).ifPresent(this::forget);
+        get(user.id()).ifPresent(this::unindex);
         users.put(user.number(), user);
         byStudentId.merge(
                 TypedText.key(user.studentId()),
@@ -48,7 +48,7 @@ public final class UserTable {
     }
 
     void remove(UserId id) {
-        get(id).ifPresent(this::forget);
+        get(id).ifPresent(this::unindex);
         users.remove(id.value());
     }
 
@@ -57,7 +57,7 @@ public final class UserTable {
         ending += user.life().ends().isPresent() ? change : 0;
     }
 
-    /** Returns the number of erased accounts that have not left the table yet. */
+    /** Returns the number of erased accounts that have not been removed yet. */
     public int erased() {
         return erased;
     }
@@ -67,12 +67,12 @@ public final class UserTable {
         return ending;
     }
 
-    /** Returns at most {@code max} accounts with higher numbers, by number. */
+    /** Returns at most {@code max} accounts whose ids are greater than {@code id}, in order. */
     public List<User> after(UserId id, int max) {
         return users.after(id.value(), max);
     }
 
-    /** Returns the user of a record. If the account has left the table, it returns one that is erased. */
+    /** Returns the user, or an erased placeholder if the account has been removed. */
     public User orErased(UserId id) {
         return get(id).orElseGet(() -> User.nobody(id, Instant.EPOCH, Instant.EPOCH));
     }
@@ -89,7 +89,7 @@ public final class UserTable {
                 .anyMatch(user -> level != Level.ZERO || user.studentId().equals(studentId));
     }
 
-    private void forget(User before) {
+    private void unindex(User before) {
         count(before, -1);
         byStudentId.computeIfPresent(TypedText.key(before.studentId()), (key, alike) -> without(alike, before));
         before.standing().identities().forEach(identity -> byIdentity.remove(identity, before.id()));
@@ -104,7 +104,7 @@ public final class UserTable {
                 : Optional.of(TypedText.key(text).hashCode());
     }
 
-    /** The only user with that card or mail address. */
+    /** Returns the user with this card number or email address, if exactly one has it. */
     Optional<User> with(ProfileField field, String text) {
         int hash = TypedText.key(text).hashCode();
         List<User> found = (field == ProfileField.CARD ? byCard : byEmail)
@@ -128,21 +128,21 @@ public final class UserTable {
         return Optional.ofNullable(byIdentity.get(identity)).flatMap(this::get);
     }
 
-    /** Users whose student IDs look the same to people. */
+    /** Returns the users whose student IDs match after normalization. */
     List<User> alike(String studentId) {
         return byStudentId.getOrDefault(TypedText.key(studentId), List.of());
     }
 
-    /** The one with exactly this student ID, else the only one whose ID looks the same. */
+    /** Returns the user with exactly this student ID, or else the only user whose ID matches after normalization. */
     Optional<User> byStudentId(String studentId) {
         List<User> alike = alike(studentId);
         return alike.stream()
                 .filter(user -> user.studentId().equals(studentId))
-                .min(Comparator.comparing(User::id)) // a restarted node has them in this order
+                .min(Comparator.comparing(User::id)) // the same order as after a restart
                 .or(() -> alike.size() == 1 ? Optional.of(alike.getFirst()) : Optional.empty());
     }
 
-    /** By number. */
+    /** Returns all users, ordered by id. */
     Collection<User> all() {
         return users.all();
     }

@@ -13,12 +13,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Those who wait for one seat, or for any of one branch, and have not been notified. The lowest number is the oldest.
- */
+/** The waitlist entries for one seat, area or branch that have not been notified. The lowest id is the oldest. */
 final class WaitQueue {
 
-    /** Nobody can reserve a seat for longer, not even on the day that has 25 hours. */
+    /** An upper bound on the length of a reservation, even on a 25-hour day. */
     private static final Duration SPAN_MAX = Duration.ofDays(2);
 
     private final TreeSet<WaitlistId> all = new TreeSet<>();
@@ -57,15 +55,19 @@ final class WaitQueue {
         return all.stream().findFirst();
     }
 
-    /** How many come before, and one more. @param max more are not counted */
+    /**
+     * Returns the entry's position in the queue, from 1.
+     *
+     * @param max the position at which counting stops
+     */
     int place(WaitlistId id, int max) {
         return (int) all.headSet(id).stream().limit(max - 1L).count() + 1;
     }
 
     /**
-     * The entries for spans that overlap {@code freed}, in one set for each span.
+     * Returns the entries whose requested period overlaps {@code freed}, in one set per period.
      *
-     * @param isFree whether the seat can be had for all of such a span; asked once for each
+     * @param isFree tests whether the seat is available for a whole period; called once per period
      */
     List<TreeSet<WaitlistId>> forSpans(Slot freed, Predicate<Slot> isFree) {
         var earliest = new Slot(freed.start().minus(SPAN_MAX), Instant.MIN);
@@ -75,7 +77,11 @@ final class WaitQueue {
                 .toList();
     }
 
-    /** The oldest whose desired time, if any, lies in {@code freed}. @param who others are passed over */
+    /**
+     * Returns the oldest entry that is for any time, or for a moment within {@code freed}.
+     *
+     * @param who selects the eligible entries
+     */
     Optional<WaitlistId> oldestFitting(Slot freed, Predicate<WaitlistId> who) {
         Stream<TreeSet<WaitlistId>> timely = atTime.subMap(freed.start(), true, freed.end(), false).values().stream();
         return Stream.concat(Stream.of(atAnyTime), timely)

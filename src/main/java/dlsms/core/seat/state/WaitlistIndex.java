@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The waitlist's entries, and who of them waits for what. A seat's own waiters come before those of its area, and these
- * before those of its branch.
+ * The waitlist, with one queue per seat, area and branch. Entries for a specific seat take precedence over entries for
+ * its area, and those over entries for its branch.
  */
 public final class WaitlistIndex {
 
@@ -87,7 +87,11 @@ public final class WaitlistIndex {
         return List.copyOf(byUser.getOrDefault(user, new TreeMap<>()).values());
     }
 
-    /** Those who wait there or have an offer, by id. @param after only entries with higher ids */
+    /**
+     * Returns the branch's entries that are waiting or have an offer, ordered by id.
+     *
+     * @param after only entries with higher ids are returned
+     */
     List<WaitlistEntry> in(String branch, WaitlistId after, int max) {
         return entries.tailMap(after, false).values().stream()
                 .filter(entry -> entry.branch().equals(branch)
@@ -96,7 +100,7 @@ public final class WaitlistIndex {
                 .toList();
     }
 
-    /** Entries whose offer has ended at {@code now}, earliest first. */
+    /** Returns the entries whose offer has expired by {@code now}, earliest first. */
     public List<WaitlistEntry> offersOver(Instant now, int max) {
         return offers.stream()
                 .takeWhile(entry -> !entry.offer().orElseThrow().until().isAfter(now))
@@ -104,7 +108,7 @@ public final class WaitlistIndex {
                 .toList();
     }
 
-    /** The waiters whose offer of the seat still holds, by id. */
+    /** Returns the entries that have an open offer of the seat, ordered by id. */
     List<WaitlistEntry> offersOf(SeatId seat) {
         return offersOfSeat.getOrDefault(seat, List.of());
     }
@@ -115,7 +119,7 @@ public final class WaitlistIndex {
         return left.isEmpty() ? null : left;
     }
 
-    /** When the next turn is over. */
+    /** Returns when the next offer expires. */
     Optional<Instant> nextOfferOver() {
         return offers.isEmpty() ? Optional.empty() : offers.first().offer().map(Offer::until);
     }
@@ -124,7 +128,7 @@ public final class WaitlistIndex {
         return entries.size();
     }
 
-    /** The oldest entry for the seat that was not notified, else one for its area, else one for its branch. */
+    /** Returns the oldest waiting entry for the seat, or else for its area, or else for its branch. */
     public Optional<WaitlistEntry> oldest(Seat seat) {
         return waitingFor(seat)
                 .flatMap(queue -> queue.oldest().stream())
@@ -132,7 +136,7 @@ public final class WaitlistIndex {
                 .flatMap(this::get);
     }
 
-    /** @see WaitQueue#oldestFitting */
+    /** Returns the first waiting entry for the seat that is for any time, or for a moment within {@code freed}. */
     public Optional<WaitlistEntry> oldestFitting(Seat seat, Slot freed, Predicate<WaitlistEntry> who) {
         Predicate<WaitlistId> ids = id -> who.test(entries.get(id));
         return waitingFor(seat)
@@ -141,20 +145,21 @@ public final class WaitlistIndex {
                 .flatMap(this::get);
     }
 
-    /** Whether anybody still waits for a certain time, from then until then. */
+    /** Returns whether any waiting entry requests a period with a start and an end. */
     public boolean isForSpans() {
         return forSpans > 0;
     }
 
-    /** Whether anybody waits for exactly this seat. */
+    /** Returns whether anybody is waiting for exactly this seat. */
     public boolean isForSeat(SeatId seat) {
         return forSeat.containsKey(seat);
     }
 
     /**
-     * Whether anybody waits for any seat of an area or its branch, for a span that shares a moment with {@code freed}.
+     * Returns whether anybody is waiting for any seat of the area or its branch, for a period that overlaps {@code
+     * freed}.
      *
-     * @param which other spans don't count
+     * @param which selects the periods to consider
      */
     public boolean isForArea(Scope area, Slot freed, Predicate<Slot> which) {
         return Stream.of(area, new Scope(area.branch(), ""))
@@ -163,10 +168,10 @@ public final class WaitlistIndex {
     }
 
     /**
-     * The oldest of those who want a span that shares a moment with {@code freed}.
+     * Returns the oldest entry whose requested period overlaps {@code freed}.
      *
-     * @param isFree whether the seat can be had for all of such a span
-     * @param who others are passed over; where none is like the first, one who is like the second, and so on
+     * @param isFree tests whether the seat is available for a whole period
+     * @param who filters for eligible entries, tried in order until one matches
      */
     public Optional<WaitlistEntry> oldestForSpan(
             Seat seat, Slot freed, Predicate<Slot> isFree, List<Predicate<WaitlistEntry>> who) {
@@ -177,7 +182,7 @@ public final class WaitlistIndex {
                 .findFirst();
     }
 
-    /** Looks at the oldest first, and at no more than it must. */
+    /** Returns the oldest matching entry. Merges the sets lazily and stops at the first match. */
     private Optional<WaitlistEntry> oldest(List<TreeSet<WaitlistId>> all, Predicate<WaitlistEntry> who) {
         var next = new TreeMap<WaitlistId, TreeSet<WaitlistId>>();
         all.forEach(ids -> next.put(ids.first(), ids));
@@ -193,7 +198,11 @@ public final class WaitlistIndex {
         return Optional.empty();
     }
 
-    /** How many have waited longer for the same, and one more. @param entry that still waits */
+    /**
+     * Returns the entry's position in its queue, from 1.
+     *
+     * @param entry an entry that has not been notified
+     */
     int place(WaitlistEntry entry, int max) {
         return entry.seat()
                 .map(forSeat::get)
@@ -205,7 +214,7 @@ public final class WaitlistIndex {
         return new Scope(entry.branch(), entry.area());
     }
 
-    /** Those for the seat, for its area and for its branch. */
+    /** Returns the queues of the seat, its area and its branch, in that order. */
     private Stream<WaitQueue> waitingFor(Seat seat) {
         return Stream.of(
                         Optional.ofNullable(forSeat.get(seat.id())),

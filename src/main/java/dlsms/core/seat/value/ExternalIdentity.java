@@ -1,14 +1,14 @@
 package dlsms.core.seat.value;
 
 /**
- * What identifies a person at a sign-in service of the university for good, even after a change of name.
+ * A person's permanent identity at one of the university's sign-in services. It survives a change of name.
  *
- * @param issuer the service, by the name that it has for itself
- * @param subject the person there; never given to somebody else
+ * @param issuer the name by which the service identifies itself
+ * @param subject the person's id at that service, which is never reassigned
  */
 public record ExternalIdentity(String issuer, String subject) {
 
-    /** Thousands of people share few services, so all have the same object for the name of theirs. */
+    /** Interns the issuer, because thousands of accounts share a few services. */
     public ExternalIdentity {
         issuer = issuer.intern();
     }

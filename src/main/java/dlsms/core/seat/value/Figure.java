@@ -3,21 +3,24 @@ package dlsms.core.seat.value;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The totals of an area and a day count these figures. Each is a series of amounts under whole-numbered keys. */
+/** A statistic in the totals of an area and a day. Each figure is a series of amounts with integer keys. */
 public enum Figure {
-    /** Counts the reservations that begin on the day, whatever became of them. The key is 0. */
+    /** Counts the reservations that begin on the day, whatever their outcome. The key is 0. */
     RESERVATIONS(1),
-    /** Counts those for which somebody came. The key is 0. */
+    /** Counts the reservations that were checked in. The key is 0. */
     USED(2),
-    /** Counts those for which nobody came. The key is 0. */
+    /** Counts the no-shows. The key is 0. */
     NO_SHOWS(3),
-    /** Counts the cancelled ones. The key is 0. */
+    /** Counts the cancelled reservations. The key is 0. */
     CANCELLED(4),
     /** Counts the check-ins with a proof. The key is the ordinal of the {@link Proof}. */
     PROVEN(5),
-    /** Counts the check-ins that came after a limit. The key is the limit in minutes. */
+    /** Counts the check-ins that were more than a given number of minutes late. The key is that number. */
     LATE_CHECK_INS(6),
-    /** Sums the seconds for which the seats of no-shows were kept beyond a limit. The key is the limit in minutes. */
+    /**
+     * Sums the seconds that a shorter check-in deadline would have freed on no-shows. The key is that deadline in
+     * minutes.
+     */
     FREED_SECONDS(7),
     /** Sums the seconds for which seats were kept for no-shows. The key is 0. */
     NO_SHOW_SECONDS(8),
@@ -27,13 +30,15 @@ public enum Figure {
     RESERVED_MINUTES(10),
     /** Sums the minutes in which seats were used. The key is the local hour. */
     USED_MINUTES(11),
-    /** Says how the number of reserved seats changed. The key is the minute since the day began. */
+    /** The changes in the number of reserved seats. The key is the minute of the day. */
     RESERVED_CHANGES(12),
-    /** Says how the number of used seats changed. The key is the minute since the day began. */
+    /** The changes in the number of used seats. The key is the minute of the day. */
     USED_CHANGES(13),
-    /** Counts the reservations that were not cancelled, which shows that a seat was open. The key is its number. */
+    /**
+     * Counts the reservations that were not cancelled, which shows that a seat was open. The key is the seat's number.
+     */
     SEATS(14),
-    /** Counts the people who were told of a free seat. The key is how many minutes they had waited. */
+    /** Counts the waitlist users who were notified of a free seat. The key is their waiting time in minutes. */
     WAITS(15);
 
     private final int number;
@@ -42,7 +47,7 @@ public enum Figure {
         this.number = number;
     }
 
-    /** The number stands on the disk. */
+    /** Returns the number that identifies the figure on disk. */
     public int number() {
         return number;
     }

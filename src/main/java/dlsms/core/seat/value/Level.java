@@ -3,31 +3,31 @@ package dlsms.core.seat.value;
 import java.util.Optional;
 
 /**
- * Lets two releases run in one cluster. A cluster has the highest level that all its members know. Commands, fields and
- * rules of a level enter the log only when the cluster has that level.
+ * A feature level, which lets two releases run in one cluster. A cluster has the highest level that all its members
+ * support. Commands, fields and rules of a level are used only once the cluster has that level.
  *
- * <p>A new command, a new field of a command, and a rule that decides otherwise for the same command need a level:
- * {@code SeatCommand.since} for commands, {@code SeatState.level} for rules.
+ * <p>A new command, a new field of a command, and a changed rule for an existing command all need a level: see {@code
+ * SeatCommand.since} for commands and {@code SeatState.level} for rules.
  */
 public enum Level {
-    /** The first release. It doesn't know levels: a node that tells none has this one. */
+    /** The oldest release, which predates levels. A node that reports no level has this one. */
     ZERO,
-    /** Clusters have levels. Released as commit 882d21a, so nothing new may need only this level. */
+    /** Introduced levels. Released as commit 882d21a, so new features must require a higher level. */
     ONE,
-    /** Released as commit b6fc068, so nothing new may need only this level. */
+    /** Released as commit b6fc068, so new features must require a higher level. */
     TWO,
     /** Not released yet: new commands, fields and rules need this level. */
     THREE;
 
-    /** The highest level that this release knows. */
+    /** The highest level that this release supports. */
     public static final Level NEWEST = values()[values().length - 1];
 
-    /** As it stands in the log, on the disk and on the wire. */
+    /** Returns the number used in the log, on disk and on the wire. */
     public int number() {
         return ordinal();
     }
 
-    /** Empty: a later release's. */
+    /** Returns the level with this number, or empty if this release doesn't support it. */
     public static Optional<Level> of(int number) {
         return number >= 0 && number < values().length ? Optional.of(values()[number]) : Optional.empty();
     }

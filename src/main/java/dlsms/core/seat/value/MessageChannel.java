@@ -1,11 +1,11 @@
 package dlsms.core.seat.value;
 
-/** How a message reaches somebody who has no page open. The names stand on disk. */
+/** The channel by which a message is delivered. The constant names are stored on disk. */
 public enum MessageChannel {
-    /** By mail, to the address of the account. */
+    /** Email to the account's address. */
     MAIL,
-    /** As a notification on the person's phones and computers. */
+    /** A push notification to the user's phones and computers. */
     PHONE,
-    /** To a system of the university. */
+    /** An HTTP request to a system of the university. */
     WEBHOOK
 }

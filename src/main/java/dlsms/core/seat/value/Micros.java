@@ -2,7 +2,7 @@ package dlsms.core.seat.value;
 
 import java.time.Instant;
 
-/** Microseconds since 1970: how times stand on the disk and in memory. */
+/** Converts times to and from microseconds since 1970, the format used on disk and in memory. */
 public final class Micros {
 
     private static final long PER_SECOND = 1_000_000;
@@ -11,7 +11,7 @@ public final class Micros {
 
     private Micros() {}
 
-    /** Cuts off nanoseconds. A moment that a long can't hold becomes the nearest one that it can. */
+    /** Converts an instant to microseconds. Truncates nanoseconds and clamps to the range of a long. */
     public static long of(Instant moment) {
         long seconds = moment.getEpochSecond();
         if (seconds >= Long.MAX_VALUE / PER_SECOND) {
@@ -23,7 +23,6 @@ public final class Micros {
         return seconds * PER_SECOND + moment.getNano() / NANOS;
     }
 
-    /** The moment that lies so many microseconds after 1970 began. */
     public static Instant toInstant(long micros) {
         return Instant.ofEpochSecond(Math.floorDiv(micros, PER_SECOND), Math.floorMod(micros, PER_SECOND) * NANOS);
     }

@@ -1,8 +1,8 @@
 package dlsms.core.seat.value;
 
-/** A value that a record keeps. Messages have a field of its name. */
+/** A field of a record. The record's protobuf messages have a field of the same name. */
 public interface NamedField {
 
-    /** Its name in messages, tables and lists. */
+    /** Returns the name used in protobuf messages, database tables and spreadsheets. */
     String field();
 }

@@ -6,10 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Names a notice, and says where it stands: the same on all nodes.
+ * The id of a notice, which is also its position in the log. It is the same on all nodes.
  *
- * @param index of the entry of the log that caused it
- * @param number among the events of the entry, from 1; 0: before all of them
+ * @param index the index of the log entry that caused the notice
+ * @param number the position among the entry's events, from 1; 0 sorts before all of them
  */
 public record NoticeId(long index, int number) implements Comparable<NoticeId> {
 
@@ -18,17 +18,17 @@ public record NoticeId(long index, int number) implements Comparable<NoticeId> {
     private static final Comparator<NoticeId> ORDER =
             Comparator.comparingLong(NoticeId::index).thenComparingInt(NoticeId::number);
 
-    /** Before all that the entries after {@code index} cause. */
+    /** Returns the position just before all notices of the log entries after {@code index}. */
     public static NoticeId after(long index) {
         return new NoticeId(index + 1, 0);
     }
 
-    /** The position after which this notice is the next one. */
+    /** Returns the position just before this notice. */
     public NoticeId before() {
         return new NoticeId(index, number - 1);
     }
 
-    /** Reads what {@link #toString} has written. */
+    /** Parses the output of {@link #toString}. */
     public static Optional<NoticeId> parse(String text) {
         Matcher found = FORM.matcher(text);
         return found.matches()

@@ -2,15 +2,15 @@ package dlsms.core.seat.value;
 
 import java.util.regex.Pattern;
 
-/** IDs of accounts that belong to no person. */
+/** Recognizes the IDs of accounts that belong to programs or screens rather than people. */
 public final class OwnIds {
 
-    /** Before a program's name, in the place of a student ID. */
+    /** The prefix of a program's name, which takes the place of a student ID. */
     public static final String PROGRAM = "api:";
 
     private static final String PROGRAM_KEY = TypedText.key(PROGRAM);
 
-    /** A screen in the hall chooses its ID itself. */
+    /** The format of the ID that a screen generates for itself. */
     private static final Pattern SCREEN = Pattern.compile("SCREEN-[0-9A-Z]{10,}");
 
     private OwnIds() {}

@@ -4,21 +4,21 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * A card has passed a gate.
+ * The passage of a library card through a gate.
  *
- * @param time by the gate's clock
- * @param number the gate's own; it orders passages of the same time
+ * @param time the time by the gate's clock
+ * @param number the gate's sequence number, which orders passages with the same time
  */
 public record Passage(String branch, Instant time, long number, boolean entered) {
 
-    /** Not every gate reports who leaves, so an entry shows presence only for this long. */
+    /** How long entering counts as proof of presence. It is limited because not every gate reports exits. */
     public static final Duration STAY_MAX = Duration.ofHours(12);
 
     public boolean isNewerThan(Passage other) {
         return time.equals(other.time) ? number > other.number : time.isAfter(other.time);
     }
 
-    /** Whether the person is in that branch at the moment, if this is their newest passage. */
+    /** Returns whether the user counts as present in that branch at that moment, if this is their latest passage. */
     public boolean showsPresence(String there, Instant moment) {
         return entered && branch.equals(there) && moment.isBefore(time.plus(STAY_MAX));
     }

@@ -2,9 +2,9 @@ package dlsms.core.seat.value;
 
 import java.util.Locale;
 
-/** How somebody has shown that they are in the library. The names stand on disk and in the API. */
+/** The way in which a user proved to be in the library. The constant names are stored on disk and appear in the API. */
 public enum Proof {
-    /** The call came from the building's network. */
+    /** The request came from the library's network. */
     NETWORK,
     /** The user has scanned or typed the code of a screen. */
     CODE,
@@ -13,7 +13,7 @@ public enum Proof {
     /** The user's card has passed a gate. */
     GATE;
 
-    /** As the API and reports call it. */
+    /** Returns the name used in the API and in reports. */
     public String field() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -1,6 +1,6 @@
 package dlsms.core.seat.value;
 
-/** The number of a reservation, given by the state machine from 1 on; any other number is just unknown. */
+/** The number of a reservation, assigned by the state machine from 1. Any int is allowed, but may match no record. */
 public record ReservationId(int value) implements Comparable<ReservationId> {
 
     @Override

@@ -1,27 +1,31 @@
 package dlsms.core.seat.value;
 
-/** What somebody is in the library, which says what they may do. */
+/** A user's role, which determines their permissions. */
 public enum Role {
-    /** Acts for themselves. */
+    /** May act only for themselves. */
     STUDENT,
-    /** Acts for anyone at {@code AccountStanding.branches}. The rules give this role; no account stores it. */
+    /**
+     * May act for anyone in the branches in {@code AccountStanding.branches}. Derived by the rules, and never stored.
+     */
     BRANCH_STAFF,
-    /** Runs the cluster, and acts for themselves alone. Its log and backups name people: they are part of that. */
+    /**
+     * Operates the cluster, but may not act for other users. Has access to the log and backups, which contain names.
+     */
     OPERATOR,
-    /** Acts for anyone, and may do all that operators may. */
+    /** May act for anyone, and has all permissions of an operator. */
     STAFF;
 
-    /** As tokens and the first release's records have it. */
+    /** Returns the role for the staff flag of a token or of a level 0 record. */
     public static Role of(boolean staff) {
         return of(staff, false);
     }
 
-    /** As records have it. */
+    /** Returns the role for the two flags of a stored record. */
     public static Role of(boolean staff, boolean operator) {
         return staff ? STAFF : operator ? OPERATOR : STUDENT;
     }
 
-    /** Whether they may see what is others', at some branches or all. */
+    /** Returns whether this role may see other users' data, in some or all branches. */
     public boolean worksInLibrary() {
         return this == STAFF || this == BRANCH_STAFF;
     }

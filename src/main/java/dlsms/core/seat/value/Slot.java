@@ -7,21 +7,20 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * The half-open interval [start, end) of a reservation. That end lies after start is a rule, not a property: see
- * {@code SeatRules}.
+ * The half-open time interval [start, end). This class doesn't check that the end is after the start; {@code SeatRules}
+ * does.
  */
 public record Slot(Instant start, Instant end) {
 
-    /** By the start, then by the end. */
     public static final Comparator<Slot> ORDER =
             Comparator.comparing(Slot::start).thenComparing(Slot::end);
 
-    /** Whether they share a moment; neighbours don't. */
+    /** Returns whether the slots overlap. Adjacent slots don't. */
     public boolean overlaps(Slot other) {
         return start.isBefore(other.end) && other.start.isBefore(end);
     }
 
-    /** The rest of this slot without the other one: up to two parts. */
+    /** Returns the parts of this slot that lie outside the other slot: zero, one or two. */
     public Stream<Slot> without(Slot other) {
         return overlaps(other)
                 ? Stream.of(new Slot(start, other.start), new Slot(other.end, end))
@@ -29,22 +28,22 @@ public record Slot(Instant start, Instant end) {
                 : Stream.of(this);
     }
 
-    /** What both have. To be asked only where they share a moment. */
+    /** Returns the intersection of the two slots, which must overlap. */
     public Slot within(Slot other) {
         return new Slot(start.isAfter(other.start) ? start : other.start, end.isBefore(other.end) ? end : other.end);
     }
 
-    /** From the start of the first to the end of the last. */
+    /** Returns the smallest slot that covers both slots. */
     public Slot around(Slot other) {
         return new Slot(start.isBefore(other.start) ? start : other.start, end.isAfter(other.end) ? end : other.end);
     }
 
-    /** From the start on, up to but not including the end. */
+    /** Returns whether the slot contains the moment. The start is inclusive, the end exclusive. */
     public boolean contains(Instant moment) {
         return !moment.isBefore(start) && moment.isBefore(end);
     }
 
-    /** Negative where the end lies before the start. */
+    /** Returns the length, which is negative if the end is before the start. */
     public Duration length() {
         return Duration.between(start, end);
     }
@@ -54,7 +53,7 @@ public record Slot(Instant start, Instant end) {
         return Micros.of(end) - Micros.of(start);
     }
 
-    /** The same slot without the seconds of its start and its end. */
+    /** Returns the slot with its start and end truncated to whole minutes. */
     public Slot inMinutes() {
         return new Slot(start.truncatedTo(ChronoUnit.MINUTES), end.truncatedTo(ChronoUnit.MINUTES));
     }

@@ -1,8 +1,6 @@
 package dlsms.core.seat.value;
 
-/**
- * A 64-bit hash over numbers and texts in order; the same in every process. It finds differences, it resists nobody.
- */
+/** A 64-bit hash of a sequence of numbers and texts that is the same in every process. It is not cryptographic. */
 public final class StableHash {
 
     private static final long FACTOR = 0x9E3779B97F4A7C15L;
@@ -38,7 +36,7 @@ public final class StableHash {
         return mixed(state);
     }
 
-    /** Spreads each bit of {@code value} over all bits of the answer. */
+    /** Spreads each bit of {@code value} over all bits of the result. */
     private static long mixed(long value) {
         long spread = (value ^ (value >>> 32)) * 0xD6E8FEB86659FD93L;
         spread = (spread ^ (spread >>> 29)) * 0xA0761D6478BD642FL;

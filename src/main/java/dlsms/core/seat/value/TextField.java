@@ -2,7 +2,7 @@ package dlsms.core.seat.value;
 
 import java.util.Optional;
 
-/** A text with a rule. Messages on disk, in the log and in the API have a field of its name. */
+/** A text field with a validation rule. The protobuf messages on disk, in the log and in the API use its name. */
 public interface TextField extends VersionedField {
 
     TextRule rule();
@@ -12,7 +12,7 @@ public interface TextField extends VersionedField {
         return rule().field();
     }
 
-    /** Why the text can't be taken; empty if it can. A text that is empty can. */
+    /** Returns why the text is invalid, if it is. An empty text is valid. */
     default Optional<String> problem(String text) {
         return rule().problem(text);
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The texts that callers may give, each with its name at the edges and its limit. Checked before a command is made of
- * them.
+ * The text inputs of the API, each with its field name and maximum length. Inputs are validated before a command is
+ * created.
  */
 public enum TextRule {
     STUDENT_ID("student_id", 64),
@@ -23,11 +23,11 @@ public enum TextRule {
     CARD("card", 64),
     /** The title of an allocation, or the name of its public number. */
     TITLE("title", 120),
-    /** The address of a page that publishes a number. */
+    /** The URL of the page that publishes a draw's public number. */
     URL("url", 300),
-    /** The number on a key. */
+    /** The number on the key of a locker or carrel. */
     KEY("key", 20),
-    /** The student ID or mail address of a guest. */
+    /** The student ID or email address of a guest. */
     GUEST("guests", 254),
     EMAIL("email", 254),
     LANGUAGE("language", 35),
@@ -36,19 +36,18 @@ public enum TextRule {
     ENDPOINT("endpoint", 1_000),
     /** A sign-in service of the university. */
     ISSUER("issuer", 500),
-    /** A person at such a service. */
+    /** A person's id at a sign-in service. */
     SUBJECT("subject", 500),
     SOURCE_ID("source_id", 64),
     REQUEST_ID("request_id", 64),
     MESSAGE("message", 1_000),
     OPERATION("operation", 65_536),
-    /** Beyond 72 bytes bcrypt would ignore the rest. */
+    /** Limited to 72 bytes, because bcrypt would ignore the rest. */
     PASSWORD("password", 72);
 
-    /** Names with a meaning of their own in a path: all branches, and folders that programs leave out. */
+    /** Names that are special in URL paths: "-" means all branches, and clients resolve "." and "..". */
     private static final List<String> NOT_IN_PATHS = List.of("-", ".", "..");
 
-    /** A password has at least so many characters. */
     public static final int PASSWORD_CHARS_MIN = 8;
 
     private final String field;
@@ -59,22 +58,22 @@ public enum TextRule {
         this.max = max;
     }
 
-    /** As requests name it. */
+    /** Returns the field's name in requests. */
     public String field() {
         return field;
     }
 
-    /** In characters (code points); of a password in bytes of UTF-8. */
+    /** Returns the maximum length: in UTF-8 bytes for a password, otherwise in code points. */
     public int max() {
         return max;
     }
 
-    /** Why the text can't be taken, in words for the caller; empty if it can. A text that is empty can. */
+    /** Returns an error message if the text is invalid. An empty text is valid. */
     public Optional<String> problem(String text) {
         if (text.isEmpty()) {
             return Optional.empty();
         }
-        // No code point takes less than half a char: what is longer than that need not be counted.
+        // A code point takes at most two chars, so a text of more than 2 * max chars is too long without counting.
         if (text.length() > 2 * max || sizeOf(text) > max) {
             return Optional.of(field + " is longer than " + max + " " + unit());
         }
@@ -82,8 +81,8 @@ public enum TextRule {
     }
 
     /**
-     * As {@link #problem}, but a text that is empty or blank is one too, and so is a short password, and a place's name
-     * that no address can have.
+     * Like {@link #problem}, but also rejects blank texts, short passwords, and branch or area names that cannot be
+     * used in a URL path.
      */
     public Optional<String> problemIfRequired(String text) {
         if (text.isBlank()) {

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Reads one time, character by character: each reservation brings two, and a regular expression takes longer than the
- * rules do. For {@link Times} alone.
+ * Parses one time stamp for {@link Times}. It is hand-written because each reservation has two times, and a regular
+ * expression would take longer than the rules themselves.
  */
 final class TimeScanner {
 
@@ -19,15 +19,19 @@ final class TimeScanner {
     private final Function<LocalDateTime, Instant> local;
     private boolean hasOffset;
     private int at;
-    private boolean broken;
+    private boolean malformed;
 
-    /** @param local what a time means that says no offset */
+    /** @param local converts a time that has no offset */
     TimeScanner(String text, Function<LocalDateTime, Instant> local) {
         this.text = text;
         this.local = local;
     }
 
-    /** Empty: it is not written as a time is. @throws DateTimeException where it is, but there is no such moment */
+    /**
+     * Returns the parsed time, or empty if the text is malformed.
+     *
+     * @throws DateTimeException if the text is well-formed but a field is out of range
+     */
     Optional<Instant> read() {
         int year = number(4);
         expect('-');
@@ -49,7 +53,7 @@ final class TimeScanner {
             }
             offset = offset();
         }
-        if (broken || at < text.length()) {
+        if (malformed || at < text.length()) {
             return Optional.empty();
         }
         boolean endOfDay = hour == 24 && minute == 0 && second == 0 && micros == 0;
@@ -58,7 +62,7 @@ final class TimeScanner {
         return Optional.of(hasOffset ? time.toInstant(offset) : local.apply(time));
     }
 
-    /** In microseconds; what is finer is cut off. */
+    /** Reads the fraction of a second as microseconds. Further digits are truncated. */
     private int fraction() {
         int micros = 0;
         int digits = 0;
@@ -67,7 +71,7 @@ final class TimeScanner {
             micros = digits < MICROS_DIGITS ? 10 * micros + digit : micros;
             digits += 1;
         }
-        broken |= digits == 0;
+        malformed |= digits == 0;
         for (int missing = digits; missing < MICROS_DIGITS; missing++) {
             micros *= 10;
         }
@@ -85,22 +89,22 @@ final class TimeScanner {
         }
         int hours = number(2);
         int minutes = skip(':') || isDigit() ? number(2) : 0;
-        return broken ? ZoneOffset.UTC : ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes);
+        return malformed ? ZoneOffset.UTC : ZoneOffset.ofHoursMinutes(sign * hours, sign * minutes);
     }
 
-    /** Of exactly so many digits. */
+    /** Reads a number with exactly this many digits. */
     private int number(int digits) {
         int number = 0;
         for (int digit = 0; digit < digits; digit++) {
-            broken |= !isDigit();
-            number = broken ? 0 : 10 * number + text.charAt(at) - '0';
+            malformed |= !isDigit();
+            number = malformed ? 0 : 10 * number + text.charAt(at) - '0';
             at += 1;
         }
         return number;
     }
 
     private void expect(char wanted) {
-        broken |= !skip(wanted);
+        malformed |= !skip(wanted);
     }
 
     private boolean skip(char wanted) {

@@ -8,7 +8,7 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Times as callers write them, and as they are shown to them. Always UTC, to the microsecond. */
+/** Parses and formats the times in requests and responses. Times are in UTC, with microsecond precision. */
 public final class Times {
 
     private static final int CHARS_MAX = 40;
@@ -18,23 +18,27 @@ public final class Times {
     private static final String SHOWN = "0000-00-00 00:00:00.000000";
     private static final int SHOWN_WITHOUT_FRACTION = 19;
 
-    /** Takes a time without an offset as UTC. */
+    /** Interprets a time without an offset as UTC. */
     public static final Function<LocalDateTime, Instant> IN_UTC = time -> time.toInstant(ZoneOffset.UTC);
 
     private Times() {}
 
     /**
-     * Reads ISO 8601: a date, then {@code T} or a space and the time; seconds, fraction and offset may be left out,
-     * the time too.
-     * 24:00 is the end of the day. No offset means UTC; what is finer than a microsecond is cut off. Years 1 to 9999.
+     * Parses ISO 8601: a date, then {@code T} or a space and the time. The seconds, the fraction, the offset or the
+     * whole time may be omitted. 24:00 is the end of the day. No offset means UTC. Digits beyond microseconds are
+     * truncated. Years range from 1 to 9999.
      *
-     * @return empty: it is no such time
+     * @return the time, or empty if the text is invalid
      */
     public static Optional<Instant> parse(String text) {
         return parse(text, IN_UTC);
     }
 
-    /** As {@link #parse(String)}. @param local converts a time without an offset */
+    /**
+     * Like {@link #parse(String)}, but with a custom interpretation of times that have no offset.
+     *
+     * @param local converts a time without an offset
+     */
     public static Optional<Instant> parse(String text, Function<LocalDateTime, Instant> local) {
         if (text.length() > CHARS_MAX) {
             return Optional.empty();
@@ -46,12 +50,14 @@ public final class Times {
         }
     }
 
-    /** What to tell who gave a text that {@link #parse} can't read. */
+    /** Returns the error message for a field that {@link #parse} rejected. */
     public static String problem(String field) {
         return field + " is not a time: ISO 8601 expected, such as 2025-10-11T14:00:00";
     }
 
-    /** As {@code 2025-10-11 14:00:00}, with {@code .123456} where the fraction is not zero. Years 0 to 9999. */
+    /**
+     * Formats a time as {@code 2025-10-11 14:00:00}, plus {@code .123456} if it has a fraction. Years 0 to 9999 only.
+     */
     public static String format(Instant moment) {
         LocalDateTime time = LocalDateTime.ofEpochSecond(moment.getEpochSecond(), moment.getNano(), ZoneOffset.UTC);
         int micros = time.getNano() / 1_000;
@@ -71,7 +77,7 @@ public final class Times {
         return !moment.isBefore(FIRST) && moment.isBefore(AFTER_LAST);
     }
 
-    /** The digits of the number, over the zeros that end before {@code end}. */
+    /** Writes the number's digits right-aligned into the buffer, ending just before the index {@code end}. */
     private static void put(byte[] shown, int end, int number) {
         int at = end;
         for (int rest = number; rest > 0; rest /= 10) {

@@ -5,15 +5,15 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Names as people type them: two that look the same are the same, though one has full-width letters, an accent as a
- * character of its own, a blank behind it or an invisible character inside.
+ * Normalizes typed names, so that names that look alike compare as equal despite full-width letters, combining accents,
+ * trailing spaces or invisible characters.
  *
- * <p>Unicode never changes this for a character that it has. So nodes with different JDKs agree, except about
+ * <p>Unicode never changes the normalization of an assigned character. So nodes with different JDKs agree, except on
  * characters that are newer than the oldest JDK.
  */
 public final class TypedText {
 
-    /** No name is longer, however its characters are written: what is, is like nothing else. */
+    /** Longer texts cannot be valid names, so they are not normalized. */
     private static final int CHARS_MAX = 1_000;
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}\\p{Cc}\\x{fe00}-\\x{fe0f}\\x{34f}&&[^\\s]]");
@@ -21,27 +21,29 @@ public final class TypedText {
 
     private TypedText() {}
 
-    /** The usual form of what was typed, in the same letter case. */
+    /** Returns the normalized text, preserving letter case. */
     public static String clean(String typed) {
         if (typed.length() > CHARS_MAX || isPlain(typed)) {
             return typed;
         }
-        String visible = INVISIBLE.matcher(usual(typed)).replaceAll("");
+        String visible = INVISIBLE.matcher(normalize(typed)).replaceAll("");
         return BLANKS.matcher(visible).replaceAll(" ").strip();
     }
 
-    /** Equal for names that are the same to people, in whatever letter case. */
+    /** Returns a key for case-insensitive comparison. Names that look alike have equal keys. */
     public static String key(String name) {
         String clean = clean(name);
         if (clean.length() > CHARS_MAX) {
             return clean;
         }
-        // Most IDs are their own keys, which then need no memory.
+        // Most IDs are already in key form, so the key shares their string and needs no extra memory.
         String upper = clean.toUpperCase(Locale.ROOT);
-        return isPlain(upper) ? upper : usual(upper);
+        return isPlain(upper) ? upper : normalize(upper);
     }
 
-    /** Whether it has only visible characters of ASCII. Each call of a signed-in user asks this of their ID. */
+    /**
+     * Returns whether the text has only visible ASCII characters. This fast path runs on every authenticated request.
+     */
     private static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) <= ' ' || text.charAt(i) > '~') {
@@ -51,11 +53,11 @@ public final class TypedText {
         return true;
     }
 
-    private static String usual(String text) {
+    private static String normalize(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKC);
     }
 
-    /** Whether people take the two for the same name. */
+    /** Returns whether two names are equal after normalization, ignoring case. */
     public static boolean same(String one, String other) {
         return one.equals(other) || key(one).equals(key(other));
     }

@@ -1,6 +1,6 @@
 package dlsms.core.seat.value;
 
-/** The number of a user, given by the state machine from 1 on; any other number is just unknown. */
+/** The number of a user, assigned by the state machine from 1. Any int is allowed, but may match no record. */
 public record UserId(int value) implements Comparable<UserId> {
 
     @Override

@@ -15,7 +15,7 @@ public final class UserSet {
         this.bits = bits;
     }
 
-    /** Reads what {@link #bytes} has written. */
+    /** Decodes the result of {@link #bytes}. */
     public static UserSet of(byte[] bytes) {
         return new UserSet(BitSet.valueOf(bytes));
     }

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 /** A field that exists from a certain level on. */
 public interface VersionedField extends NamedField {
 
-    /** Below this level the field can't be set, because older nodes don't know it. */
+    /** Returns the lowest level at which the field can be set. Nodes of lower levels don't know the field. */
     Level since();
 
-    /** The oldest level at which a cluster can store all of these fields. */
+    /** Returns the lowest level at which a cluster can store all of these fields. */
     static Level since(Collection<? extends VersionedField> fields) {
         return fields.stream()
                 .map(VersionedField::since)
@@ -21,14 +21,14 @@ public interface VersionedField extends NamedField {
                 .orElse(Level.ONE);
     }
 
-    /** Returns the fields that came after level 1. */
+    /** Returns the fields that were added after level 1. */
     static <F extends VersionedField> List<F> added(F[] fields) {
         return Stream.of(fields)
                 .filter(field -> field.since().compareTo(Level.ONE) > 0)
                 .toList();
     }
 
-    /** The values that a cluster of this level can store. */
+    /** Returns only the values that a cluster at this level can store. */
     static <F extends VersionedField, V> SortedMap<F, V> storedAt(Level level, SortedMap<F, V> values) {
         var known = new TreeMap<>(values);
         known.keySet().removeIf(field -> field.since().compareTo(level) > 0);

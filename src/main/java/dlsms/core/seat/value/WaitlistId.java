@@ -1,6 +1,8 @@
 package dlsms.core.seat.value;
 
-/** The number of a waitlist entry, given by the state machine from 1 on; any other number is just unknown. */
+/**
+ * The number of a waitlist entry, assigned by the state machine from 1. Any int is allowed, but may match no record.
+ */
 public record WaitlistId(int value) implements Comparable<WaitlistId> {
 
     @Override
