@@ -15,7 +15,7 @@ public final class Calendar {
     /** The calendar of a place without opening hours, which is always open. */
     public static final Calendar ALWAYS = new Calendar(ZoneOffsets.UTC, List.of());
 
-    /** How many days ahead the next opening is searched for. */
+    /** The number of days to search for the next opening time. */
     private static final int SEARCH_DAYS = 100;
 
     private static final long MINUTE_MILLIS = 60_000;

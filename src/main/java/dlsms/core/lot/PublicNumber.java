@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  */
 public record PublicNumber(String name, String url, Instant time, int count) {
 
-    /** Fewer numbers would leave so few results that applicants could try them all. */
+    /** The minimum number of integers. Fewer would leave so few results that applicants could try them all. */
     public static final int COUNT_MIN = 5;
 
     public static final int COUNT_MAX = 20;

@@ -128,7 +128,7 @@ public enum BookingRule {
         NUMBER,
         /** Minutes after midnight. */
         TIME_OF_DAY,
-        /** 1 for yes, 0 for no. */
+        /** A boolean, stored as 1 or 0. */
         FLAG,
         TEXT
     }

@@ -59,7 +59,7 @@ public enum Cause {
     SIGNED_OUT,
     /** A user's personal data was erased. */
     USER_ERASED,
-    /** The user's use in this week, month or term was counted, because a rule limits it. */
+    /** A reservation was counted towards the user's weekly, monthly or term limit. */
     USE_COUNTED,
     /** Staff changed the details of a branch or an area. */
     PLACE_CHANGED,
@@ -172,7 +172,7 @@ public enum Cause {
     PLACE_KEPT,
     /** The applicant's place was removed from the allocation, so the applicant is waiting again. */
     PLACE_LOST,
-    /** The ticket takes no further part in the allocation. */
+    /** A ticket left the allocation. */
     APPLICATION_LEFT,
     /** An old application was anonymized or deleted. */
     APPLICATION_FORGOTTEN;

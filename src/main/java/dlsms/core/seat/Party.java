@@ -22,7 +22,7 @@ public record Party(
         Optional<Instant> approveBy,
         boolean approved) {
 
-    /** Nearly all reservations share this object. */
+    /** One person without guests or approval. Nearly all reservations share this instance. */
     public static final Party NONE = new Party(1, List.of(), 0, Optional.empty(), Optional.empty(), false);
 
     public Party {
@@ -73,7 +73,10 @@ public record Party(
         guests.forEach(each -> hash.add(each.user().value()).add(each.byMail()).add(hashedAnswer(each)));
     }
 
-    /** Released versions hash these texts, so they never change. */
+    /**
+     * Returns the text that is hashed for a guest's answer. Released versions hash these texts, so they must not
+     * change.
+     */
     private static String hashedAnswer(Guest guest) {
         return guest.accepted()
                 .map(yes -> yes ? "Optional[true]" : "Optional[false]")

@@ -104,7 +104,7 @@ public record PlaceDetails(
             this(name, floor, contact, plan, Collections.emptySortedMap(), Collections.emptySortedMap());
         }
 
-        /** Returns a change that also sets these names. */
+        /** Returns a copy that also sets the translated names. */
         public Change with(SortedMap<LocalName, String> names) {
             return new Change(name, floor, contact, plan, library, names);
         }

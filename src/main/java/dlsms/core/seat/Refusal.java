@@ -52,7 +52,7 @@ public enum Refusal {
     BLOCKED(Kind.PRECONDITION, "This account can't reserve seats: please ask the library"),
     /** The user is suspended for too many no-shows. Reports the end of the suspension. */
     PAUSED(Kind.PRECONDITION, "Too many reservations were not used: no new ones for a while"),
-    /** The account with this ID has a password or rights of staff, and isn't linked to a person at the university. */
+    /** The account with this ID has a password or staff rights, and isn't linked to an identity at the university. */
     LINK_NEEDS_PASSWORD(
             Kind.PERMISSION, "An account has this ID already: its password or a code from the library is needed once"),
     /** The account with this ID is linked to another person at the university. */
@@ -145,7 +145,7 @@ public enum Refusal {
     TOO_FEW_PEOPLE(Kind.PRECONDITION, "This room is for at least %s people", "people_min"),
     /** The reservation is for more people than the seat has room for. */
     TOO_MANY_PEOPLE(Kind.PRECONDITION, "This seat is for at most %s people", "people"),
-    /** Fewer guests are invited than must confirm. */
+    /** Fewer guests are invited than the number that must confirm. */
     TOO_FEW_GUESTS(Kind.PRECONDITION, "At least %s guests must be invited and confirm", "confirmations_min"),
     /** A guest has no account, or is the host. Reports the guest. */
     GUEST_UNKNOWN(Kind.PRECONDITION, "No other account has this student ID or mail address: %s"),
@@ -188,7 +188,7 @@ public enum Refusal {
     DEVICE_KEY_INVALID(Kind.PERMISSION, "This is no valid key for this kind of device"),
     /** The seat is lent, or set aside for an allocation. Reports the period. */
     SEAT_LENT(Kind.PRECONDITION, "The seat is given out as a long loan in a part of this time"),
-    /** No place for loans has this number, or it is in another branch. */
+    /** No loan place has this number, or the place is in another branch. */
     LOAN_PLACE_UNKNOWN(Kind.NOT_FOUND, "Place for loans not found"),
     /** No loan has this number. */
     LOAN_UNKNOWN(Kind.NOT_FOUND, "Loan not found"),
@@ -214,7 +214,7 @@ public enum Refusal {
     NO_EXTENSION(Kind.PRECONDITION, "This loan can't be extended, or not again"),
     /** The end of the loan is too far away. Reports when it can be extended. */
     EXTENSION_TOO_EARLY(Kind.PRECONDITION, "A loan can be extended in its last %s days", "extend_within_days"),
-    /** The new last day is not after the old one, or too far after it. */
+    /** The loan's new last day is not after the current one, or is too far after it. */
     EXTENSION_TOO_LONG(Kind.PRECONDITION, "An extension adds 1 to %s days", "extension_days"),
     APPLICATIONS_CLOSED(Kind.PRECONDITION, "The time to apply is over"),
     /** The account is not linked to an identity at the university. */

@@ -20,7 +20,7 @@ import java.util.Optional;
 public record ReservationDetails(
         Optional<Origin> origin, Optional<Proof> proof, boolean uncounted, Optional<EmptyReport> report, Party party) {
 
-    /** Nearly all reservations share this object. */
+    /** The default details. Nearly all reservations share this instance. */
     public static final ReservationDetails USUAL =
             new ReservationDetails(Optional.empty(), Optional.empty(), false, Optional.empty(), Party.NONE);
 

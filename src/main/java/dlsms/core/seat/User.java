@@ -7,7 +7,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** An account. @param passwordHash bcrypt, or empty if none is set; never shown, never logged */
+/**
+ * A user's account.
+ *
+ * @param passwordHash the bcrypt hash, or empty if no password is set; never shown or logged
+ */
 public record User(
         UserId id,
         String studentId,
@@ -18,7 +22,7 @@ public record User(
         AccountStanding standing)
         implements StateRecord {
 
-    /** The student ID of an erased user is this text and the user's number. */
+    /** The prefix of an erased user's student ID, which continues with the user's number. */
     public static final String ERASED = "erased-";
 
     /** Returns the group whose booking rules apply to the user, or an empty string if only the general rules apply. */

@@ -51,7 +51,7 @@ public final class History {
         }
     }
 
-    /** See {@link StoredHistory#purge}. */
+    /** Removes deleted data from the files on disk; see {@link StoredHistory#purge}. */
     public void purge() {
         stored().purge();
     }

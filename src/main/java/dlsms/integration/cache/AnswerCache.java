@@ -17,9 +17,7 @@ import java.util.function.Supplier;
  */
 public final class AnswerCache<T> implements AutoCloseable {
 
-    /**
-     * How long a caller waits for an answer that is being computed for another caller. After that it is computed again.
-     */
+    /** How long a caller waits for another caller's computation of the same answer before starting its own. */
     private static final Duration JOINED_MAX = Duration.ofSeconds(1);
 
     /** The memory overhead of a cache entry, in addition to its answer. */

@@ -77,7 +77,7 @@ public final class RedisAddress {
                 return url;
             }
         } catch (URISyntaxException e) {
-            // The exception's message would contain the password.
+            // Ignore the exception, because its message would contain the password.
         }
         throw new IllegalArgumentException("must be " + FORM);
     }

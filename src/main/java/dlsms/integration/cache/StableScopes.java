@@ -17,7 +17,7 @@ final class StableScopes {
     private final LongSupplier nanos;
     private final ConcurrentHashMap<String, Since> scopes = new ConcurrentHashMap<>();
 
-    /** @param after how long a version must have been the newest one */
+    /** @param after how long a version must have been the newest for its scope to count as stable */
     StableScopes(Duration after, LongSupplier nanos) {
         this.afterNanos = after.toNanos();
         this.nanos = nanos;

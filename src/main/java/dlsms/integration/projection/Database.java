@@ -66,7 +66,7 @@ final class Database implements AutoCloseable {
         return new HikariDataSource(config);
     }
 
-    // Parameters in the URL override these.
+    // Sets the default connection parameters. Parameters in the URL override them.
     private static void parameters(HikariConfig config, PostgresUrl url, String node) {
         config.addDataSourceProperty("ApplicationName", "dlsms-" + node);
         config.addDataSourceProperty("connectTimeout", Long.toString(CONNECT_TIMEOUT.toSeconds()));

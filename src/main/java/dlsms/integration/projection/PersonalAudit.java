@@ -77,7 +77,7 @@ public record PersonalAudit(Instant at, String event, By by, String text, String
     /** The rows about one person, newest first. @param isComplete false if there may be more */
     public record Rows(List<PersonalAudit> rows, boolean isComplete) {
 
-        /** @param found may have more than {@code rowsMax} rows */
+        /** @param found the matching rows, of which only the first {@code rowsMax} are kept */
         static Rows of(List<PersonalAudit> found, int rowsMax, boolean hasSeenAll) {
             return new Rows(found.stream().limit(rowsMax).toList(), hasSeenAll && found.size() <= rowsMax);
         }

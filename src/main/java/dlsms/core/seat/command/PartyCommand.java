@@ -10,9 +10,9 @@ public sealed interface PartyCommand extends SeatCommand.SinceTwo, SeatCommand.O
     /** Replaces the number of people and the guests. */
     record ChangeParty(ReservationId reservation, PartyWish party) implements PartyCommand {}
 
-    /** A guest confirms or declines. */
+    /** Records that a guest confirms or declines an invitation. */
     record AnswerInvitation(ReservationId reservation, UserId guest, boolean accepted) implements PartyCommand {}
 
-    /** Staff approve a reservation, or cancel it. */
+    /** Approves a reservation, or refuses approval and cancels it. */
     record DecideApproval(ReservationId reservation, boolean approved) implements PartyCommand, SeatCommand.ForStaff {}
 }

@@ -21,7 +21,11 @@ public sealed interface PresenceCommand extends SeatCommand.SinceTwo {
      */
     record Arrive(UserId user, Scope place, Instant time, List<ReservationId> recent) implements PresenceCommand {}
 
-    /** The user's card has passed a gate. @param recent as for {@link Arrive} */
+    /**
+     * Reports that the user's card has passed a gate.
+     *
+     * @param recent the user's newest reservations, as in {@link Arrive}
+     */
     record PassGate(UserId user, Passage passage, List<ReservationId> recent)
             implements PresenceCommand, SeatCommand.ForStaff {}
 

@@ -19,14 +19,14 @@ public final class AccountReview {
      */
     private static final Duration USE_RECORDING_INTERVAL = WARNING;
 
-    /** Staff still find an account for this long after they have erased it. */
+    /** How long an erased account stays visible to staff before it is removed. */
     private static final Duration ERASED_RETENTION = Duration.ofDays(1);
 
     private final SeatState state;
     private final Optional<UnusedAccounts> unused;
     private final Instant now;
 
-    /** A review takes one of these steps for an account. */
+    /** A step that a review can take for an account. */
     public enum Step {
         NOTE_USE,
         ANNOUNCE_END,

@@ -52,8 +52,8 @@ public record Capacity(int users, int usersExpected, int usersMax, int seats, in
     }
 
     /**
-     * Estimates the number of new accounts. Most students arrive when a term begins, so this takes the larger count of
-     * the last weeks and of the coming weeks one year ago.
+     * Estimates the number of new accounts as the larger of two counts: those created recently, and those created at
+     * this time last year. The second matters because most students arrive when a term begins.
      */
     private static int expected(Collection<User> users, Instant now) {
         Instant begun =

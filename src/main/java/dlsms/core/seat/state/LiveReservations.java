@@ -88,7 +88,7 @@ final class LiveReservations {
         return bySeat;
     }
 
-    /** Reservations whose no-show or completion is due at {@code now}, earliest first. */
+    /** Returns at most {@code max} reservations whose deadline has passed by {@code now}, earliest first. */
     List<LiveReservation> due(Instant now, int max) {
         return openByDue.values(Long.MIN_VALUE, Micros.of(now), max);
     }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  */
 public record UnusedAccounts(int months, Instant since) {
 
-    /** Fewer months would end the accounts of students during their vacation. */
+    /** The minimum setting. Fewer months would end the accounts of students during their vacation. */
     public static final int MONTHS_MIN = 3;
 
     public static final int MONTHS_MAX = 120;

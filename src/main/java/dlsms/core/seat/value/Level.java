@@ -16,7 +16,7 @@ public enum Level {
     ONE,
     /** Released as commit b6fc068, so new features must require a higher level. */
     TWO,
-    /** Not released yet: new commands, fields and rules need this level. */
+    /** The level under development. New commands, fields and rules must require it. */
     THREE;
 
     /** The highest level that this release supports. */
