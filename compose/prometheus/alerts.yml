@@ -103,14 +103,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Messages by {{ $labels.channel }} wait, and none was sent for an hour"
-          runbook: docs/running/messages.md#when-mails-dont-arrive
+          runbook: docs/running/messages.md#troubleshooting-email
       - alert: WebhookOff
         expr: max(dlsms_webhooks_off) > 0
         for: 10m
         labels: {severity: warning}
         annotations:
           summary: "A webhook was switched off, because it accepts no messages"
-          runbook: docs/running/messages.md#other-systems
+          runbook: docs/running/messages.md#webhooks
       - alert: NoAgreedTime
         expr: dlsms_clock_agreed == 0 and on (node) dlsms_raft_leads == 1
         for: 15s

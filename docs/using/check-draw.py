@@ -1,4 +1,4 @@
-# Computes an allocation again: python3 check-draw.py draw.json. See allocations.md for the method.
+# Recomputes an allocation: python3 check-draw.py draw.json. See allocations.md for the method.
 import hashlib, json, sys
 
 def sha256(text):

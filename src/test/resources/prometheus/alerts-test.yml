@@ -167,12 +167,12 @@ tests:
         alertname: MessagesWait
         exp_alerts:
           - exp_labels: {severity: warning, channel: mail}
-            exp_annotations: {summary: "Messages by mail wait, and none was sent for an hour", runbook: "docs/running/messages.md#when-mails-dont-arrive"}
+            exp_annotations: {summary: "Messages by mail wait, and none was sent for an hour", runbook: "docs/running/messages.md#troubleshooting-email"}
       - eval_time: 2h
         alertname: WebhookOff
         exp_alerts:
           - exp_labels: {severity: warning}
-            exp_annotations: {summary: "A webhook was switched off, because it accepts no messages", runbook: "docs/running/messages.md#other-systems"}
+            exp_annotations: {summary: "A webhook was switched off, because it accepts no messages", runbook: "docs/running/messages.md#webhooks"}
   - name: a greylisted mail waits while others are sent
     interval: 1m
     input_series:

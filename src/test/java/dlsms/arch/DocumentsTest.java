@@ -22,6 +22,7 @@ class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)#]*)(?:#([^)]*))?\\)");
     private static final Pattern MENTION = Pattern.compile("\\b(docs/[a-zA-Z0-9/-]+\\.md)(?:#([a-z0-9-]+))?");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern EXPLICIT_ANCHOR = Pattern.compile("<a id=\"([a-z0-9-]+)\"></a>");
 
     /** A name such as {@code SeatRules} or {@code SeatStore.OUTBOX_BYTES_MAX}. */
     private static final Pattern NAME = Pattern.compile("`([A-Z][a-z]+[A-Z]\\w*|[A-Z][a-z]\\w*\\.\\w+)(\\(.*?\\))?`");
@@ -52,14 +53,35 @@ class DocumentsTest {
                 || link.group(2) != null && !anchors(read(target)).contains(link.group(2));
     }
 
-    /** As GitHub makes them of headings. */
+    /** Returns the anchors that GitHub derives from the headings, and the explicit anchors. */
     private static Set<String> anchors(String text) {
         var anchors = new HashSet<String>();
         HEADING.matcher(text)
                 .results()
                 .map(heading -> heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", ""))
                 .forEach(heading -> anchors.add(heading.replace(' ', '-')));
+        EXPLICIT_ANCHOR.matcher(text).results().forEach(anchor -> anchors.add(anchor.group(1)));
         return anchors;
+    }
+
+    /** An upgrade doesn't replace the copy of alerts.yml that an operator has given to Prometheus. */
+    @Test
+    void anchorsThatReleasedAlertsLinkToStillExist() {
+        assertThat(anchors(read(Path.of("docs/runbook.md"))))
+                .contains(
+                        "a-backup-failed",
+                        "a-certificate-ends",
+                        "a-clock-is-wrong",
+                        "a-disk-is-full",
+                        "a-disk-is-slow-or-fails",
+                        "a-screen-is-off",
+                        "callers-get-busy",
+                        "no-majority-runs",
+                        "one-or-two-nodes-are-down",
+                        "strangers-fill-the-public-port",
+                        "the-cluster-is-nearly-full",
+                        "the-time-of-the-state-is-ahead");
+        assertThat(anchors(read(Path.of("docs/messages.md")))).contains("other-systems", "when-mails-dont-arrive");
     }
 
     @Test
